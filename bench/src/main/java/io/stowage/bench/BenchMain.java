@@ -66,8 +66,8 @@ public final class BenchMain implements Runnable {
 
     private static String text(final Exception exception) {
         final String message = exception.getMessage();
-        final boolean isWorded = exception.getClass().getName().startsWith("io.stowage.")
+        final boolean hasUserMessage = exception.getClass().getName().startsWith("io.stowage.")
                 || exception instanceof IllegalArgumentException;
-        return message != null && isWorded ? message : "internal error: " + exception;
+        return message != null && hasUserMessage ? message : "internal error: " + exception;
     }
 }

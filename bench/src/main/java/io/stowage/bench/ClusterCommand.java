@@ -130,9 +130,9 @@ final class ClusterCommand extends BenchmarkCommand<ClusterReport> {
         };
     }
 
-    private int or(final @Nullable Integer told, final int ifQuick, final int otherwise) {
-        if (told != null) {
-            return told;
+    private int or(final @Nullable Integer given, final int ifQuick, final int otherwise) {
+        if (given != null) {
+            return given;
         }
         return quick ? ifQuick : otherwise;
     }

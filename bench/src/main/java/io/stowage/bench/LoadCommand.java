@@ -1,7 +1,7 @@
 package io.stowage.bench;
 
 import io.stowage.bench.load.Demand;
-import io.stowage.bench.load.DoorBenchmark;
+import io.stowage.bench.load.TransportBenchmark;
 import io.stowage.bench.load.DurableBenchmark;
 import io.stowage.bench.load.DurableReport;
 import io.stowage.bench.load.LoadBenchmark;
@@ -96,7 +96,7 @@ final class LoadCommand extends BenchmarkCommand<Report> {
     Report measure(final PrintStream progress) {
         transports |= formerTransports;
         if (peers) {
-            return besidePeers(progress);
+            return compareWithPeers(progress);
         }
         if (charts != null) {
             throw new IllegalArgumentException("--charts requires --peers; use --histograms to save latencies");
@@ -108,10 +108,10 @@ final class LoadCommand extends BenchmarkCommand<Report> {
             throw new IllegalArgumentException(
                     "--rate, --garbage-commands and --histograms cannot be used with --transports");
         }
-        return DoorBenchmark.run(options(), progress);
+        return TransportBenchmark.run(options(), progress);
     }
 
-    private DurableReport besidePeers(final PrintStream progress) {
+    private DurableReport compareWithPeers(final PrintStream progress) {
         if (transports || rate != null || window != null || garbageCommands != null || histograms != null) {
             throw new IllegalArgumentException(
                     "--transports, --rate, --window, --garbage-commands and --histograms cannot be used with --peers");

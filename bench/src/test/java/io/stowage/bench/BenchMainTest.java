@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BenchMainTest {
     @Test
-    void shouldSayWhichBenchmarksThereAre() {
+    void shouldListTheBenchmarks() {
         final Program program = Program.run("bench");
 
         assertThat(program.status()).isEqualTo(2);
@@ -18,7 +18,7 @@ class BenchMainTest {
     }
 
     @Test
-    void shouldSayThatThereIsNoLauncherToMeasure(@TempDir final Path directory) {
+    void shouldReportAMissingLauncher(@TempDir final Path directory) {
         final Program program = Program.run(
                 "bench", "commands", "--launcher", directory.resolve("none").toString());
 
@@ -55,7 +55,7 @@ class BenchMainTest {
     }
 
     @Test
-    void shouldRefuseTurnsThatMembersWouldTakeForDeath() {
+    void shouldRefuseTurnsLongerThanTheLimit() {
         final Program program = Program.run("bench", "cluster", "--seconds", "60", "--rounds", "5");
 
         assertThat(program.status()).isEqualTo(1);

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** Checks that a short endurance run produces varied results and a correct state. */
 class EnduranceSmokeTest {
     @Test
-    void shouldHoldMemoryAndTruthUnderAVariedLoad() {
+    void shouldKeepMemoryConstantAndAccountingCorrect() {
         final Program program = Program.run("bench", "endurance", "--commands", "60000", "--seed", "7", "--json");
 
         final JsonNode report = program.json();

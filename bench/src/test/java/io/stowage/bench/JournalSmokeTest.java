@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** Checks that the journal, replay and memory benchmarks produce results. Timings are not checked. */
 class JournalSmokeTest {
     @Test
-    void shouldReportAppendsAndCommitsBesideTheirFloors(@TempDir final Path directory) {
+    void shouldCompareAppendsAndCommitsWithBaselines(@TempDir final Path directory) {
         final JsonNode report = run("journal", "--directory", directory.toString());
 
         assertThat(report.get("appends")).hasSize(3).allSatisfy(row -> {
@@ -35,7 +35,7 @@ class JournalSmokeTest {
     }
 
     @Test
-    void shouldTellWhatTheEngineTakes() {
+    void shouldReportEngineMemory() {
         final JsonNode report = run("memory");
 
         assertThat(report.get("offHeapBytes").asLong()).isPositive();

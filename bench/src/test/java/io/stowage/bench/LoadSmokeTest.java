@@ -78,7 +78,7 @@ class LoadSmokeTest {
 
     @Test
     @Tag("slow")
-    void shouldReportTheDoorBesideAeron(@TempDir final Path directory) {
+    void shouldCompareTlsWithAeron(@TempDir final Path directory) {
         final Program program =
                 Program.run("bench", "load", "--transports", "--quick", "--json", "--directory", directory.toString());
 
@@ -123,7 +123,7 @@ class LoadSmokeTest {
     }
 
     @Test
-    void shouldRefuseOptionsThatTheDoorWouldIgnore() {
+    void shouldRefuseInapplicableOptionsWithTheTransportsAlias() {
         final Program program = Program.run("bench", "load", "--door", "--rate", "10");
 
         assertThat(program.status()).isOne();

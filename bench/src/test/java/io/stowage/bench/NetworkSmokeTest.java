@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 /** Checks that exactly the nodes with a degraded network are isolated. */
 class NetworkSmokeTest {
     @Test
-    void shouldIsolateThePoorNodesAlone() {
+    void shouldIsolateOnlyDegradedNodes() {
         final Program program = Program.run("bench", "network", "--quick", "--json");
 
         assertThat(program.json().get("results")).hasSize(5);

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 /** Checks that a server replies during a snapshot. The length of its pauses is not checked. */
 class SnapshotSmokeTest {
     @Test
-    void shouldLoadAServerAloneAndBesideASnapshot() {
+    void shouldLoadAServerWithAndWithoutASnapshot() {
         final Program program = Program.run("bench", "snapshot", "--quick", "--json");
 
         assertThat(program.status()).as(program.err()).isZero();

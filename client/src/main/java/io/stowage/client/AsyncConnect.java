@@ -60,8 +60,8 @@ public final class AsyncConnect implements AutoCloseable {
     /** Polls the transport once. If the Aeron client is closed, reports that instead of the failure that it caused. */
     private @Nullable Transport step() {
         restartProbe.onRequest();
-        if (restartProbe.takeTurn(context.nanoClock().nanoTime())) {
-            context.leaveReplacedDriver();
+        if (restartProbe.tryStartProbe(context.nanoClock().nanoTime())) {
+            context.closeAeronIfDriverReplaced();
         }
         try {
             if (!context.isAeronClosed()) {

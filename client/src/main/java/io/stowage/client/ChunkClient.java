@@ -33,26 +33,26 @@ public final class ChunkClient implements Agent, AutoCloseable {
     private final FrameHandler frameHandler = this::onFrame;
     private final ChunkRegistration registration;
     private final @Nullable Path directory;
-    private @Nullable ChunkIdentity known;
+    private @Nullable ChunkIdentity storedIdentity;
     private UUID clusterId = new UUID(0, 0);
 
     private ChunkClient(
             final Context context,
             final ChunkRegistration registration,
-            final @Nullable ChunkIdentity known,
+            final @Nullable ChunkIdentity storedIdentity,
             final SessionContext session,
             final @Nullable Deadline deadline) {
         clock = session.nanoClock();
         link = new SessionLink(session, session.newIdentity(), new LinkListener(), deadline);
         listener = context.listener;
         this.registration = registration;
-        this.known = known;
+        this.storedIdentity = storedIdentity;
         directory = context.directory;
         protocol = new ChunkProtocol(context.settings, registration, link.identity(), context.probe, listener);
-        if (known != null || directory != null) {
+        if (storedIdentity != null || directory != null) {
             protocol.register();
-            if (known != null
-                    && (known.port() != registration.port() || !known.ip().equals(registration.ip()))) {
+            if (storedIdentity != null
+                    && (storedIdentity.port() != registration.port() || !storedIdentity.ip().equals(registration.ip()))) {
                 protocol.insistOnId();
             }
         }
@@ -91,23 +91,23 @@ public final class ChunkClient implements Agent, AutoCloseable {
     private static ChunkClient open(final Context context, final @Nullable Deadline deadline) {
         final ChunkRegistration registration = context.registration();
         final SessionContext session = context.session.role(Role.CHUNK);
-        final ChunkIdentity known = context.known();
-        if (known != null) {
-            session.senderId(known.chunk()).clusterId(known.clusterId());
+        final ChunkIdentity storedIdentity = context.readIdentity();
+        if (storedIdentity != null) {
+            session.senderId(storedIdentity.chunk()).clusterId(storedIdentity.clusterId());
         }
         session.concludeFor(deadline);
-        return new ChunkClient(context, registration, known, session, deadline);
+        return new ChunkClient(context, registration, storedIdentity, session, deadline);
     }
 
     /** Stores the chunk's id in its data directory, before the first keepalive is sent under that id. */
-    private void remember() {
+    private void storeIdentity() {
         final ChunkIdentity now = new ChunkIdentity(clusterId, chunk(), registration.ip(), registration.port());
-        if (directory == null || chunk() == 0 || now.equals(known)) {
+        if (directory == null || chunk() == 0 || now.equals(storedIdentity)) {
             return;
         }
         try {
             now.write(directory);
-            known = now;
+            storedIdentity = now;
         } catch (final IOException e) {
             link.context()
                     .errorHandler()
@@ -225,7 +225,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         @Override
         public void onOpen(final StowageClient session) {
             clusterId = session.clusterId();
-            remember();
+            storeIdentity();
             protocol.onConnected(session);
         }
 
@@ -296,11 +296,11 @@ public final class ChunkClient implements Agent, AutoCloseable {
         /**
          * Sets the chunk and node to register. Required.
          *
-         * @param what the registration.
+         * @param newRegistration the registration.
          * @return this context.
          */
-        public Context registration(final ChunkRegistration what) {
-            registration = what;
+        public Context registration(final ChunkRegistration newRegistration) {
+            registration = newRegistration;
             return this;
         }
 
@@ -309,11 +309,11 @@ public final class ChunkClient implements Agent, AutoCloseable {
          * {@link ChunkIdentity#FILE}, and sends them at the next start. The chunk then keeps its id even at a new
          * address, and no other cluster mistakes the disk for an empty one.
          *
-         * @param ofData an existing directory. If none is set, the identity is not stored.
+         * @param dataDirectory an existing directory. If none is set, the identity is not stored.
          * @return this context.
          */
-        public Context directory(final Path ofData) {
-            directory = ofData;
+        public Context directory(final Path dataDirectory) {
+            directory = dataDirectory;
             return this;
         }
 
@@ -321,11 +321,11 @@ public final class ChunkClient implements Agent, AutoCloseable {
          * Sets the identity stored on the chunk's disk, for applications that read and write it themselves. Others
          * should set {@link #directory}.
          *
-         * @param ofDisk the identity, including the chunk's id.
+         * @param diskIdentity the identity, including the chunk's id.
          * @return this context.
          */
-        public Context identity(final ChunkIdentity ofDisk) {
-            identity = ofDisk;
+        public Context identity(final ChunkIdentity diskIdentity) {
+            identity = diskIdentity;
             return this;
         }
 
@@ -333,26 +333,26 @@ public final class ChunkClient implements Agent, AutoCloseable {
          * Sets a probe that measures space just before each keepalive. Without one, the application submits the
          * measurements.
          *
-         * @param measures the probe, which must return quickly.
+         * @param newProbe the probe, which must return quickly.
          * @return this context.
          */
-        public Context probe(final ChunkProbe measures) {
-            probe = measures;
+        public Context probe(final ChunkProbe newProbe) {
+            probe = newProbe;
             return this;
         }
 
         /**
          * Sets the listener for acknowledgements, capabilities and refusals.
          *
-         * @param told the listener, which is called from {@link ChunkClient#poll()}.
+         * @param value the listener, which is called from {@link ChunkClient#poll()}.
          * @return this context.
          */
-        public Context listener(final ChunkListener told) {
-            listener = told;
+        public Context listener(final ChunkListener value) {
+            listener = value;
             return this;
         }
 
-        private @Nullable ChunkIdentity known() {
+        private @Nullable ChunkIdentity readIdentity() {
             if (directory == null) {
                 return identity;
             }
@@ -365,12 +365,12 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         private ChunkRegistration registration() {
-            final ChunkRegistration told = registration;
-            if (told == null) {
+            final ChunkRegistration value = registration;
+            if (value == null) {
                 throw new StowageException(
                         "the context has no registration; call registration(...) with the node and chunk");
             }
-            return told;
+            return value;
         }
     }
 }

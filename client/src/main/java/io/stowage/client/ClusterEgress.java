@@ -14,9 +14,9 @@ import org.agrona.DirectBuffer;
  * later.
  */
 final class ClusterEgress implements ControlledEgressListener {
-    private static final ControlledFragmentHandler NOBODY = (buffer, offset, length, header) -> Action.ABORT;
+    private static final ControlledFragmentHandler NO_HANDLER = (buffer, offset, length, header) -> Action.ABORT;
 
-    private ControlledFragmentHandler frames = NOBODY;
+    private ControlledFragmentHandler frames = NO_HANDLER;
     private boolean leaderChanged;
     private String closeDetail = "";
 
@@ -24,7 +24,7 @@ final class ClusterEgress implements ControlledEgressListener {
     int poll(final AeronCluster session, final ControlledFragmentHandler handler) {
         frames = handler;
         final int work = session.controlledPollEgress();
-        frames = NOBODY;
+        frames = NO_HANDLER;
         return work;
     }
 

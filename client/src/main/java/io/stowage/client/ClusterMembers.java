@@ -33,7 +33,7 @@ record ClusterMembers(List<Member> members) {
     }
 
     /** Returns whether a channel starts with the cluster prefix. */
-    static boolean isMeantBy(final String channel) {
+    static boolean matches(final String channel) {
         return channel.startsWith(PREFIX);
     }
 

@@ -22,7 +22,7 @@ final class ClusterTransport implements Transport {
     private final ClusterEgress egress;
     private final int maxCommandLength;
     private boolean leaderChanged;
-    private boolean greetsLeader;
+    private boolean mustContactNewLeader;
 
     ClusterTransport(
             final SessionContext context,
@@ -66,11 +66,11 @@ final class ClusterTransport implements Transport {
         int work = egress.poll(session, frames);
         if (egress.takeLeaderChange()) {
             leaderChanged = true;
-            greetsLeader = true;
+            mustContactNewLeader = true;
         }
         // The new leader takes over a session only after it has received a message on it.
-        if (greetsLeader && keepAlive()) {
-            greetsLeader = false;
+        if (mustContactNewLeader && keepAlive()) {
+            mustContactNewLeader = false;
             work++;
         }
         return work;
@@ -80,7 +80,7 @@ final class ClusterTransport implements Transport {
     public boolean keepAlive() {
         try {
             return !session.ingressPublication().isClosed() && session.sendKeepAlive();
-        } catch (final ClusterException usedUp) {
+        } catch (final ClusterException publicationExhausted) {
             // The next poll finds the session closed.
             return false;
         }

@@ -67,15 +67,15 @@ final class ClusterTransportConnect implements TransportConnect {
     @Override
     public @Nullable Transport poll() {
         try {
-            final LeaderSearch asking = search == null ? startSearch() : search;
-            if (asking == null) {
+            final LeaderSearch currentSearch = search == null ? startSearch() : search;
+            if (currentSearch == null) {
                 return null;
             }
             final AeronCluster found = session;
             if (found != null) {
-                return awaitService(found, asking);
+                return awaitService(found, currentSearch);
             }
-            session = asking.poll();
+            session = currentSearch.poll();
             return null;
         } catch (final StowageException refused) {
             throw fail(refused);
@@ -89,7 +89,7 @@ final class ClusterTransportConnect implements TransportConnect {
             throw fail(refusal(refused));
         } catch (final AeronException failure) {
             throw fail(new StowageException("Aeron refused the session with " + context.channel() + ": "
-                    + OwnAeron.text(failure) + "; check hosts, ports and the response channel"));
+                    + OwnedAeronClient.text(failure) + "; check hosts, ports and the response channel"));
         }
     }
 
@@ -103,7 +103,7 @@ final class ClusterTransportConnect implements TransportConnect {
 
     /** Starts the search for the leader once the response channel is resolved; returns null until then. */
     private @Nullable LeaderSearch startSearch() {
-        final boolean isOver = deadline.isOver(context.nanoClock());
+        final boolean isOver = deadline.isExpired(context.nanoClock());
         final String responseChannel = Lookup.poll(responses);
         if (isOver) {
             final String suspected = responseChannel == null && ResponseChannel.needsNameService(context.channel())
@@ -119,7 +119,7 @@ final class ClusterTransportConnect implements TransportConnect {
         return search;
     }
 
-    private @Nullable Transport awaitService(final AeronCluster found, final LeaderSearch asking) {
+    private @Nullable Transport awaitService(final AeronCluster found, final LeaderSearch currentSearch) {
         if (!isRequested) {
             final int length = handshake.encodeConnectRequest(0, "");
             isRequested = found.offer(handshake.buffer(), 0, length) > 0;
@@ -132,7 +132,7 @@ final class ClusterTransportConnect implements TransportConnect {
             throw refused;
         }
         if (isOpen) {
-            asking.waitPatientlyForLeaders();
+            currentSearch.extendNewLeaderTimeout();
             end = ConnectState.DONE;
             return new ClusterTransport(context, found, egress, handshake.maxCommandLength());
         }
@@ -140,10 +140,10 @@ final class ClusterTransportConnect implements TransportConnect {
             // A leader accepts a session before a majority has committed it, so an election can revoke it.
             session = null;
             isRequested = false;
-            asking.askAgain("the cluster closed the session before it was open"
+            currentSearch.retry("the cluster closed the session before it was open"
                     + (egress.closeDetail().isEmpty() ? "" : " (" + egress.closeDetail() + ')') + "; try again");
-        } else if (asking.isOver()) {
-            throw new StowageException(asking.timeoutText(
+        } else if (currentSearch.isExpired()) {
+            throw new StowageException(currentSearch.timeoutText(
                     state(),
                     "member " + found.leaderMemberId()
                             + " is the leader but did not answer; check that its service is running"));
@@ -156,7 +156,7 @@ final class ClusterTransportConnect implements TransportConnect {
         if (isOpen) {
             return Action.ABORT;
         }
-        isOpen = handshake.onFrame(frame, offset, length) == Handshake.Heard.OPEN;
+        isOpen = handshake.onFrame(frame, offset, length) == Handshake.Received.OPEN;
         return isOpen ? Action.BREAK : Action.CONTINUE;
     }
 
@@ -171,7 +171,7 @@ final class ClusterTransportConnect implements TransportConnect {
     }
 
     private static StowageException refusal(final ClusterException refused) {
-        final String detail = OwnAeron.text(refused);
+        final String detail = OwnedAeronClient.text(refused);
         return detail.contains(ConsensusModule.Configuration.SESSION_LIMIT_MSG)
                 ? new StowageException(
                         "the cluster refused the session: its session limit is reached; close some sessions, or"

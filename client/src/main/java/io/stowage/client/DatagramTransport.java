@@ -30,8 +30,8 @@ final class DatagramTransport implements Transport {
     private static final int STANDALONE = -1;
     private static final int RECEIVE_LIMIT = 16;
     private static final int LOST_AFTER_SENT = 3;
-    private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long RETRANSMIT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int FIRST_BUFFER_LENGTH = 512;
     private static final int KEEPS_SESSION_SINCE_SCHEMA = 3;
     private static final Header NO_HEADER = new Header(0, 0);
@@ -40,7 +40,7 @@ final class DatagramTransport implements Transport {
      * A receive buffer for the longest possible datagram, shared by all sessions of a thread. Each session's own
      * buffers grow only as needed.
      */
-    private static final ThreadLocal<ByteBuffer> LANDING =
+    private static final ThreadLocal<ByteBuffer> RECEIVE_BUFFER =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(DatagramSeal.MAX_LENGTH));
 
     private final SessionContext context;
@@ -49,7 +49,7 @@ final class DatagramTransport implements Transport {
     private final DatagramSeal seal;
     private final long sessionId;
     private final int maxCommandLength;
-    private final boolean hasOthers;
+    private final boolean hasOtherMembers;
     private final boolean takesRegisteredId;
     private byte[] sent = new byte[FIRST_BUFFER_LENGTH];
     private byte[] received = new byte[FIRST_BUFFER_LENGTH];
@@ -59,9 +59,9 @@ final class DatagramTransport implements Transport {
     private int waitingLength;
     private int unanswered;
     private long lastSentNs;
-    private long lastHeardNs;
+    private long lastReceivedNs;
     private long lastLateNs;
-    private long silenceNs;
+    private long responseTimeoutNs;
     private @Nullable String loss;
 
     /**
@@ -69,7 +69,7 @@ final class DatagramTransport implements Transport {
      *
      * @param roundTripNs the round-trip time of the handshake; a long one extends the response timeout, so that a
      *     distant server is not considered unresponsive.
-     * @param hasOthers whether the channel lists several members.
+     * @param hasOtherMembers whether the channel lists several members.
      */
     DatagramTransport(
             final SessionContext context,
@@ -77,18 +77,18 @@ final class DatagramTransport implements Transport {
             final DatagramChannel channel,
             final Handshake opened,
             final long roundTripNs,
-            final boolean hasOthers) {
+            final boolean hasOtherMembers) {
         this.context = context;
         this.identity = identity;
         this.channel = channel;
-        this.hasOthers = hasOthers;
+        this.hasOtherMembers = hasOtherMembers;
         sessionId = opened.sessionId();
         takesRegisteredId = opened.schemaVersion() >= KEEPS_SESSION_SINCE_SCHEMA;
         maxCommandLength = opened.maxCommandLength();
-        silenceNs = Math.max(SILENCE_NS, 2 * roundTripNs);
+        responseTimeoutNs = Math.max(RESPONSE_TIMEOUT_NS, 2 * roundTripNs);
         seal = new DatagramSeal(false, opened.secret(), opened.nonce(), sessionId, identity.sender());
-        lastHeardNs = context.nanoClock().nanoTime();
-        lastLateNs = lastHeardNs;
+        lastReceivedNs = context.nanoClock().nanoTime();
+        lastLateNs = lastReceivedNs;
     }
 
     @Override
@@ -125,8 +125,8 @@ final class DatagramTransport implements Transport {
             if (channel.write(out) == 0) {
                 return OfferCode.BACK_PRESSURED;
             }
-        } catch (final PortUnreachableException nobodyThere) {
-            onNobodyThere();
+        } catch (final PortUnreachableException unreachable) {
+            onPortUnreachable();
         } catch (final IOException e) {
             loss = "cannot send datagrams to " + context.channel() + " (" + e.getMessage() + ")";
             return OfferCode.NOT_CONNECTED;
@@ -140,13 +140,13 @@ final class DatagramTransport implements Transport {
     public int poll(final ControlledFragmentHandler frames) {
         // Check the timeouts before reading the socket, so that a reply that arrives while this thread is paused does
         // not count as missing.
-        final boolean isOverdue = unanswered > 0 && context.nanoClock().nanoTime() - lastSentNs >= REPEAT_NS;
-        final boolean isSilent = isOverdue && context.nanoClock().nanoTime() - lastHeardNs >= silenceNs;
+        final boolean isOverdue = unanswered > 0 && context.nanoClock().nanoTime() - lastSentNs >= RETRANSMIT_NS;
+        final boolean isUnresponsive = isOverdue && context.nanoClock().nanoTime() - lastReceivedNs >= responseTimeoutNs;
         final int count = deliver(frames);
         if (isOverdue && count == 0 && unanswered > 0 && loss == null) {
             if (unanswered < LOST_AFTER_SENT) {
                 send();
-            } else if (isSilent) {
+            } else if (isUnresponsive) {
                 loss = "the server has stopped responding; check that it is running";
             }
         }
@@ -177,7 +177,7 @@ final class DatagramTransport implements Transport {
             while (length > 0) {
                 if (DatagramSeal.isOfSession(received, length)) {
                     if (seal.opens(received, length)) {
-                        onHeard();
+                        onReceived();
                         waitingLength = length;
                         return true;
                     }
@@ -190,8 +190,8 @@ final class DatagramTransport implements Transport {
                 }
                 length = read();
             }
-        } catch (final PortUnreachableException nobodyThere) {
-            onNobodyThere();
+        } catch (final PortUnreachableException unreachable) {
+            onPortUnreachable();
         } catch (final IOException e) {
             loss = "cannot receive datagrams from " + context.channel() + " (" + e.getMessage() + ")";
         }
@@ -202,25 +202,25 @@ final class DatagramTransport implements Transport {
      * Records that a reply arrived. Resets a timeout that was extended for a slow handshake, once no retransmission has
      * been needed for that long.
      */
-    private void onHeard() {
-        lastHeardNs = context.nanoClock().nanoTime();
+    private void onReceived() {
+        lastReceivedNs = context.nanoClock().nanoTime();
         if (unanswered > 1) {
-            lastLateNs = lastHeardNs;
-        } else if (lastHeardNs - lastLateNs > silenceNs) {
-            silenceNs = SILENCE_NS;
+            lastLateNs = lastReceivedNs;
+        } else if (lastReceivedNs - lastLateNs > responseTimeoutNs) {
+            responseTimeoutNs = RESPONSE_TIMEOUT_NS;
         }
         unanswered = 0;
     }
 
     private int read() throws IOException {
-        final ByteBuffer landing = LANDING.get().clear();
-        final int length = channel.read(landing);
+        final ByteBuffer receiveBuffer = RECEIVE_BUFFER.get().clear();
+        final int length = channel.read(receiveBuffer);
         if (length > received.length) {
             received = new byte[BitUtil.findNextPositivePowerOfTwo(length)];
             frame.wrap(received);
         }
         if (length > 0) {
-            landing.get(0, received, 0, length);
+            receiveBuffer.get(0, received, 0, length);
         }
         return length;
     }
@@ -229,8 +229,8 @@ final class DatagramTransport implements Transport {
      * Handles an ICMP "port unreachable". With a cluster, ends the session, because another member will take over. A
      * single server may be about to start, so the datagram is just treated as lost.
      */
-    private void onNobodyThere() {
-        if (hasOthers) {
+    private void onPortUnreachable() {
+        if (hasOtherMembers) {
             loss = "the leader has stopped";
         }
     }

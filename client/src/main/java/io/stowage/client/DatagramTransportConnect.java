@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * means that the proof or its result was lost; the client then answers the new challenge.
  */
 final class DatagramTransportConnect implements TransportConnect {
-    private static final int LONGEST_ANSWER = 1 << 10;
+    private static final int MAX_REPLY_LENGTH = 1 << 10;
     private static final int RECEIVE_LIMIT = 64;
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
@@ -47,8 +47,8 @@ final class DatagramTransportConnect implements TransportConnect {
 
     private final SessionContext context;
     private final CommandIdentity identity;
-    private final DatagramDoors doors;
-    private final byte[] bytes = new byte[LONGEST_ANSWER];
+    private final DatagramEndpoints endpoints;
+    private final byte[] bytes = new byte[MAX_REPLY_LENGTH];
     private final ByteBuffer datagram = ByteBuffer.wrap(bytes);
     private final UnsafeBuffer frame = new UnsafeBuffer(bytes);
     private final FrameReader reader = new FrameReader();
@@ -59,7 +59,7 @@ final class DatagramTransportConnect implements TransportConnect {
     private @Nullable DatagramChannel channel;
 
     /** The handshake that is waiting for a challenge. */
-    private Handshake asking;
+    private Handshake requesting;
 
     private ByteBuffer request;
 
@@ -67,7 +67,7 @@ final class DatagramTransportConnect implements TransportConnect {
     private @Nullable Handshake proving;
 
     private long challengedAfterNs;
-    private boolean isFollowerHeard;
+    private boolean hasFollowerReplied;
     private long pauseNs = FIRST_PAUSE_NS;
     private long repeatNs;
 
@@ -84,9 +84,9 @@ final class DatagramTransportConnect implements TransportConnect {
         // Handshake replies are authenticated only by their correlation id. Randomise it, so that an off-path attacker
         // cannot forge a refusal.
         identity.skip(RANDOM.nextInt(Integer.MAX_VALUE));
-        doors = new DatagramDoors(context.channel());
-        asking = new Handshake(context, identity);
-        request = requestOf(asking);
+        endpoints = new DatagramEndpoints(context.channel());
+        requesting = new Handshake(context, identity);
+        request = requestOf(requesting);
         stateSinceNs = context.nanoClock().nanoTime();
         repeatNs = stateSinceNs;
     }
@@ -107,10 +107,10 @@ final class DatagramTransportConnect implements TransportConnect {
             if (transport != null) {
                 return transport;
             }
-            ask(open, nowNs);
-            if (deadline.isOverAt(nowNs)) {
+            sendRequests(open, nowNs);
+            if (deadline.isExpiredAt(nowNs)) {
                 throw new StowageException("no session on " + context.channel() + " " + deadline.text() + " (" + state
-                        + "): " + deadline.cause(stateSinceNs, suspectedCause()) + doors.troubleText());
+                        + "): " + deadline.cause(stateSinceNs, suspectedCause()) + endpoints.sendErrorText());
             }
             return null;
         } catch (final IOException e) {
@@ -139,17 +139,17 @@ final class DatagramTransportConnect implements TransportConnect {
         return open;
     }
 
-    private void ask(final DatagramChannel open, final long nowNs) {
+    private void sendRequests(final DatagramChannel open, final long nowNs) {
         if (nowNs - repeatNs >= 0) {
             repeatNs = nowNs + pauseNs;
             pauseNs = Math.min(pauseNs * 2, LONGEST_PAUSE_NS);
-            doors.askAll();
+            endpoints.scheduleRequests();
         }
-        if (doors.send(open, request) && state == ConnectState.SEND_CONNECT_REQUEST) {
+        if (endpoints.send(open, request) && state == ConnectState.SEND_CONNECT_REQUEST) {
             advance(ConnectState.AWAIT_CHALLENGE);
         }
-        if (state == ConnectState.SEND_CONNECT_REQUEST && doors.areAllInTrouble()) {
-            throw cannotSend(doors.troubleText());
+        if (state == ConnectState.SEND_CONNECT_REQUEST && endpoints.haveAllFailed()) {
+            throw cannotSend(endpoints.sendErrorText());
         }
     }
 
@@ -159,44 +159,44 @@ final class DatagramTransportConnect implements TransportConnect {
                 return null;
             }
             final int length = datagram.position();
-            if (!doors.isAsked(from) || !reader.wrap(frame, 0, length)) {
+            if (!endpoints.wasSentTo(from) || !reader.wrap(frame, 0, length)) {
                 continue;
             }
             final Handshake proved = proving;
-            if (hears(asking, length) == Handshake.Heard.CHALLENGE) {
+            if (deliverTo(requesting, length) == Handshake.Received.CHALLENGE) {
                 prove(open, from);
             } else if (proved != null
                     // A repeated challenge must not replace the nonce that was proved.
                     && reader.templateId() != ChallengeDecoder.TEMPLATE_ID
-                    && hears(proved, length) == Handshake.Heard.OPEN) {
+                    && deliverTo(proved, length) == Handshake.Received.OPEN) {
                 open.connect(from);
                 final long roundTripNs =
                         Math.min(challengedAfterNs, context.nanoClock().nanoTime() - stateSinceNs);
                 state = ConnectState.DONE;
-                return new DatagramTransport(context, identity, open, proved, roundTripNs, doors.count() > 1);
+                return new DatagramTransport(context, identity, open, proved, roundTripNs, endpoints.count() > 1);
             }
         }
         return null;
     }
 
     /** Passes the received frame to a handshake. Throws if it is a refusal other than {@code NOT_LEADER}. */
-    private Handshake.Heard hears(final Handshake handshake, final int length) {
-        final Handshake.Heard heard = handshake.onFrame(frame, 0, length);
+    private Handshake.Received deliverTo(final Handshake handshake, final int length) {
+        final Handshake.Received outcome = handshake.onFrame(frame, 0, length);
         final StowageException refusal = handshake.refusal();
-        if (heard == Handshake.Heard.REFUSED && refusal != null) {
+        if (outcome == Handshake.Received.REFUSED && refusal != null) {
             if (refusal.result() != ResultCode.NOT_LEADER) {
                 throw refusal;
             }
-            isFollowerHeard = true;
+            hasFollowerReplied = true;
         }
-        return heard;
+        return outcome;
     }
 
     private void prove(final DatagramChannel open, final InetSocketAddress challenger) throws IOException {
-        open.send(copyOf(asking, asking.encodeChallengeResponse(), PROOF_LENGTH), challenger);
-        proving = asking;
-        asking = new Handshake(context, identity);
-        request = requestOf(asking);
+        open.send(copyOf(requesting, requesting.encodeChallengeResponse(), PROOF_LENGTH), challenger);
+        proving = requesting;
+        requesting = new Handshake(context, identity);
+        request = requestOf(requesting);
         final long nowNs = context.nanoClock().nanoTime();
         repeatNs = nowNs + pauseNs;
         if (state == ConnectState.AWAIT_CHALLENGE) {
@@ -217,11 +217,11 @@ final class DatagramTransportConnect implements TransportConnect {
                     + " for packet loss";
         }
         if (state == ConnectState.SEND_CONNECT_REQUEST) {
-            return doors.awaitsNameService()
+            return endpoints.awaitsNameService()
                     ? "DNS lookup timed out; check the host name, or use an IP address"
                     : Deadline.BUSY;
         }
-        return isFollowerHeard
+        return hasFollowerReplied
                 ? "a member answered, but no leader did; check that a majority of the members is running and"
                         + " that the channel lists all of them"
                 : "no response to the request; check that the server is running, its server.datagram-port, and"

@@ -7,43 +7,43 @@ import org.agrona.concurrent.NanoClock;
  * the session.
  *
  * @param atNs the expiry time, on the context's clock.
- * @param givenNs the configured timeout.
+ * @param timeoutNs the configured timeout.
  * @param isPerStep whether the timeout restarts with each step. Used when no caller is blocked, because restarting the
  *     attempt would only discard its progress.
  */
-record Deadline(long atNs, long givenNs, boolean isPerStep) {
+record Deadline(long atNs, long timeoutNs, boolean isPerStep) {
     /** The cause reported for a timeout in a step that involves only the local machine. */
     static final String BUSY = "this machine is too busy; allow more time";
 
     /**
      * A step that started with less than the timeout divided by this number is not reported as the cause of a timeout.
      */
-    private static final int FAIR_PART = 10;
+    private static final int MIN_STEP_DIVISOR = 10;
 
-    static Deadline after(final SessionContext context, final long givenNs) {
-        return new Deadline(context.nanoClock().nanoTime() + givenNs, givenNs, false);
+    static Deadline after(final SessionContext context, final long timeoutNs) {
+        return new Deadline(context.nanoClock().nanoTime() + timeoutNs, timeoutNs, false);
     }
 
-    static Deadline perStep(final SessionContext context, final long givenNs) {
-        return new Deadline(context.nanoClock().nanoTime() + givenNs, givenNs, true);
+    static Deadline perStep(final SessionContext context, final long timeoutNs) {
+        return new Deadline(context.nanoClock().nanoTime() + timeoutNs, timeoutNs, true);
     }
 
     /** Returns the deadline for a step that starts now: a fresh one if the timeout is per step, otherwise this one. */
     Deadline ofStep(final long nowNs) {
-        return isPerStep ? new Deadline(nowNs + givenNs, givenNs, true) : this;
+        return isPerStep ? new Deadline(nowNs + timeoutNs, timeoutNs, true) : this;
     }
 
-    boolean isOver(final NanoClock clock) {
-        return isOverAt(clock.nanoTime());
+    boolean isExpired(final NanoClock clock) {
+        return isExpiredAt(clock.nanoTime());
     }
 
-    boolean isOverAt(final long nowNs) {
+    boolean isExpiredAt(final long nowNs) {
         return nowNs - atNs >= 0;
     }
 
     /** Returns whether less than a tenth of the timeout was left at the given time. */
     boolean isNearAt(final long beganNs) {
-        return atNs - beganNs < givenNs / FAIR_PART;
+        return atNs - beganNs < timeoutNs / MIN_STEP_DIVISOR;
     }
 
     /**
@@ -62,6 +62,6 @@ record Deadline(long atNs, long givenNs, boolean isPerStep) {
 
     /** Formats the timeout for a message, as in {@code within 10000 ms}. */
     String text() {
-        return "within " + givenNs / 1_000_000 + " ms";
+        return "within " + timeoutNs / 1_000_000 + " ms";
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class DirectTransport implements Transport {
     private static final int FRAGMENT_LIMIT = 16;
     private static final int STANDALONE = -1;
-    private static final ControlledFragmentHandler NOBODY =
+    private static final ControlledFragmentHandler NO_HANDLER =
             (buffer, offset, length, header) -> ControlledFragmentHandler.Action.ABORT;
 
     private final SessionContext context;
@@ -46,7 +46,7 @@ final class DirectTransport implements Transport {
     private final SessionKeepAliveEncoder keepAlive = new SessionKeepAliveEncoder();
     private final SessionCloseEncoder sessionClose = new SessionCloseEncoder();
 
-    private ControlledFragmentHandler frames = NOBODY;
+    private ControlledFragmentHandler frames = NO_HANDLER;
     private @Nullable String loss;
 
     /**
@@ -130,9 +130,9 @@ final class DirectTransport implements Transport {
 
     @Override
     public void probe(final long nowNs) {
-        if (restartProbe.takeTurn(nowNs)) {
+        if (restartProbe.tryStartProbe(nowNs)) {
             send(connectRequest, 0, connectRequest.capacity());
-            context.leaveReplacedDriver();
+            context.closeAeronIfDriverReplaced();
         }
     }
 
@@ -174,8 +174,8 @@ final class DirectTransport implements Transport {
     private ControlledFragmentHandler.Action onFragment(
             final DirectBuffer frame, final int offset, final int length, final Header header) {
         if (header.sessionId() == replyImageId) {
-            restartProbe.onHeard();
-        } else if (handshake.onFrame(frame, offset, length) != Handshake.Heard.NOTHING) {
+            restartProbe.onReceived();
+        } else if (handshake.onFrame(frame, offset, length) != Handshake.Received.NOTHING) {
             // Release the server's slot for the handshake that the probe started.
             end(handshake.sessionId());
             loss = "the server does not know this session: it restarted, or timed the session out";

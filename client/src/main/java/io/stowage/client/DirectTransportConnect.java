@@ -27,7 +27,7 @@ final class DirectTransportConnect implements TransportConnect {
      * The initial delay before the connect request is resent. A request is lost if the server restarts before answering
      * it.
      */
-    private static final long FIRST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long FIRST_RETRY_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SessionContext context;
     private final CommandIdentity identity;
@@ -45,9 +45,9 @@ final class DirectTransportConnect implements TransportConnect {
     private @Nullable Subscription subscription;
     private @Nullable ExclusivePublication publication;
     private String responseChannel = "";
-    private boolean isAsked;
-    private long patienceNs = FIRST_PATIENCE_NS;
-    private long askedNs;
+    private boolean isRequested;
+    private long retryDelayNs = FIRST_RETRY_DELAY_NS;
+    private long requestedNs;
     private int replyImageId;
 
     DirectTransportConnect(final SessionContext context, final CommandIdentity identity, final Deadline deadline) {
@@ -82,7 +82,7 @@ final class DirectTransportConnect implements TransportConnect {
             }
         } catch (final AeronException failure) {
             throw fail(new StowageException("Aeron refused the session on " + context.channel() + ": "
-                    + OwnAeron.text(failure) + "; check the channel"));
+                    + OwnedAeronClient.text(failure) + "; check the channel"));
         }
         final StowageException refused = handshake.refusal();
         if (refused != null) {
@@ -92,7 +92,7 @@ final class DirectTransportConnect implements TransportConnect {
             return new DirectTransport(
                     context, identity, publication, subscription, handshake, connectRequest(), replyImageId);
         }
-        if (deadline.isOverAt(nowNs)) {
+        if (deadline.isExpiredAt(nowNs)) {
             throw fail(new StowageException(timeoutText()));
         }
         return null;
@@ -102,7 +102,7 @@ final class DirectTransportConnect implements TransportConnect {
     public void close() {
         if (state != ConnectState.DONE && state != ConnectState.FAILED) {
             release();
-            become(ConnectState.FAILED);
+            transitionTo(ConnectState.FAILED);
         }
     }
 
@@ -110,7 +110,7 @@ final class DirectTransportConnect implements TransportConnect {
         final String channel = Lookup.poll(responses);
         if (channel != null) {
             subscriptionId = context.aeron().asyncAddSubscription(channel, responseStreamId);
-            become(ConnectState.AWAIT_SUBSCRIPTION);
+            transitionTo(ConnectState.AWAIT_SUBSCRIPTION);
         }
     }
 
@@ -127,14 +127,14 @@ final class DirectTransportConnect implements TransportConnect {
                     : found.tryResolveChannelEndpointPort();
             if (resolved != null) {
                 responseChannel = resolved;
-                become(ConnectState.ADD_PUBLICATION);
+                transitionTo(ConnectState.ADD_PUBLICATION);
             }
         }
     }
 
     private void addPublication() {
         publicationId = context.aeron().asyncAddExclusivePublication(context.channel(), context.streamId());
-        become(ConnectState.AWAIT_PUBLICATION);
+        transitionTo(ConnectState.AWAIT_PUBLICATION);
     }
 
     private void awaitPublication() {
@@ -144,18 +144,18 @@ final class DirectTransportConnect implements TransportConnect {
             publication = found;
         }
         if (found != null && found.isConnected()) {
-            become(ConnectState.SEND_CONNECT_REQUEST);
+            transitionTo(ConnectState.SEND_CONNECT_REQUEST);
         }
     }
 
     private void sendConnectRequest() {
-        final int length = isAsked
+        final int length = isRequested
                 ? handshake.encodeConnectRequestAgain(responseStreamId, responseChannel)
                 : handshake.encodeConnectRequest(responseStreamId, responseChannel);
-        isAsked = true;
+        isRequested = true;
         if (offer(length)) {
-            askedNs = context.nanoClock().nanoTime();
-            become(ConnectState.AWAIT_CHALLENGE);
+            requestedNs = context.nanoClock().nanoTime();
+            transitionTo(ConnectState.AWAIT_CHALLENGE);
         }
     }
 
@@ -167,7 +167,7 @@ final class DirectTransportConnect implements TransportConnect {
 
     private void sendChallengeResponse() {
         if (offer(handshake.encodeChallengeResponse())) {
-            become(ConnectState.AWAIT_SESSION_EVENT);
+            transitionTo(ConnectState.AWAIT_SESSION_EVENT);
         }
     }
 
@@ -183,9 +183,9 @@ final class DirectTransportConnect implements TransportConnect {
             in.controlledPoll(assembler, 1);
         }
         final boolean isWaiting = state == ConnectState.AWAIT_CHALLENGE || state == ConnectState.AWAIT_SESSION_EVENT;
-        if (isWaiting && context.nanoClock().nanoTime() - askedNs >= patienceNs) {
-            patienceNs *= 2;
-            become(ConnectState.SEND_CONNECT_REQUEST);
+        if (isWaiting && context.nanoClock().nanoTime() - requestedNs >= retryDelayNs) {
+            retryDelayNs *= 2;
+            transitionTo(ConnectState.SEND_CONNECT_REQUEST);
         }
     }
 
@@ -194,12 +194,12 @@ final class DirectTransportConnect implements TransportConnect {
         switch (handshake.onFrame(frame, offset, length)) {
             case CHALLENGE -> {
                 if (state == ConnectState.AWAIT_CHALLENGE) {
-                    become(ConnectState.SEND_CHALLENGE_RESPONSE);
+                    transitionTo(ConnectState.SEND_CHALLENGE_RESPONSE);
                 }
             }
             case OPEN -> {
                 replyImageId = header.sessionId();
-                become(ConnectState.DONE);
+                transitionTo(ConnectState.DONE);
             }
             case NOTHING, REFUSED -> {}
         }
@@ -208,7 +208,7 @@ final class DirectTransportConnect implements TransportConnect {
 
     private StowageException fail(final StowageException failure) {
         release();
-        become(ConnectState.FAILED);
+        transitionTo(ConnectState.FAILED);
         return failure;
     }
 
@@ -241,7 +241,7 @@ final class DirectTransportConnect implements TransportConnect {
                 + deadline.cause(furthestSinceNs, what);
     }
 
-    private void become(final ConnectState next) {
+    private void transitionTo(final ConnectState next) {
         state = next;
         if (next.code() > furthest.code()) {
             furthest = next;

@@ -539,25 +539,25 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         /**
          * Sets the listener for replies and events. Required.
          *
-         * @param told the listener, which is called from {@link ExtentManagerClient#poll()}.
+         * @param value the listener, which is called from {@link ExtentManagerClient#poll()}.
          * @return this context.
          */
-        public Context listener(final ExtentListener told) {
-            listener = told;
+        public Context listener(final ExtentListener value) {
+            listener = value;
             return this;
         }
 
         private ExtentLedger ledger() {
-            final ExtentLedger told = ledger;
-            return told == null ? new ExtentLedger(expectedRows) : told;
+            final ExtentLedger value = ledger;
+            return value == null ? new ExtentLedger(expectedRows) : value;
         }
 
         private ExtentListener listener() {
-            final ExtentListener told = listener;
-            if (told == null) {
+            final ExtentListener value = listener;
+            if (value == null) {
                 throw new StowageException("the context has no listener; call listener(...) to receive the replies");
             }
-            return told;
+            return value;
         }
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Handshake {
     /** What a received frame means for the handshake. */
-    enum Heard {
+    enum Received {
         /** The frame is not a reply to the current connect request. */
         NOTHING,
         /** The server sent a challenge, which the client must answer with its proof. */
@@ -48,7 +48,7 @@ final class Handshake {
     private long sessionId;
     private int schemaVersion;
     private int leaderMember = -1;
-    private String leaderDoor = "";
+    private String leaderEndpoint = "";
     private int maxCommandLength = Integer.MAX_VALUE;
     private @Nullable StowageException refusal;
 
@@ -91,8 +91,8 @@ final class Handshake {
      * Returns the leader's TLS endpoint (host:port) to which a follower redirected the client, or an empty string if it
      * gave none.
      */
-    String leaderDoor() {
-        return leaderDoor;
+    String leaderEndpoint() {
+        return leaderEndpoint;
     }
 
     /** Returns a copy of the nonce of the last challenge received. */
@@ -147,20 +147,20 @@ final class Handshake {
     }
 
     /** Classifies a received frame, and stores the fields that the next handshake step needs. */
-    Heard onFrame(final DirectBuffer frame, final int offset, final int length) {
+    Received onFrame(final DirectBuffer frame, final int offset, final int length) {
         if (!reader.wrap(frame, offset, length)) {
-            return Heard.NOTHING;
+            return Received.NOTHING;
         }
         return switch (reader.templateId()) {
             case ChallengeDecoder.TEMPLATE_ID -> {
                 challenge.wrapAndApplyHeader(frame, offset, reader.header());
-                yield challenge.correlationId() == correlationId ? onChallenge() : Heard.NOTHING;
+                yield challenge.correlationId() == correlationId ? onChallenge() : Received.NOTHING;
             }
             case SessionEventDecoder.TEMPLATE_ID -> {
                 sessionEvent.wrapAndApplyHeader(frame, offset, reader.header());
-                yield sessionEvent.correlationId() == correlationId ? onSessionEvent() : Heard.NOTHING;
+                yield sessionEvent.correlationId() == correlationId ? onSessionEvent() : Received.NOTHING;
             }
-            default -> Heard.NOTHING;
+            default -> Received.NOTHING;
         };
     }
 
@@ -178,13 +178,13 @@ final class Handshake {
         return isChallenge;
     }
 
-    private Heard onChallenge() {
+    private Received onChallenge() {
         sessionId = challenge.sessionId();
         challenge.getNonce(nonce, 0, nonce.length);
-        return Heard.CHALLENGE;
+        return Received.CHALLENGE;
     }
 
-    private Heard onSessionEvent() {
+    private Received onSessionEvent() {
         final int serverVersion = (int) sessionEvent.protocolVersion();
         final long serverHigh = sessionEvent.clusterHigh();
         final long serverLow = sessionEvent.clusterLow();
@@ -195,10 +195,10 @@ final class Handshake {
         leaderMember = sessionEvent.leaderMember();
         if (result != ResultCode.OK) {
             final String detail = sessionEvent.detail();
-            leaderDoor = result == ResultCode.NOT_LEADER ? detail : "";
+            leaderEndpoint = result == ResultCode.NOT_LEADER ? detail : "";
             final String text = detail.isEmpty() ? ResultText.of(result, reason, 0, 0) : detail;
             refusal = new StowageException("the server refused the session: " + text, result, reason);
-            return Heard.REFUSED;
+            return Received.REFUSED;
         }
         if (!Protocol.isCompatible(serverVersion)) {
             refusal = new StowageException(
@@ -206,7 +206,7 @@ final class Handshake {
                             + versionText(Protocol.VERSION) + "; use builds of the same major version",
                     ResultCode.CONFLICT,
                     Reason.PROTOCOL_VERSION);
-            return Heard.REFUSED;
+            return Received.REFUSED;
         }
         if (!identity.knowsCluster()) {
             identity.cluster(serverHigh, serverLow);
@@ -214,7 +214,7 @@ final class Handshake {
         sessionId = opened;
         schemaVersion = reader.header().version();
         maxCommandLength = longest == 0 ? Integer.MAX_VALUE : (int) Math.min(longest, Integer.MAX_VALUE);
-        return Heard.OPEN;
+        return Received.OPEN;
     }
 
     private static String versionText(final int version) {

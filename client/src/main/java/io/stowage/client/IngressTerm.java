@@ -9,13 +9,13 @@ import io.stowage.codecs.Role;
  * are thousands, therefore get short terms, just long enough for a keepalive that reports on 1,600 peers.
  */
 final class IngressTerm {
-    private static final String OF_REPORTS = "8m";
-    private static final String OF_KEEPALIVES = "128k";
+    private static final String REPORT_TERM_LENGTH = "8m";
+    private static final String KEEPALIVE_TERM_LENGTH = "128k";
 
     private IngressTerm() {}
 
     /** Returns the ingress channel for a role, without an endpoint. */
     static String channelFor(final Role role) {
-        return "aeron:udp?term-length=" + (role == Role.CHUNK ? OF_KEEPALIVES : OF_REPORTS);
+        return "aeron:udp?term-length=" + (role == Role.CHUNK ? KEEPALIVE_TERM_LENGTH : REPORT_TERM_LENGTH);
     }
 }

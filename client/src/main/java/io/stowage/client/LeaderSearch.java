@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * overload a cluster that is merely slow.
  */
 final class LeaderSearch implements AutoCloseable {
-    private static final long FIRST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long FIRST_ATTEMPT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** AeronCluster's error text when a member disconnects before the connect request could be sent. */
     private static final String LOST_CONNECTION = "unexpected loss of connection";
@@ -35,10 +35,10 @@ final class LeaderSearch implements AutoCloseable {
     private final String responseChannel;
     private final Deadline deadline;
     private final long beganNs;
-    private final int firstAlone = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2);
+    private final int firstMemberIndex = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2);
     private final Set<String> unreachable = new LinkedHashSet<>();
-    private long patienceNs = FIRST_PATIENCE_NS;
-    private int alone;
+    private long attemptTimeoutNs = FIRST_ATTEMPT_TIMEOUT_NS;
+    private int singleMemberAttempts;
     private int requestsBefore;
     private AeronCluster.Context attemptContext;
     private AeronCluster.AsyncConnect attempt;
@@ -76,7 +76,7 @@ final class LeaderSearch implements AutoCloseable {
                 .isIngressExclusive(true)
                 .egressChannel(responseChannel)
                 .egressStreamId(context.nextResponseStreamId())
-                .messageTimeoutNs(patience(deadline.atNs() - nowNs))
+                .messageTimeoutNs(nextTimeoutNs(deadline.atNs() - nowNs))
                 .credentialsSupplier(credentials)
                 .controlledEgressListener(egress)
                 .errorHandler(context.errorHandler());
@@ -93,30 +93,30 @@ final class LeaderSearch implements AutoCloseable {
         } catch (final TimeoutException late) {
             noteUnreachable(late);
         } catch (final ClusterException gone) {
-            if (!OwnAeron.text(gone).contains(LOST_CONNECTION)) {
+            if (!OwnedAeronClient.text(gone).contains(LOST_CONNECTION)) {
                 throw gone;
             }
         }
-        askAgain(timeoutText());
+        retry(timeoutText());
         return null;
     }
 
     /** Starts a new attempt, or throws with the given message if the overall deadline has passed. */
-    void askAgain(final String otherwise) {
+    void retry(final String timeoutMessage) {
         final long nowNs = context.nanoClock().nanoTime();
         if (deadline.atNs() - nowNs <= 0) {
             throw new StowageException(
-                    otherwise + (unreachable.isEmpty() ? "" : " (" + String.join("; ", unreachable) + ')'));
+                    timeoutMessage + (unreachable.isEmpty() ? "" : " (" + String.join("; ", unreachable) + ')'));
         }
         close();
-        patienceNs = Math.min(patienceNs + patienceNs / 2, context.connectTimeoutNs());
-        attemptContext = newAttemptContext(endpointsToAsk(), nowNs);
+        attemptTimeoutNs = Math.min(attemptTimeoutNs + attemptTimeoutNs / 2, context.connectTimeoutNs());
+        attemptContext = newAttemptContext(nextEndpoints(), nowNs);
         attempt = AeronCluster.asyncConnect(attemptContext);
     }
 
     /** Returns whether the overall deadline has passed. */
-    boolean isOver() {
-        return deadline.isOver(context.nanoClock());
+    boolean isExpired() {
+        return deadline.isExpired(context.nanoClock());
     }
 
     /** Returns the progress of the current attempt. */
@@ -137,7 +137,7 @@ final class LeaderSearch implements AutoCloseable {
      * Raises the open session's timeout for finding a new leader to at least the connect timeout, so that a repeated
      * election does not end the session.
      */
-    void waitPatientlyForLeaders() {
+    void extendNewLeaderTimeout() {
         final long timeoutNs = Math.max(attemptContext.newLeaderTimeoutNs(), context.connectTimeoutNs());
         attemptContext.newLeaderTimeoutNs(timeoutNs).messageTimeoutNs(timeoutNs);
     }
@@ -172,18 +172,18 @@ final class LeaderSearch implements AutoCloseable {
      * Returns the endpoints for the next attempt: all members if the last attempt reached none, otherwise the next
      * single member in turn. With the full list, the same member would be reached first again.
      */
-    private String endpointsToAsk() {
+    private String nextEndpoints() {
         final boolean isReached = credentials.requests() > requestsBefore;
         requestsBefore = credentials.requests();
-        return isReached ? members.ingressEndpoint(firstAlone + alone++) : members.ingressEndpoints();
+        return isReached ? members.ingressEndpoint(firstMemberIndex + singleMemberAttempts++) : members.ingressEndpoints();
     }
 
     /**
      * Returns the timeout of the next attempt. The last attempt gets all the remaining time, so that none is too short
      * to succeed. The result is positive, because Aeron throws otherwise.
      */
-    private long patience(final long leftNs) {
-        return leftNs < 2 * patienceNs ? Math.max(1, leftNs) : patienceNs;
+    private long nextTimeoutNs(final long leftNs) {
+        return leftNs < 2 * attemptTimeoutNs ? Math.max(1, leftNs) : attemptTimeoutNs;
     }
 
     private String noLeaderText() {

@@ -32,11 +32,11 @@ final class Lookup {
             new SynchronousQueue<>(),
             Thread.ofPlatform().daemon().name("stowage-lookup").factory());
 
-    private static final Map<String, Question<String>> RESPONSE_CHANNELS = new ConcurrentHashMap<>();
+    private static final Map<String, SharedLookup<String>> RESPONSE_CHANNELS = new ConcurrentHashMap<>();
 
-    private record Question<T>(Future<T> answer, long askedNs) {
+    private record SharedLookup<T>(Future<T> result, long startedNs) {
         boolean isCurrent() {
-            return !answer.isDone() || System.nanoTime() - askedNs < FRESH_NS;
+            return !result.isDone() || System.nanoTime() - startedNs < FRESH_NS;
         }
     }
 
@@ -46,7 +46,7 @@ final class Lookup {
      * Determines, in the background, the local channel on which to receive replies from the server at {@code channel}.
      */
     static Future<String> responseChannel(final String channel) {
-        return ask(RESPONSE_CHANNELS, channel, () -> ResponseChannel.forIngress(channel));
+        return startOrJoin(RESPONSE_CHANNELS, channel, () -> ResponseChannel.forIngress(channel));
     }
 
     /**
@@ -72,25 +72,25 @@ final class Lookup {
      *
      * @throws StowageException if the look-up failed.
      */
-    static <T> @Nullable T poll(final Future<T> answer) {
-        return switch (answer.state()) {
+    static <T> @Nullable T poll(final Future<T> result) {
+        return switch (result.state()) {
             case RUNNING -> null;
-            case SUCCESS -> answer.resultNow();
+            case SUCCESS -> result.resultNow();
             case FAILED, CANCELLED ->
-                throw answer.exceptionNow() instanceof final StowageException told
-                        ? told
-                        : new StowageException("DNS lookup failed: " + answer.exceptionNow());
+                throw result.exceptionNow() instanceof final StowageException failure
+                        ? failure
+                        : new StowageException("DNS lookup failed: " + result.exceptionNow());
         };
     }
 
-    private static <K, T> Future<T> ask(final Map<K, Question<T>> questions, final K key, final Supplier<T> question) {
-        return questions
+    private static <K, T> Future<T> startOrJoin(final Map<K, SharedLookup<T>> lookups, final K key, final Supplier<T> lookup) {
+        return lookups
                 .compute(
                         key,
                         (same, last) -> last != null && last.isCurrent()
                                 ? last
-                                : new Question<>(CompletableFuture.supplyAsync(question, THREADS), System.nanoTime()))
-                .answer();
+                                : new SharedLookup<>(CompletableFuture.supplyAsync(lookup, THREADS), System.nanoTime()))
+                .result();
     }
 
     static boolean isAddress(final String host) {

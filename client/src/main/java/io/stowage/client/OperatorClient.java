@@ -42,7 +42,7 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
         this.listener = listener;
         link = new SessionLink(session, identity, new LinkListener(), deadline);
         replies = new OperatorReplies(listener);
-        pending = new PendingCommands(ClusterMembers.isMeantBy(session.channel()), listener);
+        pending = new PendingCommands(ClusterMembers.matches(session.channel()), listener);
     }
 
     /**

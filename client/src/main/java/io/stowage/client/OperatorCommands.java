@@ -184,8 +184,8 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long registerNode(
             final String ip, final String name, final String zone, final String rack, final String brick) {
-        return send(address(
-                registrations.node(buffer, IpAddresses.parse(ip), name(name), name(zone), name(rack), name(brick))));
+        return send(writeHeader(
+                registrations.node(buffer, IpAddresses.parse(ip), checkedName(name), checkedName(zone), checkedName(rack), checkedName(brick))));
     }
 
     /**
@@ -200,9 +200,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     public long moveNode(final int node, final String zone, final String rack, final String brick) {
         return send(begin(new MoveNodeEncoder())
                 .node(node)
-                .zone(name(zone))
-                .rack(name(rack))
-                .brick(name(brick)));
+                .zone(checkedName(zone))
+                .rack(checkedName(rack))
+                .brick(checkedName(brick)));
     }
 
     /**
@@ -213,7 +213,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long renameNode(final int node, final String name) {
-        return send(begin(new RenameNodeEncoder()).node(node).name(name(name)));
+        return send(begin(new RenameNodeEncoder()).node(node).name(checkedName(name)));
     }
 
     /**
@@ -268,7 +268,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
      * Registers a chunk under its previous id, after the server's state was started afresh. Normally the server assigns
      * the ids.
      *
-     * @param had the id by which extent managers know the chunk; 0 for a new chunk.
+     * @param previousId the id by which extent managers know the chunk; 0 for a new chunk.
      * @param ip the node's IP address on the data network.
      * @param capabilities the bit mask of features that the chunk's software supports.
      * @param rawCapacityBytes the raw capacity, which counts against the licence; 0 if not known yet.
@@ -277,17 +277,17 @@ abstract sealed class OperatorCommands permits OperatorClient {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long registerChunk(
-            final int had,
+            final int previousId,
             final String ip,
             final long capabilities,
             final long rawCapacityBytes,
             final int port,
             final String pool) {
-        final RegisterChunkEncoder chunk = address(registrations
-                .chunk(buffer, IpAddresses.parse(ip), port, name(pool))
+        final RegisterChunkEncoder chunk = writeHeader(registrations
+                .chunk(buffer, IpAddresses.parse(ip), port, checkedName(pool))
                 .capabilities(capabilities)
                 .rawCapacityBytes(rawCapacityBytes));
-        header.incarnation(0).sender(had);
+        header.incarnation(0).sender(previousId);
         return send(chunk);
     }
 
@@ -359,7 +359,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long createPool(final String name) {
-        return send(begin(new CreatePoolEncoder()).name(name(name)));
+        return send(begin(new CreatePoolEncoder()).name(checkedName(name)));
     }
 
     /**
@@ -693,10 +693,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
 
     /** Starts encoding a message: zeroes its fields, and writes this operator's header with a new correlation id. */
     private <E extends MessageEncoderFlyweight> E begin(final E message) {
-        return address(Blank.message(message, buffer, messageHeader));
+        return writeHeader(Blank.message(message, buffer, messageHeader));
     }
 
-    private <E extends MessageEncoderFlyweight> E address(final E message) {
+    private <E extends MessageEncoderFlyweight> E writeHeader(final E message) {
         identity.writeTo(header.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH), identity.nextCorrelationId());
         return message;
     }
@@ -712,7 +712,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /** Checks the length of a name, because SBE would only throw an unhelpful index error. */
-    private static String name(final String value) {
+    private static String checkedName(final String value) {
         if (value.getBytes(StandardCharsets.UTF_8).length > Protocol.MAX_NAME_LENGTH) {
             throw new IllegalArgumentException(
                     "the name '" + value + "' is longer than " + Protocol.MAX_NAME_LENGTH + " bytes; shorten it");

@@ -58,7 +58,7 @@ final class OperatorReplies {
     private final HeadroomReplyDecoder headroom = new HeadroomReplyDecoder();
     private final LicenceReplyDecoder licence = new LicenceReplyDecoder();
     private final MemberListReplyDecoder memberList = new MemberListReplyDecoder();
-    private final TroublesReplyDecoder troubles = new TroublesReplyDecoder();
+    private final TroublesReplyDecoder faults = new TroublesReplyDecoder();
     private final ReservationsReplyDecoder reservations = new ReservationsReplyDecoder();
     private final RemovalReplyDecoder removal = new RemovalReplyDecoder();
     private final TopologyChangedDecoder changed = new TopologyChangedDecoder();
@@ -113,21 +113,21 @@ final class OperatorReplies {
         switch (templateId) {
             case CommandReplyDecoder.TEMPLATE_ID -> {
                 command.wrapAndApplyHeader(frame, offset, head);
-                told(correlationId, command.header(), command.expected(), command.found(), 0);
+                notifyReply(correlationId, command.header(), command.expected(), command.found(), 0);
             }
             case RegisterNodeReplyDecoder.TEMPLATE_ID -> {
                 registerNode.wrapAndApplyHeader(frame, offset, head);
-                final ReplyHeaderDecoder of = registerNode.header();
-                told(correlationId, of, registerNode.expected(), registerNode.found(), (int) registerNode.node());
+                final ReplyHeaderDecoder replyHeader = registerNode.header();
+                notifyReply(correlationId, replyHeader, registerNode.expected(), registerNode.found(), (int) registerNode.node());
             }
             case RegisterChunkReplyDecoder.TEMPLATE_ID -> {
                 registerChunk.wrapAndApplyHeader(frame, offset, head);
-                final ReplyHeaderDecoder of = registerChunk.header();
-                told(correlationId, of, registerChunk.expected(), registerChunk.found(), (int) registerChunk.chunk());
+                final ReplyHeaderDecoder replyHeader = registerChunk.header();
+                notifyReply(correlationId, replyHeader, registerChunk.expected(), registerChunk.found(), (int) registerChunk.chunk());
             }
             case PoolReplyDecoder.TEMPLATE_ID -> {
                 pool.wrapAndApplyHeader(frame, offset, head);
-                told(correlationId, pool.header(), pool.expected(), pool.found(), (int) pool.pool());
+                notifyReply(correlationId, pool.header(), pool.expected(), pool.found(), (int) pool.pool());
             }
             case ReserveForAllocationReplyDecoder.TEMPLATE_ID ->
                 listener.onReserved(correlationId, reserved.wrapAndApplyHeader(frame, offset, head));
@@ -157,7 +157,7 @@ final class OperatorReplies {
             case MemberListReplyDecoder.TEMPLATE_ID ->
                 listener.onMemberList(correlationId, memberList.wrapAndApplyHeader(frame, offset, head));
             case TroublesReplyDecoder.TEMPLATE_ID ->
-                listener.onTroubles(correlationId, troubles.wrapAndApplyHeader(frame, offset, head));
+                listener.onTroubles(correlationId, faults.wrapAndApplyHeader(frame, offset, head));
             case HeadroomReplyDecoder.TEMPLATE_ID ->
                 listener.onHeadroom(correlationId, headroom.wrapAndApplyHeader(frame, offset, head));
             case ReservationsReplyDecoder.TEMPLATE_ID ->
@@ -166,17 +166,17 @@ final class OperatorReplies {
                 listener.onRemoval(correlationId, removal.wrapAndApplyHeader(frame, offset, head));
             default -> {
                 header.wrap(frame, offset + MessageHeaderDecoder.ENCODED_LENGTH);
-                told(correlationId, header, 0, 0, 0);
+                notifyReply(correlationId, header, 0, 0, 0);
             }
         }
     }
 
-    private void told(
+    private void notifyReply(
             final long correlationId,
-            final ReplyHeaderDecoder of,
+            final ReplyHeaderDecoder replyHeader,
             final long expected,
             final long found,
             final int id) {
-        listener.onReply(correlationId, of.result(), of.reason(), expected, found, of.position(), id);
+        listener.onReply(correlationId, replyHeader.result(), replyHeader.reason(), expected, found, replyHeader.position(), id);
     }
 }

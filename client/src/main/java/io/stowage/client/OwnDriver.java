@@ -25,11 +25,11 @@ public final class OwnDriver implements AutoCloseable {
      */
     private static final int TERM_BYTES = 8 << 20;
 
-    private final DriverFolder folder;
+    private final EmbeddedDriverDirectory driverDirectory;
     private final MediaDriver driver;
 
-    private OwnDriver(final DriverFolder folder, final MediaDriver driver) {
-        this.folder = folder;
+    private OwnDriver(final EmbeddedDriverDirectory driverDirectory, final MediaDriver driver) {
+        this.driverDirectory = driverDirectory;
         this.driver = driver;
     }
 
@@ -43,24 +43,24 @@ public final class OwnDriver implements AutoCloseable {
      */
     public static OwnDriver launch(final Consumer<MediaDriver.Context> adjust) {
         final Path parent = Path.of(CommonContext.AERON_DIR_PROP_DEFAULT).resolveSibling("");
-        final DriverFolder folder;
+        final EmbeddedDriverDirectory driverDirectory;
         try {
-            folder = DriverFolder.claim(parent);
+            driverDirectory = EmbeddedDriverDirectory.claim(parent);
         } catch (final IOException e) {
             throw new StowageException("cannot create a media driver directory in " + parent + " (" + e + ")");
         }
         try {
-            final MediaDriver.Context context = small(folder.aeronDirectory());
+            final MediaDriver.Context context = small(driverDirectory.aeronDirectory());
             adjust.accept(context);
-            return new OwnDriver(folder, MediaDriver.launch(context));
+            return new OwnDriver(driverDirectory, MediaDriver.launch(context));
         } catch (final InternalError full) {
             // The JVM throws this when the file system behind a mapped file is full.
-            folder.close();
+            driverDirectory.close();
             throw new StowageException(
                     parent
                             + " has too little free space for a media driver; free some, or enlarge it (in a container: --shm-size)");
         } catch (final RuntimeException | Error e) {
-            folder.close();
+            driverDirectory.close();
             throw e;
         }
     }
@@ -106,6 +106,6 @@ public final class OwnDriver implements AutoCloseable {
     /** Stops the driver and deletes its directory. Idempotent. */
     @Override
     public void close() {
-        CloseHelper.closeAll(driver, folder);
+        CloseHelper.closeAll(driver, driverDirectory);
     }
 }

@@ -17,7 +17,7 @@ final class ResponseChannel {
      * local address that routes to the server.
      */
     static String forIngress(final String ingressChannel) {
-        if (ClusterMembers.isMeantBy(ingressChannel)) {
+        if (ClusterMembers.matches(ingressChannel)) {
             return forCluster(ingressChannel);
         }
         final ChannelUri uri = ChannelUri.parse(ingressChannel);
@@ -36,12 +36,12 @@ final class ResponseChannel {
             throw new StowageException("the channel '" + ingressChannel + "' " + e.getMessage()
                     + "; write it like aeron:udp?endpoint=10.0.0.1:5707");
         }
-        return facing(serverAddress(server.host(), server.port()));
+        return localChannelFor(serverAddress(server.host(), server.port()));
     }
 
     /** Returns whether {@link #forIngress} may block on a DNS look-up. */
     static boolean needsNameService(final String ingressChannel) {
-        if (ClusterMembers.isMeantBy(ingressChannel)) {
+        if (ClusterMembers.matches(ingressChannel)) {
             return ClusterMembers.parse(ingressChannel).members().stream()
                     .anyMatch(member -> Lookup.needsNameService(HostPort.unbracketed(member.host())));
         }
@@ -65,7 +65,7 @@ final class ResponseChannel {
         for (final ClusterMembers.Member member : members) {
             final InetSocketAddress address = AddressCache.shared().socketAddress(member.host(), member.port());
             if (!address.isUnresolved()) {
-                return facing(address);
+                return localChannelFor(address);
             }
         }
         throw new StowageException("no host name of '" + channel + "' can be resolved; check them, or use addresses");
@@ -83,7 +83,7 @@ final class ResponseChannel {
      * Returns a UDP channel on the local address that routes to the server. Connecting a datagram socket sends nothing;
      * it only consults the routing table.
      */
-    private static String facing(final InetSocketAddress server) {
+    private static String localChannelFor(final InetSocketAddress server) {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(server);
             final String address = socket.getLocalAddress().getHostAddress();

@@ -16,32 +16,32 @@ final class RestartProbe {
      */
     static final int MAX_PROBES = 50;
 
-    private int left;
-    private boolean isTimed;
+    private int probesLeft;
+    private boolean isScheduled;
     private long dueNs;
 
     /** Enables probing, because the client has sent a request and expects a reply. */
     void onRequest() {
-        left = MAX_PROBES;
+        probesLeft = MAX_PROBES;
     }
 
     /** Stops probing, because the session's server has sent a frame. */
-    void onHeard() {
-        left = 0;
-        isTimed = false;
+    void onReceived() {
+        probesLeft = 0;
+        isScheduled = false;
     }
 
     /** Returns whether a probe is due now and, if so, counts it as sent. */
-    boolean takeTurn(final long nowNs) {
-        if (left == 0 || (isTimed && nowNs - dueNs < 0)) {
+    boolean tryStartProbe(final long nowNs) {
+        if (probesLeft == 0 || (isScheduled && nowNs - dueNs < 0)) {
             return false;
         }
         dueNs = nowNs + INTERVAL_NS;
-        if (!isTimed) {
-            isTimed = true;
+        if (!isScheduled) {
+            isScheduled = true;
             return false;
         }
-        isTimed = --left > 0;
+        isScheduled = --probesLeft > 0;
         return true;
     }
 }

@@ -38,24 +38,24 @@ public final class RollCall {
     }
 
     /** The probe of one member, and its reply. */
-    private final class Question implements AutoCloseable {
+    private final class Probe implements AutoCloseable {
         private final ClusterMembers.Member member;
         private final long registrationId;
         private final long correlationId = aeron.nextCorrelationId();
         private @Nullable ExclusivePublication publication;
-        private boolean isAsked;
-        private boolean isOver;
+        private boolean isSent;
+        private boolean isDone;
         private int leader = MemberAnswer.NONE;
         private long term = MemberAnswer.NONE;
 
-        private Question(final ClusterMembers.Member member, final String host) {
+        private Probe(final ClusterMembers.Member member, final String host) {
             this.member = member;
             registrationId = aeron.asyncAddExclusivePublication(
                     CHANNEL + host + ':' + member.port(), AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT);
         }
 
         private void ask(final int responseStreamId, final String responseChannel) {
-            if (isAsked || isOver) {
+            if (isSent || isDone) {
                 return;
             }
             try {
@@ -63,10 +63,10 @@ public final class RollCall {
                         publication == null ? aeron.getExclusivePublication(registrationId) : publication;
                 publication = found;
                 if (found != null && found.isConnected()) {
-                    isAsked = found.offer(buffer, 0, encode(responseStreamId, responseChannel)) > 0;
+                    isSent = found.offer(buffer, 0, encode(responseStreamId, responseChannel)) > 0;
                 }
             } catch (final AeronException unknownHost) {
-                isOver = true;
+                isDone = true;
             }
         }
 
@@ -85,7 +85,7 @@ public final class RollCall {
         private void onAnswer(final int leaderMember, final long leadershipTerm) {
             leader = leaderMember;
             term = leadershipTerm;
-            isOver = true;
+            isDone = true;
         }
 
         private MemberAnswer answer() {
@@ -96,7 +96,7 @@ public final class RollCall {
         public void close() {
             if (publication != null) {
                 publication.close();
-            } else if (!isOver) {
+            } else if (!isDone) {
                 aeron.asyncRemovePublication(registrationId);
             }
         }
@@ -123,40 +123,40 @@ public final class RollCall {
                     .ask(ClusterMembers.parse(context.channel()).members(), hosts, deadline);
         } catch (final AeronException failure) {
             throw new StowageException("Aeron cannot query the members of " + session.channel() + ": "
-                    + OwnAeron.text(failure) + "; check hosts, ports and the response channel");
+                    + OwnedAeronClient.text(failure) + "; check hosts, ports and the response channel");
         }
     }
 
     private List<MemberAnswer> ask(
             final List<ClusterMembers.Member> members, final Map<Integer, String> hosts, final Deadline deadline) {
         final int streamId = context.nextResponseStreamId();
-        final List<Question> questions = new ArrayList<>();
+        final List<Probe> probes = new ArrayList<>();
         try (Subscription answers = aeron.addSubscription(context.responseChannel(), streamId)) {
             for (final ClusterMembers.Member member : members) {
                 final String host = hosts.getOrDefault(member.id(), "");
-                questions.add(new Question(member, host.isEmpty() ? member.host() : HostPort.bracketed(host)));
+                probes.add(new Probe(member, host.isEmpty() ? member.host() : HostPort.bracketed(host)));
             }
-            await(questions, answers, deadline);
-            return questions.stream().map(Question::answer).toList();
+            await(probes, answers, deadline);
+            return probes.stream().map(Probe::answer).toList();
         } finally {
-            CloseHelper.closeAll(context.errorHandler(), questions);
+            CloseHelper.closeAll(context.errorHandler(), probes);
         }
     }
 
-    private void await(final List<Question> questions, final Subscription answers, final Deadline deadline) {
+    private void await(final List<Probe> probes, final Subscription answers, final Deadline deadline) {
         final EgressPoller poller = new EgressPoller(answers, FRAGMENT_LIMIT);
         context.idleStrategy().reset();
-        while (!questions.stream().allMatch(question -> question.isOver) && !deadline.isOver(context.nanoClock())) {
+        while (!probes.stream().allMatch(probe -> probe.isDone) && !deadline.isExpired(context.nanoClock())) {
             // Null until the system has chosen a port.
             final String responseChannel = answers.tryResolveChannelEndpointPort();
             if (responseChannel != null) {
-                questions.forEach(question -> question.ask(answers.streamId(), responseChannel));
+                probes.forEach(probe -> probe.ask(answers.streamId(), responseChannel));
             }
             final int work = poller.poll();
             if (poller.isPollComplete()) {
-                questions.stream()
-                        .filter(question -> question.correlationId == poller.correlationId())
-                        .forEach(question -> question.onAnswer(poller.leaderMemberId(), poller.leadershipTermId()));
+                probes.stream()
+                        .filter(probe -> probe.correlationId == poller.correlationId())
+                        .forEach(probe -> probe.onAnswer(poller.leaderMemberId(), poller.leadershipTermId()));
             }
             context.idleStrategy().idle(work + context.pollAeron());
         }

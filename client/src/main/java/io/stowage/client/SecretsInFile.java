@@ -32,11 +32,11 @@ final class SecretsInFile {
     /** The maximum age of cached contents, even if the file's attributes are unchanged. */
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final Map<Path, Reading> READINGS = new ConcurrentHashMap<>();
+    private static final Map<Path, CachedRead> CACHE = new ConcurrentHashMap<>();
 
     private record Version(@Nullable Object inode, FileTime written, long size, Set<PosixFilePermission> mode) {}
 
-    private record Reading(Version version, long atNs, Map<String, List<byte[]>> secrets) {}
+    private record CachedRead(Version version, long atNs, Map<String, List<byte[]>> secrets) {}
 
     private final Path file;
     private Map<String, List<byte[]>> last;
@@ -72,13 +72,13 @@ final class SecretsInFile {
 
     private static Map<String, List<byte[]>> read(final Path file) throws IOException {
         final Version version = settledVersion(file);
-        final Reading shared = READINGS.get(file);
+        final CachedRead shared = CACHE.get(file);
         if (shared != null && shared.version().equals(version) && System.nanoTime() - shared.atNs() < FRESH_NS) {
             return shared.secrets();
         }
         final Map<String, List<byte[]>> secrets = SecretsReader.read(file);
         if (version != null) {
-            READINGS.put(file, new Reading(version, System.nanoTime(), secrets));
+            CACHE.put(file, new CachedRead(version, System.nanoTime(), secrets));
         }
         return secrets;
     }

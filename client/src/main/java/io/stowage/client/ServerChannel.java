@@ -17,7 +17,7 @@ public final class ServerChannel {
      * @return true if it begins with {@code cluster:}.
      */
     public static boolean isCluster(final String channel) {
-        return ClusterMembers.isMeantBy(channel);
+        return ClusterMembers.matches(channel);
     }
 
     /**
@@ -27,7 +27,7 @@ public final class ServerChannel {
      * @return true if it begins with {@code datagram:}.
      */
     public static boolean isDatagram(final String channel) {
-        return DoorChannel.DATAGRAM.isMeantBy(channel);
+        return EndpointChannel.DATAGRAM.matches(channel);
     }
 
     /**
@@ -37,7 +37,7 @@ public final class ServerChannel {
      * @return true if it begins with {@code tls:}.
      */
     public static boolean isTls(final String channel) {
-        return DoorChannel.TLS.isMeantBy(channel);
+        return EndpointChannel.TLS.matches(channel);
     }
 
     /**
@@ -52,11 +52,11 @@ public final class ServerChannel {
             return;
         }
         if (isDatagram(channel)) {
-            DoorChannel.DATAGRAM.parse(channel);
+            EndpointChannel.DATAGRAM.parse(channel);
             return;
         }
         if (isTls(channel)) {
-            DoorChannel.TLS.parse(channel);
+            EndpointChannel.TLS.parse(channel);
             return;
         }
         try {

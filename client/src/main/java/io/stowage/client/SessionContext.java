@@ -41,7 +41,7 @@ public final class SessionContext implements AutoCloseable {
     public static final long MAX_RECONNECT_DELAY_DEFAULT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private @Nullable Aeron aeron;
-    private @Nullable OwnAeron ownAeron;
+    private @Nullable OwnedAeronClient ownedAeron;
     private @Nullable String aeronDirectoryName;
     private boolean embedsDriver;
     private boolean hasLongCommands;
@@ -56,7 +56,7 @@ public final class SessionContext implements AutoCloseable {
     private long clusterHigh;
     private long clusterLow;
     private Supplier<byte[]> secret = () -> new byte[0];
-    private boolean isSecretTold;
+    private boolean hasSecret;
     private @Nullable SecretsInFile secretsFile;
     private @Nullable TlsConnector tls;
     private long connectTimeoutNs = CONNECT_TIMEOUT_DEFAULT_NS;
@@ -176,8 +176,8 @@ public final class SessionContext implements AutoCloseable {
      * @return the configured Aeron channel, or one derived from {@link #channel()}.
      */
     public String responseChannel() {
-        final String told = responseChannel;
-        return told == null ? ResponseChannel.forIngress(channel) : told;
+        final String configured = responseChannel;
+        return configured == null ? ResponseChannel.forIngress(channel) : configured;
     }
 
     /** Determines the response channel without blocking. Deriving it may need a DNS look-up of the server. */
@@ -285,7 +285,7 @@ public final class SessionContext implements AutoCloseable {
      */
     public SessionContext secret(final byte[] bytes) {
         final byte[] copy = bytes.clone();
-        isSecretTold = copy.length > 0;
+        hasSecret = copy.length > 0;
         secretsFile = null;
         secret = () -> copy;
         return this;
@@ -299,7 +299,7 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext secretSupplier(final Supplier<byte[]> value) {
-        isSecretTold = true;
+        hasSecret = true;
         secretsFile = null;
         secret = value;
         return this;
@@ -509,9 +509,9 @@ public final class SessionContext implements AutoCloseable {
                 throw new StowageException("only chunks may use " + channel + "; others need an Aeron channel");
             }
             // Start resolving the names now, so that the first poll can already send a request.
-            DoorChannel.DATAGRAM.parse(channel).forEach(Lookup::prefetch);
+            EndpointChannel.DATAGRAM.parse(channel).forEach(Lookup::prefetch);
         } else if (ServerChannel.isTls(channel)) {
-            DoorChannel.TLS.parse(channel).forEach(Lookup::prefetch);
+            EndpointChannel.TLS.parse(channel).forEach(Lookup::prefetch);
         } else if (aeron == null) {
             makeAeron(deadline);
         }
@@ -546,25 +546,25 @@ public final class SessionContext implements AutoCloseable {
      * @throws StowageException if no media driver is running, or the closed client was supplied by the application.
      */
     void renewAeron() {
-        leaveReplacedDriver();
+        closeAeronIfDriverReplaced();
         if (!isAeronClosed()) {
             return;
         }
-        if (ownAeron == null) {
+        if (ownedAeron == null) {
             throw new StowageException(closedAeronText());
         }
         connectAeron(Deadline.after(this, 0));
     }
 
     private void connectAeron(final Deadline deadline) {
-        ownAeron = OwnAeron.connect(this, aeronDirectoryName, deadline);
-        aeron = ownAeron.aeron();
+        ownedAeron = OwnedAeronClient.connect(this, aeronDirectoryName, deadline);
+        aeron = ownedAeron.aeron();
     }
 
     /** Closes the SDK's own Aeron client if its external media driver has restarted. Accesses the file system. */
-    void leaveReplacedDriver() {
-        if (ownAeron != null && driver == null) {
-            ownAeron.leaveReplacedDriver();
+    void closeAeronIfDriverReplaced() {
+        if (ownedAeron != null && driver == null) {
+            ownedAeron.closeIfDriverReplaced();
         }
     }
 
@@ -574,8 +574,8 @@ public final class SessionContext implements AutoCloseable {
 
     /** Returns why the Aeron client is closed, with the remedy if the SDK cannot replace it. */
     String closedAeronText() {
-        return ownAeron != null
-                ? ownAeron.closedText()
+        return ownedAeron != null
+                ? ownedAeron.closedText()
                 : "the Aeron client supplied by the application (SessionContext.aeron) is closed, and the SDK"
                         + " replaces only clients that it created; close this client, and reconnect with an open Aeron";
     }
@@ -583,7 +583,7 @@ public final class SessionContext implements AutoCloseable {
     /** Closes the Aeron client and the media driver, if this context created them. Idempotent. */
     @Override
     public void close() {
-        CloseHelper.closeAll(errorHandler, ownAeron != null ? aeron : null, driver);
+        CloseHelper.closeAll(errorHandler, ownedAeron != null ? aeron : null, driver);
     }
 
     CommandIdentity newIdentity() {
@@ -613,12 +613,12 @@ public final class SessionContext implements AutoCloseable {
                 + "\n    responseChannel=" + (responseChannel == null ? "derived" : responseChannel)
                 + "\n    aeronDirectoryName="
                 + (aeronDirectoryName == null ? CommonContext.getAeronDirectoryName() : aeronDirectoryName)
-                + "\n    ownsAeron=" + (ownAeron != null)
+                + "\n    ownsAeron=" + (ownedAeron != null)
                 + "\n    role=" + role
                 + "\n    senderId=" + senderId
                 + "\n    incarnation=" + incarnation
                 + "\n    clusterId=" + clusterId()
-                + "\n    hasSecret=" + isSecretTold
+                + "\n    hasSecret=" + hasSecret
                 + "\n    connectTimeoutNs=" + connectTimeoutNs
                 + "\n    keepAliveIntervalNs=" + keepAliveIntervalNs
                 + "\n    reconnectDelayNs=" + reconnectDelayNs + " to " + maxReconnectDelayNs

@@ -140,8 +140,8 @@ final class SessionLink implements AutoCloseable {
             final Refusal refused = refusal.get();
             final boolean isRefused = state == State.REFUSED || (refused != null && refused.isFinal());
             // An attempt in progress times out by itself, with a message that names the step it reached.
-            if (isRefused || (state != State.CONNECTING && end.isOver(context.nanoClock()))) {
-                throw failure == null ? notTaken(refused, end) : failure;
+            if (isRefused || (state != State.CONNECTING && end.isExpired(context.nanoClock()))) {
+                throw failure == null ? notReadyFailure(refused, end) : failure;
             }
             idle.idle(work);
         }
@@ -197,12 +197,12 @@ final class SessionLink implements AutoCloseable {
         }
         attemptBeganNs = context.nanoClock().nanoTime();
         final long timeoutNs = context.connectTimeoutNs();
-        final Deadline patience = deadline == null
+        final Deadline attemptDeadline = deadline == null
                 ? Deadline.perStep(context, timeoutNs)
                 : Deadline.after(context, timeoutNs).orEarlier(deadline);
         try {
             context.renewAeron();
-            connect = new AsyncConnect(context, identity, false, patience);
+            connect = new AsyncConnect(context, identity, false, attemptDeadline);
             state = State.CONNECTING;
         } catch (final StowageException refused) {
             onFailure(refused);
@@ -273,7 +273,7 @@ final class SessionLink implements AutoCloseable {
     private void onFailure(final StowageException refused) {
         // Keep the earlier error if the deadline cut the last attempt short; it is more informative.
         final boolean isCutShort =
-                deadline != null && deadline.isNearAt(attemptBeganNs) && deadline.isOver(context.nanoClock());
+                deadline != null && deadline.isNearAt(attemptBeganNs) && deadline.isExpired(context.nanoClock());
         // Certificates can be renewed while a program runs, so a rejected one is final only for a blocked caller.
         final boolean isFinal = (deadline != null && refused.reason() == Reason.CREDENTIALS_WRONG)
                 || refused.result() == ResultCode.WRONG_CLUSTER
@@ -291,7 +291,7 @@ final class SessionLink implements AutoCloseable {
         listener.onConnectFailed(refused, isFinal);
     }
 
-    private StowageException notTaken(final @Nullable Refusal refused, final Deadline end) {
+    private StowageException notReadyFailure(final @Nullable Refusal refused, final Deadline end) {
         return refused == null
                 ? new StowageException("the server on " + context.channel()
                         + " opened a session, but did not answer in it " + end.text() + "; check that it is running")

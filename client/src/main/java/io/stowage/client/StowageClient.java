@@ -45,7 +45,7 @@ public final class StowageClient implements FrameSink, AutoCloseable {
      * While frames keep arriving, only one poll in this many reads the clock and checks the connection, which reduces
      * reply latency. The number is small enough that a client that polls once a second still keeps its session alive.
      */
-    private static final int BUSY_TURNS = 4;
+    private static final int POLLS_PER_CHECK = 4;
 
     private final SessionContext context;
     private final CommandIdentity identity;
@@ -59,7 +59,7 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     private String lossText = "";
     private FrameHandler handler = (frame, offset, length) -> true;
     private long lastSentNs;
-    private int busyTurns;
+    private int busyPolls;
 
     StowageClient(
             final SessionContext context,
@@ -130,7 +130,7 @@ public final class StowageClient implements FrameSink, AutoCloseable {
         if (result > 0) {
             lastSentNs = context.nanoClock().nanoTime();
         } else {
-            noticeLoss();
+            checkForLoss();
         }
         return result;
     }
@@ -152,16 +152,16 @@ public final class StowageClient implements FrameSink, AutoCloseable {
             handler = frames;
             final int taken = transport.poll(fragmentHandler);
             work += taken;
-            if (taken > 0 && ++busyTurns < BUSY_TURNS) {
+            if (taken > 0 && ++busyPolls < POLLS_PER_CHECK) {
                 return work;
             }
-            busyTurns = 0;
+            busyPolls = 0;
         }
         if (state == State.OPEN) {
             work += keepSessionAlive();
         }
         if (state == State.OPEN) {
-            noticeLoss();
+            checkForLoss();
         }
         return work;
     }
@@ -264,7 +264,7 @@ public final class StowageClient implements FrameSink, AutoCloseable {
         }
     }
 
-    private void noticeLoss() {
+    private void checkForLoss() {
         final String loss = transport.loss();
         if (loss != null) {
             lose(loss);

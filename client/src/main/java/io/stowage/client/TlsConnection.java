@@ -48,15 +48,15 @@ final class TlsConnection {
     private int outLength;
     private int nextStream;
     private boolean hasSentSincePoll;
-    private volatile boolean isOfCertificates;
-    private final AtomicLong heardCount = new AtomicLong();
+    private volatile boolean isCertificateFailure;
+    private final AtomicLong receiveCount = new AtomicLong();
     private volatile @Nullable String failure;
 
     /** One session's stream on the shared connection. Only that session's thread may use it. */
     final class Stream implements AutoCloseable {
         private final int id = nextStream++;
-        private ExpandableRingBuffer filled = inbox();
-        private ExpandableRingBuffer taken = inbox();
+        private ExpandableRingBuffer filling = inbox();
+        private ExpandableRingBuffer consuming = inbox();
         private volatile boolean isOverrun;
 
         /** Offers a frame. Returns a positive value if it was accepted, otherwise an {@link OfferCode}. */
@@ -70,7 +70,7 @@ final class TlsConnection {
          */
         int poll(final ExpandableRingBuffer.MessageConsumer frames, final int limit) {
             exchange(this);
-            return taken.consume(frames, limit);
+            return consuming.consume(frames, limit);
         }
 
         /**
@@ -82,16 +82,16 @@ final class TlsConnection {
             if (isOverrun) {
                 return "replies were not consumed fast enough; poll more often";
             }
-            return failure == null || !taken.isEmpty() || hasNews(this) ? null : failure;
+            return failure == null || !consuming.isEmpty() || hasUnreadFrames(this) ? null : failure;
         }
 
         /** Returns whether the connection failed because one side rejected the other's certificate. */
-        boolean isOfCertificates() {
-            return isOfCertificates;
+        boolean isCertificateFailure() {
+            return isCertificateFailure;
         }
 
         /** Describes the stage at which connecting has stalled, for a timeout message. */
-        String obstacle() {
+        String stallReason() {
             return socket.isSecure()
                     ? "it did not answer"
                     : socket.isConnected() ? "the TLS handshake did not complete" : "no connection was established";
@@ -102,12 +102,12 @@ final class TlsConnection {
         }
 
         /** Returns a counter that increases whenever data arrives for any stream of the connection. */
-        long heardCount() {
-            return heardCount.get();
+        long receiveCount() {
+            return receiveCount.get();
         }
 
         /** Ends the connection for all its streams, and discards what the server has not received. */
-        void breakOff(final String why) {
+        void abort(final String why) {
             socket.discardUnsentOnClose();
             fail(why);
         }
@@ -120,11 +120,11 @@ final class TlsConnection {
 
     TlsConnection(final TlsSocket socket) {
         this.socket = socket;
-        in = ByteBuffer.allocate(2 * socket.roomNeeded());
+        in = ByteBuffer.allocate(2 * socket.minReadBufferBytes());
         inView.wrap(in.array());
     }
 
-    synchronized Stream first() {
+    synchronized Stream addStream() {
         final Stream stream = new Stream();
         streams.put(stream.id, stream);
         return stream;
@@ -132,7 +132,7 @@ final class TlsConnection {
 
     /** Adds a stream to the connection; returns null if the connection has failed or closed. */
     synchronized @Nullable Stream join() {
-        return failure == null ? first() : null;
+        return failure == null ? addStream() : null;
     }
 
     private static ExpandableRingBuffer inbox() {
@@ -170,19 +170,19 @@ final class TlsConnection {
      */
     private synchronized void exchange(final Stream polled) {
         hasSentSincePoll = false;
-        if (polled.taken.isEmpty()) {
-            if (failure == null && polled.filled.isEmpty()) {
+        if (polled.consuming.isEmpty()) {
+            if (failure == null && polled.filling.isEmpty()) {
                 read(polled);
             }
-            final ExpandableRingBuffer empty = polled.taken;
-            polled.taken = polled.filled;
-            polled.filled = empty;
+            final ExpandableRingBuffer empty = polled.consuming;
+            polled.consuming = polled.filling;
+            polled.filling = empty;
         }
         flush();
     }
 
-    private synchronized boolean hasNews(final Stream stream) {
-        return !stream.filled.isEmpty();
+    private synchronized boolean hasUnreadFrames(final Stream stream) {
+        return !stream.filling.isEmpty();
     }
 
     /**
@@ -198,11 +198,11 @@ final class TlsConnection {
             ended = e;
         }
         if (in.position() > before) {
-            heardCount.incrementAndGet();
+            receiveCount.incrementAndGet();
             sortFrames(polled);
         }
         if (ended != null) {
-            isOfCertificates |= failure == null && certificateFault(ended) != null;
+            isCertificateFailure |= failure == null && certificateFault(ended) != null;
             fail(explain(ended));
         }
     }
@@ -213,10 +213,10 @@ final class TlsConnection {
         while ((found = framing.read(inView, start, in.position() - start, MAX_FRAME_LENGTH))
                 == Framing.Found.MESSAGE) {
             final Stream stream = streams.get(framing.stream());
-            if (stream != null && (stream.isOverrun || (!stream.equals(polled) && stream.filled.size() > MAX_UNREAD))) {
+            if (stream != null && (stream.isOverrun || (!stream.equals(polled) && stream.filling.size() > MAX_UNREAD))) {
                 stream.isOverrun = true;
             } else if (stream != null) {
-                stream.filled.append(inView, start + framing.prefixLength(), framing.frameLength());
+                stream.filling.append(inView, start + framing.prefixLength(), framing.frameLength());
             }
             start += (int) framing.messageLength();
         }
@@ -228,7 +228,7 @@ final class TlsConnection {
             in.flip().position(start);
             in.compact();
         }
-        if (in.remaining() < socket.roomNeeded()) {
+        if (in.remaining() < socket.minReadBufferBytes()) {
             in = ByteBuffer.allocate(2 * in.capacity()).put(in.flip());
             inView.wrap(in.array());
         }
@@ -268,42 +268,42 @@ final class TlsConnection {
     }
 
     private static @Nullable String certificateFault(final IOException error) {
-        final String said = String.valueOf(error.getMessage());
+        final String message = String.valueOf(error.getMessage());
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
                 return "its certificate is not valid now (" + cause.getMessage() + "); renew it, or check the clock";
             }
         }
-        if (said.contains("PKIX path")) {
+        if (message.contains("PKIX path")) {
             return "its certificate is not signed by a CA that this client trusts; give the client that CA's certificate";
         }
         if (error.getCause() instanceof CertificateException wrong) {
             return "its certificate does not match this host name (" + wrong.getMessage()
                     + "); connect with a name that the certificate lists";
         }
-        if (said.contains("Received fatal alert") && (said.contains("certificate") || said.contains("unknown_ca"))) {
-            return "it does not accept this client's certificate (" + said
+        if (message.contains("Received fatal alert") && (message.contains("certificate") || message.contains("unknown_ca"))) {
+            return "it does not accept this client's certificate (" + message
                     + "); use an unexpired one signed by the CA in its tls.client-ca";
         }
         return null;
     }
 
     private String explain(final IOException error) {
-        final String said = String.valueOf(error.getMessage());
-        final String ofCertificate = certificateFault(error);
-        if (ofCertificate != null) {
-            return ofCertificate;
+        final String message = String.valueOf(error.getMessage());
+        final String certificateProblem = certificateFault(error);
+        if (certificateProblem != null) {
+            return certificateProblem;
         }
         if (error instanceof SSLException) {
-            return "TLS failed (" + said + "); check that the port is that of the server's tls.endpoint";
+            return "TLS failed (" + message + "); check that the port is that of the server's tls.endpoint";
         }
         if (!socket.isSecure() && socket.isConnected()) {
             return "it closed the connection during the TLS handshake; it has too many connections, or the port"
                     + " is not that of its tls.endpoint";
         }
         if (error instanceof ConnectException) {
-            return said + "; check that the server is running, and that this is its tls.endpoint";
+            return message + "; check that the server is running, and that this is its tls.endpoint";
         }
-        return error instanceof EOFException ? "it closed the connection" : said;
+        return error instanceof EOFException ? "it closed the connection" : message;
     }
 }

@@ -47,8 +47,8 @@ public final class TlsConnector {
      */
     synchronized TlsConnection.Stream open(
             final InetSocketAddress name, final InetSocketAddress address, final boolean isShared) throws IOException {
-        final TlsConnection there = isShared ? shared.get(name) : null;
-        final TlsConnection.Stream joined = there == null ? null : there.join();
+        final TlsConnection existing = isShared ? shared.get(name) : null;
+        final TlsConnection.Stream joined = existing == null ? null : existing.join();
         if (joined != null) {
             return joined;
         }
@@ -56,7 +56,7 @@ public final class TlsConnector {
         if (isShared) {
             shared.put(name, connection);
         }
-        return connection.first();
+        return connection.addStream();
     }
 
     /** Returns the endpoint that accepted the last session, which should be tried first, or null. */

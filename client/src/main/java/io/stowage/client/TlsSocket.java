@@ -23,18 +23,18 @@ final class TlsSocket implements AutoCloseable {
     private final SSLEngine engine;
 
     /** Encrypted bytes received and not yet decrypted. Kept in write mode. */
-    private final ByteBuffer arrived;
+    private final ByteBuffer inbound;
 
     /** Encrypted bytes waiting to be sent. Kept in read mode. */
-    private final ByteBuffer leaving;
+    private final ByteBuffer outbound;
 
     private boolean isSecure;
 
     TlsSocket(final InetSocketAddress address, final SSLEngine engine) throws IOException {
         this.engine = engine;
         final int recordLength = engine.getSession().getPacketBufferSize();
-        arrived = ByteBuffer.allocate(2 * recordLength);
-        leaving = ByteBuffer.allocate(recordLength).flip();
+        inbound = ByteBuffer.allocate(2 * recordLength);
+        outbound = ByteBuffer.allocate(recordLength).flip();
         channel = SocketChannel.open();
         try {
             channel.configureBlocking(false);
@@ -57,7 +57,7 @@ final class TlsSocket implements AutoCloseable {
     }
 
     /** Returns the number of free bytes that {@link #read} needs in its buffer to make progress. */
-    int roomNeeded() {
+    int minReadBufferBytes() {
         return engine.getSession().getApplicationBufferSize();
     }
 
@@ -66,10 +66,10 @@ final class TlsSocket implements AutoCloseable {
         if (!channel.finishConnect()) {
             return;
         }
-        boolean hasAsked = false;
-        while (shakeHands()) {
+        boolean hasRead = false;
+        while (advanceHandshake()) {
             final SSLEngineResult.Status status =
-                    arrived.position() == 0 ? SSLEngineResult.Status.BUFFER_UNDERFLOW : unwrap(plain);
+                    inbound.position() == 0 ? SSLEngineResult.Status.BUFFER_UNDERFLOW : unwrap(plain);
             if (status == SSLEngineResult.Status.CLOSED) {
                 throw new EOFException();
             }
@@ -78,8 +78,8 @@ final class TlsSocket implements AutoCloseable {
             }
             if (status == SSLEngineResult.Status.BUFFER_UNDERFLOW) {
                 // Read the socket once per poll; data that arrives meanwhile waits for the next poll.
-                final int count = hasAsked ? 0 : channel.read(arrived);
-                hasAsked = true;
+                final int count = hasRead ? 0 : channel.read(inbound);
+                hasRead = true;
                 if (count < 0) {
                     throw new EOFException();
                 }
@@ -100,7 +100,7 @@ final class TlsSocket implements AutoCloseable {
     }
 
     /** Runs the pending TLS handshake steps. Returns false if they are blocked by a full socket buffer. */
-    private boolean shakeHands() throws IOException {
+    private boolean advanceHandshake() throws IOException {
         while (true) {
             final HandshakeStatus status = engine.getHandshakeStatus();
             if (status == HandshakeStatus.NEED_TASK) {
@@ -119,29 +119,29 @@ final class TlsSocket implements AutoCloseable {
 
     private SSLEngineResult.Status unwrap(final ByteBuffer plain) throws SSLException {
         try {
-            return engine.unwrap(arrived.flip(), plain).getStatus();
+            return engine.unwrap(inbound.flip(), plain).getStatus();
         } finally {
-            arrived.compact();
+            inbound.compact();
         }
     }
 
     private SSLEngineResult wrap(final ByteBuffer plain) throws IOException {
         try {
-            final SSLEngineResult result = engine.wrap(plain, leaving.clear());
+            final SSLEngineResult result = engine.wrap(plain, outbound.clear());
             if (result.getStatus() == SSLEngineResult.Status.CLOSED && result.bytesProduced() == 0) {
                 throw new EOFException();
             }
             return result;
         } finally {
-            leaving.flip();
+            outbound.flip();
         }
     }
 
     private boolean flush() throws IOException {
-        if (leaving.hasRemaining()) {
-            channel.write(leaving);
+        if (outbound.hasRemaining()) {
+            channel.write(outbound);
         }
-        return !leaving.hasRemaining();
+        return !outbound.hasRemaining();
     }
 
     /** Closes the socket, after a best-effort attempt to send the TLS alert that gives the reason. */

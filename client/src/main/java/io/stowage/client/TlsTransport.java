@@ -28,9 +28,9 @@ final class TlsTransport implements Transport {
      * The response timeout for a cluster member. It is shorter than that for a single server, because another member
      * may have taken over.
      */
-    private static final long MEMBER_SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MEMBER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long SERVER_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SERVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * A chunk sends a session keepalive only after this long without sending anything; normally its own keepalives keep
@@ -43,7 +43,7 @@ final class TlsTransport implements Transport {
     private final SessionContext context;
     private final CommandIdentity identity;
     private final TlsConnection.Stream stream;
-    private final String door;
+    private final String endpoint;
     private final long sessionId;
     private final int leaderMember;
     private final int maxFrameLength;
@@ -55,27 +55,27 @@ final class TlsTransport implements Transport {
     private ControlledFragmentHandler handler = (frame, offset, length, none) -> ControlledFragmentHandler.Action.ABORT;
     private int frameCount;
     private boolean isHolding;
-    private long heardCount;
-    private long heardNs;
-    private long askedNs;
-    private boolean hasAsked;
+    private long receiveCount;
+    private long receivedNs;
+    private long probedNs;
+    private boolean hasProbed;
     private long sentNs;
 
     TlsTransport(
             final SessionContext context,
             final CommandIdentity identity,
             final TlsConnection.Stream stream,
-            final String door,
+            final String endpoint,
             final Handshake handshake) {
         this.context = context;
         this.identity = identity;
         this.stream = stream;
-        this.door = door;
+        this.endpoint = endpoint;
         sessionId = handshake.sessionId();
         leaderMember = handshake.leaderMember();
         maxFrameLength = handshake.maxCommandLength();
-        heardNs = context.nanoClock().nanoTime();
-        sentNs = heardNs;
+        receivedNs = context.nanoClock().nanoTime();
+        sentNs = receivedNs;
     }
 
     @Override
@@ -126,7 +126,7 @@ final class TlsTransport implements Transport {
 
     @Override
     public boolean keepAlive() {
-        return (identity.role() != Role.CHUNK || context.nanoClock().nanoTime() - sentNs >= CHUNK_PAUSE_NS) && ask();
+        return (identity.role() != Role.CHUNK || context.nanoClock().nanoTime() - sentNs >= CHUNK_PAUSE_NS) && sendKeepAlive();
     }
 
     /**
@@ -135,24 +135,24 @@ final class TlsTransport implements Transport {
      */
     @Override
     public void probe(final long nowNs) {
-        if (stream.heardCount() != heardCount || isHolding || frameCount > 0) {
-            heardCount = stream.heardCount();
-            heardNs = nowNs;
-            hasAsked = false;
-        } else if (!hasAsked && nowNs - heardNs >= QUIET_NS) {
+        if (stream.receiveCount() != receiveCount || isHolding || frameCount > 0) {
+            receiveCount = stream.receiveCount();
+            receivedNs = nowNs;
+            hasProbed = false;
+        } else if (!hasProbed && nowNs - receivedNs >= QUIET_NS) {
             // Start the timeout even on back pressure: the server then has unread data to respond to.
-            ask();
-            hasAsked = true;
-            askedNs = nowNs;
-        } else if (hasAsked) {
-            final long silenceNs = leaderMember < 0 ? SERVER_SILENCE_NS : MEMBER_SILENCE_NS;
-            if (nowNs - askedNs >= silenceNs - QUIET_NS) {
-                stream.breakOff("it has been unresponsive for " + TimeUnit.NANOSECONDS.toSeconds(silenceNs) + " s");
+            sendKeepAlive();
+            hasProbed = true;
+            probedNs = nowNs;
+        } else if (hasProbed) {
+            final long timeoutNs = leaderMember < 0 ? SERVER_TIMEOUT_NS : MEMBER_TIMEOUT_NS;
+            if (nowNs - probedNs >= timeoutNs - QUIET_NS) {
+                stream.abort("it has been unresponsive for " + TimeUnit.NANOSECONDS.toSeconds(timeoutNs) + " s");
             }
         }
     }
 
-    private boolean ask() {
+    private boolean sendKeepAlive() {
         keepAlive.wrapAndApplyHeader(buffer, 0, header).sessionId(sessionId);
         identity.writeTo(keepAlive.header(), 0);
         return offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + keepAlive.encodedLength()) > 0;
@@ -161,7 +161,7 @@ final class TlsTransport implements Transport {
     @Override
     public @Nullable String loss() {
         final String loss = stream.loss();
-        return loss == null ? null : door + ": " + loss;
+        return loss == null ? null : endpoint + ": " + loss;
     }
 
     @Override

@@ -52,13 +52,13 @@ final class TlsTransportConnect implements TransportConnect {
         private final Handshake handshake = new Handshake(context, identity);
         private @Nullable Future<InetSocketAddress> address;
         private TlsConnection.@Nullable Stream stream;
-        private Handshake.Heard heard = Handshake.Heard.NOTHING;
+        private Handshake.Received received = Handshake.Received.NOTHING;
         private int unsentLength;
-        private long heardAtOpen;
+        private long receiveCountAtOpen;
         private long openedNs;
         private long notBeforeNs;
-        private boolean isWorthRepeating = true;
-        private boolean isOfCertificates;
+        private boolean shouldRetry = true;
+        private boolean isCertificateFailure;
         private @Nullable String failure;
 
         Attempt(final InetSocketAddress name) {
@@ -68,22 +68,22 @@ final class TlsTransportConnect implements TransportConnect {
 
         /** Advances this attempt, and returns whether its session is now open. */
         boolean poll(final long nowNs) {
-            if (stream == null && isWorthRepeating && nowNs - notBeforeNs >= 0) {
+            if (stream == null && shouldRetry && nowNs - notBeforeNs >= 0) {
                 open(nowNs);
             }
             final TlsConnection.Stream open = stream;
             if (open == null) {
                 return false;
             }
-            heard = Handshake.Heard.NOTHING;
+            received = Handshake.Received.NOTHING;
             open.poll(this::onFrame, 1);
-            if (heard == Handshake.Heard.CHALLENGE) {
+            if (received == Handshake.Received.CHALLENGE) {
                 unsentLength = handshake.encodeChallengeResponse();
                 reach(ConnectState.AWAIT_SESSION_EVENT, nowNs);
-            } else if (heard == Handshake.Heard.REFUSED) {
+            } else if (received == Handshake.Received.REFUSED) {
                 onRefusal(Objects.requireNonNull(handshake.refusal()), nowNs);
-            } else if (heard == Handshake.Heard.NOTHING && open.loss() != null) {
-                isOfCertificates = open.isOfCertificates();
+            } else if (received == Handshake.Received.NOTHING && open.loss() != null) {
+                isCertificateFailure = open.isCertificateFailure();
                 giveUp(String.valueOf(open.loss()), false, nowNs);
             } else if (open.isSecure()) {
                 reach(ConnectState.AWAIT_CHALLENGE, nowNs);
@@ -91,11 +91,11 @@ final class TlsTransportConnect implements TransportConnect {
             if (stream != null && unsentLength > 0 && open.offer(handshake.buffer(), 0, unsentLength) > 0) {
                 unsentLength = 0;
             }
-            return heard == Handshake.Heard.OPEN;
+            return received == Handshake.Received.OPEN;
         }
 
         private boolean onFrame(final MutableDirectBuffer frame, final int offset, final int length, final int at) {
-            heard = handshake.onFrame(frame, offset, length);
+            received = handshake.onFrame(frame, offset, length);
             return true;
         }
 
@@ -114,7 +114,7 @@ final class TlsTransportConnect implements TransportConnect {
             }
             try {
                 stream = context.tls().open(name, found, identity.role() == Role.CHUNK);
-                heardAtOpen = stream.heardCount();
+                receiveCountAtOpen = stream.receiveCount();
                 openedNs = nowNs;
                 unsentLength = handshake.encodeConnectRequest(0, "");
             } catch (final IOException unreachable) {
@@ -126,7 +126,7 @@ final class TlsTransportConnect implements TransportConnect {
             if (refusal.result() != ResultCode.NOT_LEADER) {
                 throw refusal;
             }
-            final String leader = handshake.leaderDoor();
+            final String leader = handshake.leaderEndpoint();
             attempts.stream()
                     .filter(other -> other.text.equalsIgnoreCase(leader) && other.failure == null)
                     .forEach(other -> other.notBeforeNs = nowNs - 1);
@@ -148,10 +148,10 @@ final class TlsTransportConnect implements TransportConnect {
             failure = why;
             notBeforeNs = nowNs + (identity.role() == Role.CHUNK ? CHUNK_PAUSE_NS : PAUSE_NS);
             // Once a follower has replied, keep retrying all members: any of them may be about to become the leader.
-            isWorthRepeating = isFollower;
+            shouldRetry = isFollower;
             final boolean isElecting =
-                    attempts.stream().anyMatch(other -> other.failure != null && other.isWorthRepeating);
-            attempts.forEach(other -> other.isWorthRepeating |= isElecting);
+                    attempts.stream().anyMatch(other -> other.failure != null && other.shouldRetry);
+            attempts.forEach(other -> other.shouldRetry |= isElecting);
             if (attempts.stream().noneMatch(other -> other.isDueAt(nowNs))) {
                 attempts.stream()
                         .filter(other -> other.failure == null && other.stream == null)
@@ -168,9 +168,9 @@ final class TlsTransportConnect implements TransportConnect {
          * Aborts the connection if nothing has arrived for {@code DEAD_NS} since this attempt began. Otherwise chunks
          * that keep retrying could hold a shared connection to a dead server open forever.
          */
-        void breakOffIfDead(final long nowNs) {
-            if (stream != null && stream.heardCount() == heardAtOpen && nowNs - openedNs >= DEAD_NS) {
-                stream.breakOff(stream.obstacle());
+        void abortIfDead(final long nowNs) {
+            if (stream != null && stream.receiveCount() == receiveCountAtOpen && nowNs - openedNs >= DEAD_NS) {
+                stream.abort(stream.stallReason());
             }
         }
 
@@ -181,7 +181,7 @@ final class TlsTransportConnect implements TransportConnect {
             }
             return text + ": "
                     + (open != null
-                            ? open.obstacle()
+                            ? open.stallReason()
                             : address != null ? "DNS lookup of its name timed out" : "not tried");
         }
 
@@ -196,7 +196,7 @@ final class TlsTransportConnect implements TransportConnect {
         this.identity = identity;
         this.deadline = deadline;
         final InetSocketAddress last = context.tls().lastServing();
-        for (final InetSocketAddress name : DoorChannel.TLS.parse(context.channel())) {
+        for (final InetSocketAddress name : EndpointChannel.TLS.parse(context.channel())) {
             attempts.add(name.equals(last) ? 0 : attempts.size(), new Attempt(name));
         }
         final long nowNs = context.nanoClock().nanoTime();
@@ -221,7 +221,7 @@ final class TlsTransportConnect implements TransportConnect {
     }
 
     private @Nullable Transport step(final long nowNs) {
-        boolean hasHope = false;
+        boolean canStillSucceed = false;
         for (final Attempt attempt : attempts) {
             if (attempt.poll(nowNs)) {
                 final TlsConnection.Stream stream = Objects.requireNonNull(attempt.stream);
@@ -231,15 +231,15 @@ final class TlsTransportConnect implements TransportConnect {
                 state = ConnectState.DONE;
                 return new TlsTransport(context, identity, stream, attempt.text, attempt.handshake);
             }
-            hasHope |= attempt.stream != null || attempt.isWorthRepeating;
+            canStillSucceed |= attempt.stream != null || attempt.shouldRetry;
         }
-        if (hasHope && !deadline.isOverAt(nowNs)) {
+        if (canStillSucceed && !deadline.isExpiredAt(nowNs)) {
             return null;
         }
         final String outcomes = attempts.stream().map(Attempt::outcome).collect(Collectors.joining(". "));
-        attempts.forEach(attempt -> attempt.breakOffIfDead(nowNs));
-        final String text = "no session over TLS" + (hasHope ? " " + deadline.text() : "") + ". " + outcomes;
-        throw attempts.stream().allMatch(attempt -> attempt.isOfCertificates)
+        attempts.forEach(attempt -> attempt.abortIfDead(nowNs));
+        final String text = "no session over TLS" + (canStillSucceed ? " " + deadline.text() : "") + ". " + outcomes;
+        throw attempts.stream().allMatch(attempt -> attempt.isCertificateFailure)
                 ? new StowageException(text, ResultCode.CONFLICT, Reason.CREDENTIALS_WRONG)
                 : new StowageException(text);
     }

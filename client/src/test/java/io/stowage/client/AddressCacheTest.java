@@ -80,7 +80,7 @@ class AddressCacheTest {
     }
 
     @Test
-    void shouldLookUpNoLiteralAddress() {
+    void shouldNotLookUpLiteralAddresses() {
         assertThat(cache.address("127.0.0.3", 0)).isEqualTo(MOVED);
         assertThat(cache.address("[::1]", 0)).isEqualTo(InetAddress.ofLiteral("::1"));
         assertThat(lookups).hasValue(0);

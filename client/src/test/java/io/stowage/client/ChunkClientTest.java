@@ -11,7 +11,7 @@ import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.Waiting;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
@@ -36,7 +36,7 @@ class ChunkClientTest {
     private static final TestDriver DRIVER = new TestDriver();
 
     private final List<Long> fences = new ArrayList<>();
-    private final List<Long> told = new ArrayList<>();
+    private final List<Long> registrationSenders = new ArrayList<>();
     private long nextFence = 100;
     private int acks;
 
@@ -50,7 +50,7 @@ class ChunkClientTest {
         return switch (command.templateId()) {
             case RegisterNodeDecoder.TEMPLATE_ID -> frames.registerNode(id, 2);
             case RegisterChunkDecoder.TEMPLATE_ID -> {
-                told.add(new RegisterChunkDecoder()
+                registrationSenders.add(new RegisterChunkDecoder()
                         .wrapAndApplyHeader(command.buffer(), 0, command.header())
                         .header()
                         .sender());
@@ -70,12 +70,12 @@ class ChunkClientTest {
     void shouldRegisterReopenItsSessionAndKeepAlive() {
         try (ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc").script(this::answer)) {
             // given
-            final Waiting waiting = new Waiting(server::poll);
+            final PollingWaiter waiter = new PollingWaiter(server::poll);
             final ChunkClient.Context context = new ChunkClient.Context()
                     .session(new SessionContext()
                             .aeron(DRIVER.aeron())
                             .incarnation(4)
-                            .idleStrategy(waiting)
+                            .idleStrategy(waiter)
                             .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60)))
                     .settings(ChunkSettings.DEFAULTS.withKeepAliveIntervalNs(TimeUnit.MILLISECONDS.toNanos(5)))
                     .registration(new ChunkRegistration("n", "10.0.0.2", "z", "r", "b", 10_200, "default", 0, 0))
@@ -93,7 +93,7 @@ class ChunkClientTest {
 
             // when
             try (ChunkClient client = ChunkClient.connect(context)) {
-                waiting.until("three acks", () -> {
+                waiter.until("three acks", () -> {
                     client.poll();
                     return acks >= 3;
                 });
@@ -108,14 +108,14 @@ class ChunkClientTest {
     }
 
     @Test
-    void shouldKeepItsIdWhereItsDataIs(@TempDir final Path directory) throws IOException {
+    void shouldStoreItsIdInTheDataDirectory(@TempDir final Path directory) throws IOException {
         for (int start = 1; start <= 2; start++) {
             try (ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc").script(this::answer);
                     ChunkClient client = ChunkClient.connect(new ChunkClient.Context()
                             .session(new SessionContext()
                                     .aeron(DRIVER.aeron())
                                     .incarnation(start)
-                                    .idleStrategy(new Waiting(server::poll))
+                                    .idleStrategy(new PollingWaiter(server::poll))
                                     .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60)))
                             .registration(new ChunkRegistration("n", "10.0.0.2", "z", "r", "b", 10_200, "", 0, 0))
                             .directory(directory)
@@ -125,6 +125,6 @@ class ChunkClientTest {
             }
         }
 
-        assertThat(told).containsExactly(0L, 9L);
+        assertThat(registrationSenders).containsExactly(0L, 9L);
     }
 }

@@ -15,7 +15,7 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.Waiting;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ReserveAction;
@@ -69,17 +69,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class ClusterLeaderChangeTest {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
     private static final int NODE = 3;
     private static final int CHUNK = 7;
     private static final long FENCE = 100;
 
     private final TestDriver driver = new TestDriver();
     private final TestCluster cluster;
-    private final Waiting waiting = new Waiting(() -> {});
-    private final List<String> heard = new ArrayList<>();
+    private final PollingWaiter waiter = new PollingWaiter(() -> {});
+    private final List<String> events = new ArrayList<>();
     private final AtomicInteger poolCommands = new AtomicInteger();
-    private volatile boolean silent;
+    private volatile boolean dropsReplies;
     private volatile long lastVersion;
 
     ClusterLeaderChangeTest(@TempDir final Path directory) {
@@ -104,7 +104,7 @@ class ClusterLeaderChangeTest {
             case EmHeartbeatDecoder.TEMPLATE_ID -> frames.heartbeat(id, 7, MigrateStrategy.LOW, false);
             case ReservationsQueryDecoder.TEMPLATE_ID -> frames.reservations(id);
             case ReserveForAllocationDecoder.TEMPLATE_ID ->
-                silent ? 0 : frames.reserved(id, 256L << 20, new int[] {1, 2, 3});
+                dropsReplies ? 0 : frames.reserved(id, 256L << 20, new int[] {1, 2, 3});
             case ReportSpaceBeginDecoder.TEMPLATE_ID, ReportSpaceRowsDecoder.TEMPLATE_ID ->
                 frames.report(id, 0, ResultCode.OK, Reason.NONE, 0);
             case ReportSpaceEndDecoder.TEMPLATE_ID -> {
@@ -114,7 +114,7 @@ class ClusterLeaderChangeTest {
                 yield frames.report(id, lastVersion, ResultCode.OK, Reason.NONE, 0);
             }
             case CreatePoolDecoder.TEMPLATE_ID, MaintenanceDecoder.TEMPLATE_ID, RemoveChunkDecoder.TEMPLATE_ID ->
-                silent ? 0 : frames.command(id, ResultCode.OK, Reason.NONE, 0, 0);
+                dropsReplies ? 0 : frames.command(id, ResultCode.OK, Reason.NONE, 0, 0);
             default -> throw new AssertionError("message " + command.templateId());
         };
     }
@@ -123,40 +123,40 @@ class ClusterLeaderChangeTest {
         return new SessionContext()
                 .aeron(driver.aeron())
                 .channel(cluster.channel())
-                .idleStrategy(waiting)
+                .idleStrategy(waiter)
                 .keepAliveIntervalNs(TimeUnit.MILLISECONDS.toNanos(100))
-                .connectTimeoutNs(PATIENCE_NS)
-                .errorHandler(error -> heard.add(String.valueOf(error.getMessage())));
+                .connectTimeoutNs(TIMEOUT_NS)
+                .errorHandler(error -> events.add(String.valueOf(error.getMessage())));
     }
 
     private int stopTheLeader() {
-        waiting.until("there is a leader", () -> cluster.leader() >= 0);
+        waiter.until("there is a leader", () -> cluster.leader() >= 0);
         final int leader = cluster.leader();
         cluster.stop(leader);
         return leader;
     }
 
     @Test
-    void shouldCarryAnOperatorToTheNextLeader() {
-        final OperatorClient client = OperatorClient.asyncConnect(session(), PATIENCE_NS, new OperatorListener() {
+    void shouldFailOverAnOperator() {
+        final OperatorClient client = OperatorClient.asyncConnect(session(), TIMEOUT_NS, new OperatorListener() {
             @Override
             public void onConnected(final StowageClient opened) {
-                heard.add("connected");
+                events.add("connected");
             }
 
             @Override
             public void onDisconnected(final StowageException failure, final boolean isFinal) {
-                heard.add(String.valueOf(failure.getMessage()));
+                events.add(String.valueOf(failure.getMessage()));
             }
 
             @Override
             public void onLeaderChange(final int memberId) {
-                heard.add("member " + memberId + " leads");
+                events.add("member " + memberId + " leads");
             }
 
             @Override
             public void onUnknown(final long correlationId) {
-                heard.add("unknown " + correlationId);
+                events.add("unknown " + correlationId);
             }
 
             @Override
@@ -168,14 +168,14 @@ class ClusterLeaderChangeTest {
                     final long found,
                     final long position,
                     final int id) {
-                heard.add("done " + correlationId);
+                events.add("done " + correlationId);
             }
         });
         try {
             // given three unanswered commands: one is idempotent, one could undo another operator's later change if
             // resent, and one could remove a re-created chunk
-            waiting.until("connected", () -> client.poll() >= 0 && client.isConnected());
-            silent = true;
+            waiter.until("connected", () -> client.poll() >= 0 && client.isConnected());
+            dropsReplies = true;
             final long pool = client.createPool("cold");
             final long maintenance = client.maintenance(NODE, 0, true);
             final long removal = client.removeChunk(CHUNK);
@@ -183,12 +183,12 @@ class ClusterLeaderChangeTest {
 
             // when
             stopTheLeader();
-            silent = false;
-            waiting.until(
-                    "the first is done, not only " + heard, () -> client.poll() >= 0 && heard.contains("done " + pool));
+            dropsReplies = false;
+            waiter.until(
+                    "the first is done, not only " + events, () -> client.poll() >= 0 && events.contains("done " + pool));
 
             // then
-            assertThat(heard)
+            assertThat(events)
                     .containsExactly(
                             "connected",
                             "member " + cluster.leader() + " leads",
@@ -196,7 +196,7 @@ class ClusterLeaderChangeTest {
                             "unknown " + removal,
                             "done " + pool);
             final long next = client.removeChunk(CHUNK);
-            waiting.until("the next is done", () -> client.poll() >= 0 && heard.contains("done " + next));
+            waiter.until("the next is done", () -> client.poll() >= 0 && events.contains("done " + next));
         } finally {
             client.close();
         }
@@ -209,12 +209,12 @@ class ClusterLeaderChangeTest {
         final OperatorListener listener = new OperatorListener() {
             @Override
             public void onLeaderChange(final int memberId) {
-                skippedNs.set(PATIENCE_NS);
+                skippedNs.set(TIMEOUT_NS);
             }
 
             @Override
             public void onUnknown(final long correlationId) {
-                heard.add("unknown " + correlationId);
+                events.add("unknown " + correlationId);
             }
 
             @Override
@@ -226,25 +226,25 @@ class ClusterLeaderChangeTest {
                     final long found,
                     final long position,
                     final int id) {
-                heard.add("done " + correlationId);
+                events.add("done " + correlationId);
             }
         };
         try (OperatorClient client = OperatorClient.connect(
-                session().nanoClock(() -> System.nanoTime() + skippedNs.get()), PATIENCE_NS, listener)) {
+                session().nanoClock(() -> System.nanoTime() + skippedNs.get()), TIMEOUT_NS, listener)) {
             // given
-            silent = true;
+            dropsReplies = true;
             final long pool = client.createPool("cold");
-            waiting.until("all members have applied it", () -> client.poll() >= 0 && poolCommands.get() == 3);
+            waiter.until("all members have applied it", () -> client.poll() >= 0 && poolCommands.get() == 3);
 
             // when the command times out just as the client learns of the new leader
             stopTheLeader();
-            waiting.until("it has ended", () -> client.poll() >= 0 && heard.contains("unknown " + pool));
+            waiter.until("it has ended", () -> client.poll() >= 0 && events.contains("unknown " + pool));
 
             // then
-            silent = false;
-            waiting.until("a later one is sent", () -> client.poll() >= 0 && client.removeChunk(CHUNK) > 0);
-            waiting.until(
-                    "that is done", () -> client.poll() >= 0 && heard.getLast().startsWith("done"));
+            dropsReplies = false;
+            waiter.until("a later one is sent", () -> client.poll() >= 0 && client.removeChunk(CHUNK) > 0);
+            waiter.until(
+                    "that is done", () -> client.poll() >= 0 && events.getLast().startsWith("done"));
             assertThat(poolCommands).hasValue(3);
         }
     }
@@ -257,18 +257,18 @@ class ClusterLeaderChangeTest {
         final SessionContext context = new SessionContext()
                 .embeddedDriver(true)
                 .channel(cluster.channel().replace("localhost", "remembered.test"))
-                .connectTimeoutNs(PATIENCE_NS);
+                .connectTimeoutNs(TIMEOUT_NS);
 
-        try (OperatorClient client = OperatorClient.connect(context, PATIENCE_NS, new OperatorListener() {})) {
+        try (OperatorClient client = OperatorClient.connect(context, TIMEOUT_NS, new OperatorListener() {})) {
             assertThat(client.isConnected()).isTrue();
         }
     }
 
     @Test
-    void shouldSendNothingNewBeforeWhatItSendsAgain() {
+    void shouldResendPendingCommandsBeforeNewOnes() {
         final List<Long> codes = new ArrayList<>();
         final OperatorClient[] clients = new OperatorClient[1];
-        clients[0] = OperatorClient.asyncConnect(session(), PATIENCE_NS, new OperatorListener() {
+        clients[0] = OperatorClient.asyncConnect(session(), TIMEOUT_NS, new OperatorListener() {
             @Override
             public void onLeaderChange(final int memberId) {
                 codes.add(clients[0].maintenance(NODE, 0, false));
@@ -283,35 +283,35 @@ class ClusterLeaderChangeTest {
                     final long found,
                     final long position,
                     final int id) {
-                heard.add("done " + correlationId);
+                events.add("done " + correlationId);
             }
         });
         try (OperatorClient client = clients[0]) {
             // given
-            waiting.until("connected", () -> client.poll() >= 0 && client.isConnected());
-            silent = true;
+            waiter.until("connected", () -> client.poll() >= 0 && client.isConnected());
+            dropsReplies = true;
             final long begin = client.createPool("cold");
 
             // when the listener tries to send from onLeaderChange, before the pending command is resent
             stopTheLeader();
-            silent = false;
-            waiting.until("the first is done", () -> client.poll() >= 0 && heard.contains("done " + begin));
+            dropsReplies = false;
+            waiter.until("the first is done", () -> client.poll() >= 0 && events.contains("done " + begin));
 
             // then
             assertThat(codes).containsExactly(OfferCode.BACK_PRESSURED);
             final long end = client.maintenance(NODE, 0, false);
             assertThat(end).isPositive();
-            waiting.until("the next is done", () -> client.poll() >= 0 && heard.contains("done " + end));
+            waiter.until("the next is done", () -> client.poll() >= 0 && events.contains("done " + end));
         }
     }
 
     @Test
-    void shouldAskOtherMembersWhereTheFirstTakesTheQuestionAndNeverAnswers() {
+    void shouldTryOtherMembersIfTheFirstNeverReplies() {
         // given a first endpoint that is reachable but never replies, like a leader that is partitioned from the other
         // members
-        waiting.until("there is a leader", () -> cluster.leader() >= 0);
+        waiter.until("there is a leader", () -> cluster.leader() >= 0);
         final int port = freePort();
-        try (Subscription silentMember = driver.aeron()
+        try (Subscription unresponsiveMember = driver.aeron()
                         .addSubscription(
                                 "aeron:udp?endpoint=localhost:" + port,
                                 AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT);
@@ -321,7 +321,7 @@ class ClusterLeaderChangeTest {
             final List<StowageClient> opened = new ArrayList<>();
 
             // when
-            waiting.until("a session is open", () -> {
+            waiter.until("a session is open", () -> {
                 final StowageClient client = connect.poll();
                 if (client != null) {
                     opened.add(client);
@@ -332,7 +332,7 @@ class ClusterLeaderChangeTest {
             // then
             assertThat(opened.getFirst().state()).isEqualTo(StowageClient.State.OPEN);
             opened.getFirst().close();
-            assertThat(silentMember.isClosed()).isFalse();
+            assertThat(unresponsiveMember.isClosed()).isFalse();
         }
     }
 
@@ -345,9 +345,9 @@ class ClusterLeaderChangeTest {
     }
 
     @Test
-    void shouldSayThatABlockingCallLostItsLeader() {
-        try (BlockingOperator operator = BlockingOperator.connect(session(), PATIENCE_NS)) {
-            silent = true;
+    void shouldReportALeaderChangeDuringABlockingCall() {
+        try (BlockingOperator operator = BlockingOperator.connect(session(), TIMEOUT_NS)) {
+            dropsReplies = true;
             assertThatThrownBy(() -> operator.command(() -> {
                         final long removal = operator.client().removeChunk(CHUNK);
                         if (removal > 0) {
@@ -363,7 +363,7 @@ class ClusterLeaderChangeTest {
     }
 
     @Test
-    void shouldCarryAChunkToTheNextLeader() {
+    void shouldFailOverAChunk() {
         final List<Long> acks = new ArrayList<>();
         final ChunkClient.Context context = new ChunkClient.Context()
                 .session(session().incarnation(4))
@@ -382,76 +382,76 @@ class ClusterLeaderChangeTest {
 
                     @Override
                     public void onLeaderChange(final int memberId) {
-                        heard.add("member " + memberId + " leads");
+                        events.add("member " + memberId + " leads");
                         acks.clear();
                     }
                 });
         try (ChunkClient client = ChunkClient.connect(context)) {
             // given
-            waiting.until("an ack", () -> client.poll() >= 0 && !acks.isEmpty());
+            waiter.until("an ack", () -> client.poll() >= 0 && !acks.isEmpty());
 
             // when
             stopTheLeader();
-            waiting.until("another member leads", () -> client.poll() >= 0 && !heard.isEmpty());
+            waiter.until("another member leads", () -> client.poll() >= 0 && !events.isEmpty());
 
             // then
-            waiting.until("an ack of the next leader", () -> client.poll() >= 0 && !acks.isEmpty());
-            assertThat(heard).containsExactly("member " + cluster.leader() + " leads");
+            waiter.until("an ack of the next leader", () -> client.poll() >= 0 && !acks.isEmpty());
+            assertThat(events).containsExactly("member " + cluster.leader() + " leads");
             assertThat(client.state()).isEqualTo(ChunkState.ALIVE);
             assertThat(client.chunk()).isEqualTo(CHUNK);
         }
     }
 
     @Test
-    void shouldCarryAnExtentManagerToTheNextLeader() {
+    void shouldFailOverAnExtentManager() {
         final ExtentManagerClient.Context context = new ExtentManagerClient.Context()
                 .session(session().senderId(5).incarnation(1))
                 // The long timeout ensures that the leader change, not a timeout, ends the request.
-                .settings(new ExtentSettings().requestTimeoutNs(PATIENCE_NS))
+                .settings(new ExtentSettings().requestTimeoutNs(TIMEOUT_NS))
                 .listener(new ExtentListener() {
                     @Override
                     public ReserveAction onReserved(
                             final long correlationId,
                             final long version,
                             final ReserveForAllocationReplyDecoder reply) {
-                        heard.add("reserved v" + version);
+                        events.add("reserved v" + version);
                         return ReserveAction.ACCEPT;
                     }
 
                     @Override
                     public void onLeaderChange(final int memberId) {
-                        heard.add("member " + memberId + " leads");
+                        events.add("member " + memberId + " leads");
                     }
 
                     @Override
                     public void onUnknown(final long correlationId) {
-                        heard.add("unknown");
+                        events.add("unknown");
                     }
 
                     @Override
                     public void onReady(final long version) {
-                        heard.add("ready v" + version);
+                        events.add("ready v" + version);
                     }
 
                     @Override
                     public void onReported(final long version, final long rows, final long position) {
-                        heard.add("reported v" + version + " rows " + rows);
+                        events.add("reported v" + version + " rows " + rows);
                     }
                 });
         try (ExtentManagerClient client = ExtentManagerClient.connect(context)) {
             // given: a request that is never answered
-            waiting.until("it has reported", () -> client.poll() >= 0 && heard.contains("reported v2 rows 0"));
-            silent = true;
+            waiter.until("it has reported", () -> client.poll() >= 0 && events.contains("reported v2 rows 0"));
+            dropsReplies = true;
             assertThat(client.reserveForAllocation(THICK, Purpose.NEW, 3, 1, 0)).isPositive();
 
             // when
             stopTheLeader();
-            silent = false;
-            waiting.until(
-                    "it has reported to the next", () -> client.poll() >= 0 && heard.contains("reported v4 rows 3"));
+            dropsReplies = false;
+            waiter.until(
+                    "it has reported to the next", () -> client.poll() >= 0 && events.contains("reported v4 rows 3"));
 
             // then the request was resent with a new space version
-            assertThat(heard)
+            assertThat(events)
                     .containsExactly(
                             "ready v1",
                             "reported v2 rows 0",
@@ -460,7 +460,7 @@ class ClusterLeaderChangeTest {
                             "reserved v3",
                             "reported v4 rows 3");
             assertThat(client.reserveForAllocation(THICK, Purpose.NEW, 3, 1, 0)).isPositive();
-            waiting.until("it has reserved", () -> client.poll() >= 0 && heard.contains("reserved v4"));
+            waiter.until("it has reserved", () -> client.poll() >= 0 && events.contains("reserved v4"));
         }
     }
 }

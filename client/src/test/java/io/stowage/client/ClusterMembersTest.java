@@ -22,9 +22,9 @@ class ClusterMembersTest {
     }
 
     @Test
-    void shouldTellAClusterFromAChannel() {
-        assertThat(ClusterMembers.isMeantBy(ClusterMembers.EXAMPLE)).isTrue();
-        assertThat(ClusterMembers.isMeantBy("aeron:udp?endpoint=cluster:5707")).isFalse();
+    void shouldDistinguishAMemberListFromAnAeronChannel() {
+        assertThat(ClusterMembers.matches(ClusterMembers.EXAMPLE)).isTrue();
+        assertThat(ClusterMembers.matches("aeron:udp?endpoint=cluster:5707")).isFalse();
     }
 
     @ParameterizedTest
@@ -47,10 +47,10 @@ class ClusterMembersTest {
                 "cluster:0=a:1,0=b:1       | two members have the id 0",
                 "cluster:0=a:1,1=a:1       | two members are at a:1",
             })
-    void shouldSayWhatIsWrong(final String channel, final String what) {
+    void shouldExplainAnInvalidMemberList(final String channel, final String problem) {
         assertThatThrownBy(() -> new SessionContext().channel(channel).conclude())
                 .isInstanceOf(StowageException.class)
-                .hasMessage("'" + channel + "' does not name a cluster: " + what
+                .hasMessage("'" + channel + "' does not name a cluster: " + problem
                         + "; write it like cluster:0=host0:5710,1=host1:5710,2=host2:5710");
     }
 }

@@ -11,7 +11,7 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.Waiting;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemoveChunkDecoder;
@@ -39,11 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterTransportTest {
     private static final byte[] SECRET = "not told to anybody".getBytes(StandardCharsets.UTF_8);
     private static final FrameHandler IGNORE = (buffer, offset, length) -> true;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final TestDriver DRIVER = new TestDriver();
 
     private final TestCluster cluster;
-    private final Waiting waiting = new Waiting(() -> {});
+    private final PollingWaiter waiter = new PollingWaiter(() -> {});
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(128);
 
     ClusterTransportTest(@TempDir final Path directory) {
@@ -71,8 +71,8 @@ class ClusterTransportTest {
         return new SessionContext()
                 .aeron(DRIVER.aeron())
                 .channel(cluster.channel())
-                .idleStrategy(waiting)
-                .connectTimeoutNs(PATIENCE_NS)
+                .idleStrategy(waiter)
+                .connectTimeoutNs(TIMEOUT_NS)
                 .reconnectDelayNs(TimeUnit.MILLISECONDS.toNanos(1))
                 .errorHandler(error -> {});
     }
@@ -83,14 +83,14 @@ class ClusterTransportTest {
         client.identity().writeTo(command.header(), client.identity().nextCorrelationId());
         command.chunk(chunk);
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength();
-        waiting.until("the command is taken", () -> {
+        waiter.until("the command is taken", () -> {
             client.poll(IGNORE);
             return client.offer(buffer, 0, length) > 0;
         });
     }
 
     @Test
-    void shouldProveItsSecretAndLearnTheCluster() {
+    void shouldAuthenticateAndReceiveTheClusterId() {
         // given
         cluster.secret(SECRET).start();
 
@@ -108,7 +108,7 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldSayThatTheSecretIsWrong() {
+    void shouldReportAWrongSecret() {
         cluster.secret(SECRET).start();
         assertThatThrownBy(() -> StowageClient.connect(context().secret(new byte[] {1, 2, 3})))
                 .isInstanceOf(StowageException.class)
@@ -120,7 +120,7 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldSayWhyTheServiceRefuses() {
+    void shouldReportWhyTheSessionWasRefused() {
         cluster.start();
         cluster.refuse(ResultCode.WRONG_CLUSTER, Reason.NONE, "");
         assertThatThrownBy(() -> StowageClient.connect(context().clusterId(new UUID(9, 9))))
@@ -132,7 +132,7 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldSayThatTooManySessionsAreOpen() {
+    void shouldReportTheSessionLimit() {
         cluster.maxSessions(1).start();
         try (StowageClient first = StowageClient.connect(context())) {
             assertThatThrownBy(() -> StowageClient.connect(context()))
@@ -146,10 +146,10 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldSayWhichMembersWereTried() {
+    void shouldListUnreachableMembers() {
         final long timeoutNs = TimeUnit.MILLISECONDS.toNanos(700);
         assertThatThrownBy(() ->
-                        LateConnect.at(ConnectState.AWAIT_PUBLICATION, context().connectTimeoutNs(timeoutNs), waiting))
+                        ForcedConnectTimeout.at(ConnectState.AWAIT_PUBLICATION, context().connectTimeoutNs(timeoutNs), waiter))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no session with " + cluster.channel()
                         + " within 700 ms (AWAIT_PUBLICATION): none of these members is reachable; start them, or"
@@ -157,26 +157,26 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldAskAnewWhenTheMemberThatWasAskedIsGoneWithoutAnAnswer() {
+    void shouldRetryIfAMemberStopsDuringTheHandshake() {
         // given a member that receives the connect request and never replies
         final Subscription dying = DRIVER.aeron()
                 .addSubscription(
                         "aeron:udp?endpoint=" + cluster.ingressEndpoint(0),
                         AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT);
         try (AsyncConnect connect = StowageClient.asyncConnect(context())) {
-            waiting.until("the member is asked", () -> {
+            waiter.until("the member is asked", () -> {
                 assertThat(connect.poll()).isNull();
                 return connect.state() == ConnectState.AWAIT_CHALLENGE;
             });
 
             // when
             dying.close();
-            waiting.until("its socket is free", () -> isFree(cluster.ingressEndpoint(0)));
+            waiter.until("its socket is free", () -> isFree(cluster.ingressEndpoint(0)));
             cluster.start();
 
             // then
             final List<StowageClient> opened = new ArrayList<>();
-            waiting.until("a session is open", () -> {
+            waiter.until("a session is open", () -> {
                 final StowageClient client = connect.poll();
                 if (client != null) {
                     opened.add(client);
@@ -198,7 +198,7 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldSayWhichMembersNobodyKnows() {
+    void shouldReportUnresolvableMemberNames() {
         assertThatThrownBy(() -> StowageClient.connect(context().channel("cluster:0=no.such.host.invalid:5710")))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no host name of 'cluster:0=no.such.host.invalid:5710' can be resolved; check them, or use "
@@ -206,13 +206,13 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldSendCommandsAndHandOverReplies() {
+    void shouldSendCommandsAndDeliverReplies() {
         cluster.start();
         try (StowageClient client = StowageClient.connect(context())) {
             final List<Integer> replies = new ArrayList<>();
             removeChunk(client, 1);
             removeChunk(client, 2);
-            waiting.until("both are answered", () -> {
+            waiter.until("both are answered", () -> {
                 client.poll((frame, offset, length) -> replies.add(length));
                 return replies.size() == 2;
             });
@@ -223,7 +223,7 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldTakeALongKeepAliveOfAChunkButNoMore() {
+    void shouldLimitChunkFramesToTheSizeOfALongKeepAlive() {
         cluster.start();
         try (StowageClient client =
                 StowageClient.connect(context().role(Role.CHUNK).incarnation(1))) {
@@ -232,13 +232,13 @@ class ClusterTransportTest {
     }
 
     @Test
-    void shouldDeliverAFrameAgainThatWasNotTaken() {
+    void shouldRedeliverAnUnconsumedFrame() {
         cluster.start();
         try (StowageClient client = StowageClient.connect(context())) {
             removeChunk(client, 1);
             removeChunk(client, 2);
             final int[] calls = new int[1];
-            waiting.until("both frames are taken", () -> {
+            waiter.until("both frames are taken", () -> {
                 client.poll((frame, offset, length) -> ++calls[0] > 3);
                 return calls[0] == 5;
             });
@@ -249,12 +249,12 @@ class ClusterTransportTest {
     void shouldLoseTheSessionWhenNoLeaderIsFoundAndReconnectWhenOneIs() {
         // given
         cluster.start();
-        final List<String> heard = new ArrayList<>();
-        final SessionContext impatient = context().connectTimeoutNs(TimeUnit.SECONDS.toNanos(5));
-        final OperatorClient client = OperatorClient.asyncConnect(impatient, PATIENCE_NS, new OperatorListener() {
+        final List<String> events = new ArrayList<>();
+        final SessionContext shortTimeout = context().connectTimeoutNs(TimeUnit.SECONDS.toNanos(5));
+        final OperatorClient client = OperatorClient.asyncConnect(shortTimeout, TIMEOUT_NS, new OperatorListener() {
             @Override
             public void onDisconnected(final StowageException failure, final boolean isFinal) {
-                heard.add(String.valueOf(failure.getMessage()));
+                events.add(String.valueOf(failure.getMessage()));
             }
 
             @Override
@@ -266,28 +266,28 @@ class ClusterTransportTest {
                     final long found,
                     final long position,
                     final int id) {
-                heard.add("reply for chunk " + found);
+                events.add("reply for chunk " + found);
             }
         });
         try {
-            waiting.until("connected", () -> client.poll() >= 0 && client.isConnected());
+            waiter.until("connected", () -> client.poll() >= 0 && client.isConnected());
             // On a busy machine, the first connection attempts may have failed.
-            heard.clear();
+            events.clear();
 
             // when
             cluster.stop(0);
-            waiting.until("the session is lost", () -> client.poll() >= 0 && !heard.isEmpty());
+            waiter.until("the session is lost", () -> client.poll() >= 0 && !events.isEmpty());
 
             // then
-            assertThat(heard.getFirst())
+            assertThat(events.getFirst())
                     .isEqualTo("session lost: timed out looking for the leader of " + cluster.channel()
                             + "; check that a majority of its members is running");
 
             // and when
             cluster.start();
-            waiting.until("connected again", () -> client.poll() >= 0 && client.isConnected());
+            waiter.until("connected again", () -> client.poll() >= 0 && client.isConnected());
             assertThat(client.removeChunk(5)).isPositive();
-            waiting.until("an answer", () -> client.poll() >= 0 && heard.contains("reply for chunk 5"));
+            waiter.until("an answer", () -> client.poll() >= 0 && events.contains("reply for chunk 5"));
         } finally {
             CloseHelper.close(client);
         }

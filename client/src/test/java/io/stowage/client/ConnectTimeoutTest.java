@@ -10,7 +10,7 @@ import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.scripted.ScriptedNames;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.Waiting;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
@@ -49,7 +49,7 @@ class ConnectTimeoutTest {
     private final AtomicLong clock = new AtomicLong();
 
     /** The blocking connect methods of the SDK. */
-    enum Connecting {
+    enum ConnectMethod {
         SESSION,
         OPERATOR,
         EXTENT_MANAGER,
@@ -80,19 +80,19 @@ class ConnectTimeoutTest {
     }
 
     /**
-     * Returns a context whose idle strategy runs {@code meanwhile}, and advances the fake clock whenever
-     * {@code mayBeLate} is true.
+     * Returns a context whose idle strategy runs {@code onIdle}, and advances the fake clock whenever
+     * {@code isClockRunning} is true.
      */
-    private SessionContext context(final Runnable meanwhile, final BooleanSupplier mayBeLate) {
+    private SessionContext context(final Runnable onIdle, final BooleanSupplier isClockRunning) {
         return new SessionContext()
                 .aeronDirectoryName(DRIVER.directory())
                 .senderId(5)
                 .incarnation(1)
                 .connectTimeoutNs(TIMEOUT_NS)
                 .nanoClock(clock::get)
-                .idleStrategy(new Waiting(() -> {
-                    meanwhile.run();
-                    if (mayBeLate.getAsBoolean()) {
+                .idleStrategy(new PollingWaiter(() -> {
+                    onIdle.run();
+                    if (isClockRunning.getAsBoolean()) {
                         clock.addAndGet(STEP_NS);
                     }
                 }))
@@ -110,55 +110,55 @@ class ConnectTimeoutTest {
         return isFound.get();
     }
 
-    private void assertInTime() {
+    private void assertEndedAtTimeout() {
         assertThat(clock.get()).isBetween(TIMEOUT_NS, TIMEOUT_NS + 2 * STEP_NS);
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldSayThatNobodyListens(final Connecting connecting) {
+    void shouldReportThatNoServerIsListening(final ConnectMethod method) {
         // given
-        final int streamId = 4_711 + connecting.ordinal();
+        final int streamId = 4_711 + method.ordinal();
         final SessionContext context =
                 context(() -> {}, () -> isPublishedOn(streamId)).streamId(streamId);
 
         // when
-        assertThatThrownBy(() -> connecting.call(context))
+        assertThatThrownBy(() -> method.call(context))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no session on aeron:ipc within 8000 ms (AWAIT_PUBLICATION): no server is listening there;"
                         + " start it or check the channel");
 
         // then
-        assertInTime();
+        assertEndedAtTimeout();
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldNotWaitForANameServiceThatDoesNotAnswer(final Connecting connecting) {
+    void shouldTimeOutIfTheServerLookupHangs(final ConnectMethod method) {
         final SessionContext context =
-                context(() -> {}, () -> true).channel("aeron:udp?endpoint=" + ScriptedNames.UNANSWERED + ":5707");
+                context(() -> {}, () -> true).channel("aeron:udp?endpoint=" + ScriptedNames.HANGING + ":5707");
 
-        assertThatThrownBy(() -> connecting.call(context))
+        assertThatThrownBy(() -> method.call(context))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no session on aeron:udp?endpoint=unanswered.test:5707 within 8000 ms (ADD_SUBSCRIPTION):"
                         + " DNS lookup timed out; check the host name, or use an IP address");
 
-        assertInTime();
+        assertEndedAtTimeout();
         assertThat(context.aeron().isClosed()).as("no thread is left").isTrue();
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldNotWaitForTheNamesOfMembersEither(final Connecting connecting) {
+    void shouldTimeOutIfAMemberLookupHangs(final ConnectMethod method) {
         final SessionContext context =
-                context(() -> {}, () -> true).channel("cluster:0=" + ScriptedNames.UNANSWERED + ":5710");
+                context(() -> {}, () -> true).channel("cluster:0=" + ScriptedNames.HANGING + ":5710");
 
-        assertThatThrownBy(() -> connecting.call(context))
+        assertThatThrownBy(() -> method.call(context))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no session with cluster:0=unanswered.test:5710 within 8000 ms: DNS lookup timed out; check"
                         + " the host names, or use IP addresses");
 
-        assertInTime();
+        assertEndedAtTimeout();
         assertThat(context.aeron().isClosed()).as("no thread is left").isTrue();
     }
 
@@ -166,15 +166,15 @@ class ConnectTimeoutTest {
     @ValueSource(
             strings = {"aeron:ipc", "aeron:udp?endpoint=localhost:%d", "cluster:0=localhost:%d", "datagram:localhost:%d"
             })
-    void shouldBlameNobodyElseWhereThisThreadStoodStill(final String channel) throws IOException {
-        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+    void shouldReportALocalStallAsTheCause(final String channel) throws IOException {
+        try (DatagramSocket unresponsive = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             // given
             final SessionContext context =
-                    context(() -> {}, () -> false).role(Role.CHUNK).channel(channel.formatted(silent.getLocalPort()));
+                    context(() -> {}, () -> false).role(Role.CHUNK).channel(channel.formatted(unresponsive.getLocalPort()));
             try (AsyncConnect connect = StowageClient.asyncConnect(context)) {
                 if (!ServerChannel.isDatagram(channel)) {
                     final Future<String> lookup = context.findResponseChannel();
-                    new Waiting(() -> {}).until("the name is known", lookup::isDone);
+                    new PollingWaiter(() -> {}).until("the name is known", lookup::isDone);
                 }
 
                 // when
@@ -190,11 +190,11 @@ class ConnectTimeoutTest {
     }
 
     @Test
-    void shouldLeaveNoThreadWhereNoMemberHasAKnownName() {
+    void shouldCloseAeronIfNoMemberNameResolves() {
         final SessionContext context =
                 context(() -> {}, () -> false).channel("cluster:0=" + ScriptedNames.UNKNOWN + ":5710");
 
-        assertThatThrownBy(() -> Connecting.SESSION.call(context))
+        assertThatThrownBy(() -> ConnectMethod.SESSION.call(context))
                 .isInstanceOf(StowageException.class)
                 .hasMessage(
                         "no host name of 'cluster:0=unknown.test:5710' can be resolved; check them, or use addresses");
@@ -204,54 +204,54 @@ class ConnectTimeoutTest {
 
     @ParameterizedTest
     @EnumSource(names = {"EXTENT_MANAGER", "CHUNK"})
-    void shouldTellOnlyTheCallerWhyThereIsNoSession(final Connecting connecting) {
-        final List<Throwable> told = new CopyOnWriteArrayList<>();
+    void shouldThrowWithoutCallingTheErrorHandler(final ConnectMethod method) {
+        final List<Throwable> errors = new CopyOnWriteArrayList<>();
         final SessionContext context =
-                context(() -> {}, () -> true).streamId(4_700).errorHandler(told::add);
+                context(() -> {}, () -> true).streamId(4_700).errorHandler(errors::add);
 
-        assertThatThrownBy(() -> connecting.call(context)).isInstanceOf(StowageException.class);
+        assertThatThrownBy(() -> method.call(context)).isInstanceOf(StowageException.class);
 
-        assertThat(told).isEmpty();
+        assertThat(errors).isEmpty();
     }
 
     @Test
-    void shouldNotWaitForTheNameOfADoorForDatagrams() {
+    void shouldTimeOutIfTheDatagramEndpointLookupHangs() {
         final SessionContext context =
-                context(() -> {}, () -> true).channel("datagram:" + ScriptedNames.UNANSWERED + ":5708");
+                context(() -> {}, () -> true).channel("datagram:" + ScriptedNames.HANGING + ":5708");
 
-        assertThatThrownBy(() -> Connecting.CHUNK.call(context))
+        assertThatThrownBy(() -> ConnectMethod.CHUNK.call(context))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no session on datagram:unanswered.test:5708 within 8000 ms (SEND_CONNECT_REQUEST): DNS"
                         + " lookup timed out; check the host name, or use an IP address");
 
-        assertInTime();
+        assertEndedAtTimeout();
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldNotWaitForAMediaDriverThatNeverCompletesItsFile(
-            final Connecting connecting, @TempDir final Path directory) throws IOException {
+    void shouldTimeOutIfTheCncFileStaysIncomplete(
+            final ConnectMethod method, @TempDir final Path directory) throws IOException {
         Files.createFile(directory.resolve(CncFileDescriptor.CNC_FILE));
         final SessionContext context = context(() -> {}, () -> true).aeronDirectoryName(directory.toString());
 
-        assertThatThrownBy(() -> connecting.call(context))
+        assertThatThrownBy(() -> method.call(context))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no media driver in " + directory
                         + " (the driver that created its cnc.dat has stopped, or is still starting); start the server"
                         + " on this host, or specify its Aeron directory");
 
-        assertInTime();
+        assertEndedAtTimeout();
     }
 
     @Test
-    void shouldSayThatTheMediaDriverIsAnotherUsers(@TempDir final Path parent) throws IOException {
+    void shouldReportAMediaDriverOwnedByAnotherUser(@TempDir final Path parent) throws IOException {
         final Path directory = Files.createDirectory(
                 parent.resolve("aeron"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r--------")));
         assumeFalse(Files.isExecutable(directory), "root may use them all");
         final SessionContext context = context(() -> {}, () -> true).aeronDirectoryName(directory.toString());
 
-        assertThatThrownBy(() -> Connecting.SESSION.call(context))
+        assertThatThrownBy(() -> ConnectMethod.SESSION.call(context))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no media driver in " + directory
                         + " (the directory is accessible only to another user); start the server on this host, or"
@@ -260,7 +260,7 @@ class ConnectTimeoutTest {
 
     @ParameterizedTest
     @EnumSource(names = {"EXTENT_MANAGER", "CHUNK"})
-    void shouldSayWhatTheServerRefusedInTheSession(final Connecting connecting) {
+    void shouldReportARefusalAfterTheSessionOpened(final ConnectMethod method) {
         try (ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc")) {
             // given
             final AtomicBoolean isRefused = new AtomicBoolean();
@@ -269,46 +269,46 @@ class ConnectTimeoutTest {
                 return frames.command(command.correlationId(), ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, 0, 0);
             });
             final SessionContext context =
-                    context(server::poll, isRefused::get).senderId(connecting == Connecting.CHUNK ? 0 : 5);
+                    context(server::poll, isRefused::get).senderId(method == ConnectMethod.CHUNK ? 0 : 5);
 
             // when
-            assertThatThrownBy(() -> connecting.call(context))
+            assertThatThrownBy(() -> method.call(context))
                     .isInstanceOf(StowageException.class)
-                    .hasMessage("the server refused this " + connecting + ": "
+                    .hasMessage("the server refused this " + method + ": "
                             + ResultText.of(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, 0, 0))
                     .extracting(failure -> ((StowageException) failure).result())
                     .isEqualTo(ResultCode.BUSY);
         }
 
         // then
-        assertInTime();
+        assertEndedAtTimeout();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"EXTENT_MANAGER", "CHUNK"})
-    void shouldSayThatTheServerFellSilent(final Connecting connecting) {
+    void shouldReportAnUnresponsiveServer(final ConnectMethod method) {
         try (ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc")) {
-            final AtomicBoolean isAsked = new AtomicBoolean();
+            final AtomicBoolean hasRequest = new AtomicBoolean();
             server.script((command, frames) -> {
-                isAsked.set(true);
+                hasRequest.set(true);
                 return 0;
             });
             final SessionContext context =
-                    context(server::poll, isAsked::get).senderId(connecting == Connecting.CHUNK ? 0 : 5);
+                    context(server::poll, hasRequest::get).senderId(method == ConnectMethod.CHUNK ? 0 : 5);
 
-            assertThatThrownBy(() -> connecting.call(context))
+            assertThatThrownBy(() -> method.call(context))
                     .isInstanceOf(StowageException.class)
                     .hasMessage(
                             "the server on aeron:ipc opened a session, but did not answer in it within 8000 ms; check"
                                     + " that it is running");
         }
 
-        assertInTime();
+        assertEndedAtTimeout();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"EXTENT_MANAGER", "CHUNK"})
-    void shouldSayThatTheServerDiedInTheMiddle(final Connecting connecting) {
+    void shouldReportAServerThatStopsDuringConnect(final ConnectMethod method) {
         // given
         final ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc");
         final AtomicBoolean isDead = new AtomicBoolean();
@@ -325,17 +325,17 @@ class ConnectTimeoutTest {
             }
         };
         final SessionContext context = context(serverTurn, isLost::get)
-                .senderId(connecting == Connecting.CHUNK ? 0 : 5)
+                .senderId(method == ConnectMethod.CHUNK ? 0 : 5)
                 .reconnectDelayNs(4 * TIMEOUT_NS)
                 .errorHandler(error -> isLost.set(true));
 
         // when
-        assertThatThrownBy(() -> connecting.call(context))
+        assertThatThrownBy(() -> method.call(context))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("session lost: the server's end of the session is gone; check that it is running");
 
         // then
-        assertInTime();
+        assertEndedAtTimeout();
         assertThat(context.aeron().isClosed()).as("no thread is left").isTrue();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class DatagramTransportConnectTest {
     @Test
-    void shouldAskUnderAnIdThatNobodyCanGuess() throws IOException {
+    void shouldUseARandomCorrelationId() throws IOException {
         try (DatagramSocket server = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             final long first = idOfRequest(server);
             final long second = idOfRequest(server);
@@ -31,13 +31,13 @@ class DatagramTransportConnectTest {
     }
 
     @Test
-    void shouldStartNoThreadForEachClientWhoseNameIsLookedUp() {
+    void shouldNotStartALookupThreadPerClient() {
         final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         final long before = threads.getTotalStartedThreadCount();
 
         for (int i = 0; i < 100; i++) {
             try (AsyncConnect connect = StowageClient.asyncConnect(new SessionContext()
-                    .channel("datagram:" + ScriptedNames.UNANSWERED + ":5708")
+                    .channel("datagram:" + ScriptedNames.HANGING + ":5708")
                     .role(Role.CHUNK)
                     .incarnation(1))) {
                 assertThat(connect.poll()).isNull();

@@ -9,7 +9,7 @@ import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.Waiting;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.RepositionRequest;
@@ -53,39 +53,39 @@ class ExtentManagerClientTest {
     private static final TestDriver DRIVER = new TestDriver();
 
     private final ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc").script(this::answer);
-    private final Waiting waiting = new Waiting(server::poll);
-    private final List<String> heard = new CopyOnWriteArrayList<>();
-    private boolean silent;
+    private final PollingWaiter waiter = new PollingWaiter(server::poll);
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private boolean dropsReplies;
     private long lastVersion;
 
     private final class Listener implements ExtentListener {
         @Override
         public ReserveAction onReserved(
                 final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
-            heard.add("reserved v" + version);
+            events.add("reserved v" + version);
             return ReserveAction.ACCEPT;
         }
 
         @Override
         public ReserveAction onRepositionReserved(
                 final long correlationId, final long version, final ReserveForRepositionReplyDecoder reply) {
-            heard.add("reposition v" + version);
+            events.add("reposition v" + version);
             return ReserveAction.ACCEPT;
         }
 
         @Override
         public void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
-            heard.add("modes " + migrate);
+            events.add("modes " + migrate);
         }
 
         @Override
         public void onUnknown(final long correlationId) {
-            heard.add("unknown");
+            events.add("unknown");
         }
 
         @Override
         public void onReported(final long version, final long rows, final long position) {
-            heard.add("reported v" + version + " rows " + rows);
+            events.add("reported v" + version + " rows " + rows);
         }
     }
 
@@ -105,14 +105,14 @@ class ExtentManagerClientTest {
             case ConnectEmDecoder.TEMPLATE_ID -> frames.connectEm(id, lastVersion, false);
             case EmHeartbeatDecoder.TEMPLATE_ID -> frames.heartbeat(id, 7, MigrateStrategy.LOW, false);
             case RemoveExtentsDecoder.TEMPLATE_ID -> {
-                heard.add("server: extents removed");
+                events.add("server: extents removed");
                 yield frames.command(id, ResultCode.OK, Reason.NONE, 0, 0);
             }
             case EndRepositionsDecoder.TEMPLATE_ID -> frames.command(id, ResultCode.OK, Reason.NONE, 0, 0);
             case ReserveForRepositionDecoder.TEMPLATE_ID -> frames.repositionReserved(id, 256L << 20, 4);
             case ReservationsQueryDecoder.TEMPLATE_ID -> frames.reservations(id);
             case ReserveForAllocationDecoder.TEMPLATE_ID ->
-                silent ? 0 : frames.reserved(id, 256L << 20, new int[] {1, 2, 3});
+                dropsReplies ? 0 : frames.reserved(id, 256L << 20, new int[] {1, 2, 3});
             case ReportSpaceBeginDecoder.TEMPLATE_ID, ReportSpaceRowsDecoder.TEMPLATE_ID ->
                 frames.report(id, 0, ResultCode.OK, Reason.NONE, 0);
             case ReportSpaceEndDecoder.TEMPLATE_ID -> {
@@ -131,17 +131,17 @@ class ExtentManagerClientTest {
                         .aeron(DRIVER.aeron())
                         .senderId(5)
                         .incarnation(1)
-                        .idleStrategy(waiting)
+                        .idleStrategy(waiter)
                         .reconnectDelayNs(TimeUnit.MILLISECONDS.toNanos(1))
                         .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60))
-                        .errorHandler(error -> heard.add(String.valueOf(error.getMessage()))))
+                        .errorHandler(error -> events.add(String.valueOf(error.getMessage()))))
                 .listener(new Listener());
     }
 
     private void pollUntil(final ExtentManagerClient client, final String line) {
-        waiting.until("it hears '" + line + "', not only " + heard, () -> {
+        waiter.until("it hears '" + line + "', not only " + events, () -> {
             client.poll();
-            return heard.contains(line);
+            return events.contains(line);
         });
     }
 
@@ -164,7 +164,7 @@ class ExtentManagerClientTest {
     }
 
     @Test
-    void shouldRepositionTellDeltasAndHearModes() {
+    void shouldRepositionSendDeltasAndReceiveModes() {
         try (ExtentManagerClient client = ExtentManagerClient.connect(context())) {
             // given
             pollUntil(client, "modes LOW");
@@ -194,7 +194,7 @@ class ExtentManagerClientTest {
         try (ExtentManagerClient client = ExtentManagerClient.connect(context())) {
             // given: a request that is never answered
             pollUntil(client, "reported v2 rows 0");
-            silent = true;
+            dropsReplies = true;
             assertThat(client.reserveForAllocation(THICK, Purpose.NEW, 3, 1, 0)).isPositive();
             client.poll();
             server.poll();
@@ -204,13 +204,13 @@ class ExtentManagerClientTest {
             pollUntil(client, "session lost: restarting; connect again");
 
             // then
-            assertThat(heard).contains("unknown");
-            waiting.until("it is ready again", () -> {
+            assertThat(events).contains("unknown");
+            waiter.until("it is ready again", () -> {
                 client.poll();
                 return client.isReady();
             });
             assertThat(server.opened()).hasSize(2);
-            silent = false;
+            dropsReplies = false;
             pollUntil(client, "reported v4 rows 0");
             assertThat(client.reserveForAllocation(THICK, Purpose.NEW, 3, 1, 0)).isPositive();
             pollUntil(client, "reserved v4");
@@ -218,13 +218,13 @@ class ExtentManagerClientTest {
     }
 
     @Test
-    void shouldStopForGoodInAnotherCluster() {
+    void shouldFailOnAWrongClusterId() {
         final ExtentManagerClient.Context wrong = context();
         wrong.session(new SessionContext()
                 .aeron(DRIVER.aeron())
                 .senderId(5)
                 .incarnation(1)
-                .idleStrategy(waiting)
+                .idleStrategy(waiter)
                 .clusterId(new UUID(1, 1))
                 .errorHandler(error -> {}));
         assertThatThrownBy(() -> ExtentManagerClient.connect(wrong))
@@ -233,14 +233,14 @@ class ExtentManagerClientTest {
     }
 
     @Test
-    void shouldSaySoOnceItIsClosed() {
+    void shouldEndAndRejectRequestsWhenClosed() {
         final ExtentManagerClient client = ExtentManagerClient.connect(context());
-        silent = true;
+        dropsReplies = true;
         pollUntil(client, "reported v2 rows 0");
         client.reserveForAllocation(THICK, Purpose.NEW, 3, 1, 0);
         client.close();
         client.close();
-        assertThat(heard).contains("unknown");
+        assertThat(events).contains("unknown");
         assertThat(client.isClosed()).isTrue();
         assertThat(client.state()).isEqualTo(ExtentState.DISCONNECTED);
         assertThat(client.reserveForAllocation(THICK, Purpose.NEW, 3, 1, 0)).isEqualTo(OfferCode.CLOSED);
@@ -249,7 +249,7 @@ class ExtentManagerClientTest {
     }
 
     @Test
-    void shouldComeBackWhenTheMediaDriverWasStartedAnew() {
+    void shouldReconnectAfterAMediaDriverRestart() {
         // given a client that creates its own Aeron client and uses the server's media driver
         final TestDriver first = new TestDriver();
         final ScriptedServer before = new ScriptedServer(first.aeron(), "aeron:ipc").script(this::answer);
@@ -258,25 +258,25 @@ class ExtentManagerClientTest {
                         .aeronDirectoryName(first.directory())
                         .senderId(5)
                         .incarnation(1)
-                        .idleStrategy(new Waiting(before::poll))
+                        .idleStrategy(new PollingWaiter(before::poll))
                         .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60))
                         .maxReconnectDelayNs(TimeUnit.MILLISECONDS.toNanos(50))
-                        .errorHandler(error -> heard.add(String.valueOf(error.getMessage()))))
+                        .errorHandler(error -> events.add(String.valueOf(error.getMessage()))))
                 .listener(new Listener());
         try (ExtentManagerClient client = ExtentManagerClient.connect(context)) {
             // when the server and its media driver stop
             before.close();
             first.close();
-            waiting.until("the client finds no driver, not only " + heard, () -> {
+            waiter.until("the client finds no driver, not only " + events, () -> {
                 client.poll();
-                return heard.stream().anyMatch(line -> line.startsWith("no media driver in " + first.directory()));
+                return events.stream().anyMatch(line -> line.startsWith("no media driver in " + first.directory()));
             });
 
             // then
             assertThat(client.isReady()).isFalse();
             try (TestDriver second = new TestDriver(first.directory());
                     ScriptedServer after = new ScriptedServer(second.aeron(), "aeron:ipc").script(this::answer)) {
-                waiting.until("the client is back", () -> {
+                waiter.until("the client is back", () -> {
                     after.poll();
                     client.poll();
                     return client.isReady();
@@ -291,14 +291,14 @@ class ExtentManagerClientTest {
         return new ExtentManagerClient.Context()
                 .session(session.senderId(5)
                         .incarnation(1)
-                        .idleStrategy(new Waiting(peer::poll))
+                        .idleStrategy(new PollingWaiter(peer::poll))
                         .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60))
-                        .errorHandler(error -> heard.add(String.valueOf(error.getMessage()))))
+                        .errorHandler(error -> events.add(String.valueOf(error.getMessage()))))
                 .listener(new Listener());
     }
 
     @Test
-    void shouldLeaveAMediaDriverThatAnotherHasReplaced() throws IOException {
+    void shouldSwitchToAReplacementMediaDriver() throws IOException {
         try (TestDriver first = new TestDriver();
                 ScriptedServer before = new ScriptedServer(first.aeron(), "aeron:ipc").script(this::answer);
                 ExtentManagerClient client = ExtentManagerClient.connect(
@@ -307,12 +307,12 @@ class ExtentManagerClientTest {
             final Path aside = Files.move(Path.of(first.directory()), Path.of(first.directory() + "-aside"));
             try (TestDriver second = new TestDriver(first.directory());
                     ScriptedServer after = new ScriptedServer(second.aeron(), "aeron:ipc").script(this::answer)) {
-                waiting.until("the client is at the second server", () -> {
+                waiter.until("the client is at the second server", () -> {
                     after.poll();
                     client.poll();
                     return !after.opened().isEmpty() && client.isReady();
                 });
-                assertThat(heard).anyMatch(line -> line.contains(first.directory() + " was restarted"));
+                assertThat(events).anyMatch(line -> line.contains(first.directory() + " was restarted"));
             } finally {
                 Files.move(aside, Path.of(first.directory()));
             }
@@ -320,7 +320,7 @@ class ExtentManagerClientTest {
     }
 
     @Test
-    void shouldReplaceItsOwnAeronAndNeverSayThatItIsClosedItself() {
+    void shouldRecreateItsAeronClientAfterAStall() {
         final SessionContext session = new SessionContext().aeronDirectoryName(DRIVER.directory());
         try (ExtentManagerClient client = ExtentManagerClient.connect(withOwnAeron(session, server))) {
             // when Aeron fails as it does after a process stall
@@ -329,25 +329,25 @@ class ExtentManagerClientTest {
 
             // then
             assertThat(client.reserveForAllocation(THICK, Purpose.NEW, 3, 1, 0)).isEqualTo(OfferCode.NOT_CONNECTED);
-            waiting.until("the client is back", () -> {
+            waiter.until("the client is back", () -> {
                 client.poll();
                 return server.opened().size() == 2 && client.isReady();
             });
-            assertThat(heard)
+            assertThat(events)
                     .anyMatch(line -> line.contains("this process stalled"))
                     .noneMatch(line -> line.contains("create a new one") || line.contains("FATAL"));
         }
     }
 
     @Test
-    void shouldGoOnWithoutASharedAeronThatWasClosed() {
+    void shouldReportAClosedSharedAeronClient() {
         final TestDriver driver = new TestDriver();
         final ExtentManagerClient.Context context = context();
         context.session(new SessionContext()
                 .aeron(driver.aeron())
                 .senderId(5)
                 .incarnation(1)
-                .errorHandler(error -> heard.add(String.valueOf(error.getMessage()))));
+                .errorHandler(error -> events.add(String.valueOf(error.getMessage()))));
         driver.close();
         try (ExtentManagerClient client = ExtentManagerClient.asyncConnect(context)) {
             pollUntil(

@@ -30,7 +30,7 @@ class ResultTextTest {
     }
 
     @Test
-    void shouldWriteSizesAsPeopleDoUnlessThatHidesTheDifference() {
+    void shouldRoundSizesUnlessThatHidesTheDifference() {
         assertThat(ResultText.of(ResultCode.NO_SPACE, Reason.REBUILD_HEADROOM, 200L << 20, 3L << 29))
                 .startsWith("an extent needs 1.5 GiB, but new data may use only 200 MiB more: ");
         assertThat(ResultText.of(ResultCode.CONFLICT, Reason.NOT_RESERVED, 1 << 28, (1 << 28) + 1))
@@ -50,7 +50,7 @@ class ResultTextTest {
     }
 
     @Test
-    void shouldNameTheFigures() {
+    void shouldIncludeExpectedAndFoundValues() {
         assertThat(ResultText.of(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 9, 8))
                 .isEqualTo("incarnation 8 is older than the current 9; stop it, or restart it with a higher one");
         assertThat(ResultText.of(ResultCode.CONFLICT, Reason.NODE_HAS_CHUNKS, 0, 3))

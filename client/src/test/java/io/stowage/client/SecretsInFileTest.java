@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that the shared cache of a secrets file misses no change to the file. */
 class SecretsInFileTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void shouldSeeEachChangeAtOnce() throws IOException {
@@ -34,7 +34,7 @@ class SecretsInFileTest {
     }
 
     @Test
-    void shouldRefuseAFileThatOthersMayReadThoughItWasReadBefore() throws IOException {
+    void shouldRefuseACachedFileThatBecomesWorldReadable() throws IOException {
         final Path file = write("01", 1_000);
         assertThat(new SecretsInFile(file).of(Role.CHUNK)).containsOnly(1);
 
@@ -44,7 +44,7 @@ class SecretsInFileTest {
     }
 
     private Path write(final String hexByte, final long writtenMs) throws IOException {
-        final Path file = Files.writeString(folder.resolve("secrets"), "CHUNK=" + hexByte.repeat(32));
+        final Path file = Files.writeString(directory.resolve("secrets"), "CHUNK=" + hexByte.repeat(32));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         return Files.setLastModifiedTime(file, FileTime.fromMillis(writtenMs));
     }

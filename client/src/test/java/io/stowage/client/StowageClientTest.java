@@ -7,7 +7,7 @@ import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.Waiting;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.ResultCode;
@@ -42,7 +42,7 @@ class StowageClientTest {
     private static final TestDriver DRIVER = new TestDriver();
 
     private final ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc");
-    private final Waiting waiting = new Waiting(server::poll);
+    private final PollingWaiter waiter = new PollingWaiter(server::poll);
 
     @AfterAll
     static void stop() {
@@ -57,13 +57,13 @@ class StowageClientTest {
     private SessionContext context() {
         return new SessionContext()
                 .aeron(DRIVER.aeron())
-                .idleStrategy(waiting)
+                .idleStrategy(waiter)
                 .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60))
                 .errorHandler(error -> {});
     }
 
     @Test
-    void shouldProveItsSecretAndLearnTheCluster() {
+    void shouldAuthenticateAndReceiveTheClusterId() {
         // given
         server.secret(SECRET);
 
@@ -79,19 +79,19 @@ class StowageClientTest {
             assertThat(server.opened().getFirst().sender).isEqualTo(7);
             assertThat(server.opened().getFirst().incarnation).isEqualTo(3);
         }
-        waiting.until("the server hears the close", () -> server.closes() == 1);
+        waiter.until("the server hears the close", () -> server.closes() == 1);
         assertThat(DRIVER.aeron().isClosed()).as("a shared Aeron stays open").isFalse();
     }
 
     @Test
-    void shouldProbeOnlyWhileItWaitsAndKeepAServerThatIsSlow() {
+    void shouldProbeOnlyWhileAwaitingAReplyAndTolerateASlowServer() {
         final AtomicLong clock = new AtomicLong();
         try (StowageClient client = StowageClient.connect(context().nanoClock(clock::get))) {
             pollThroughAMinute(client, clock);
             assertThat(server.probes()).as("of an idle client").isZero();
 
             // when: a request that is never answered
-            waiting.until("the request is taken", () -> client.offer(new UnsafeBuffer(new byte[64]), 0, 64) > 0);
+            waiter.until("the request is taken", () -> client.offer(new UnsafeBuffer(new byte[64]), 0, 64) > 0);
             pollThroughAMinute(client, clock);
 
             assertThat(server.probes()).isEqualTo(RestartProbe.MAX_PROBES);
@@ -107,25 +107,25 @@ class StowageClientTest {
             clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(100));
             client.poll(IGNORE);
         }
-        waiting.until("the keepalives are read", () -> server.keepAlives() >= keepAlives - 1);
+        waiter.until("the keepalives are read", () -> server.keepAlives() >= keepAlives - 1);
     }
 
     @Test
     void shouldNoticeARestartedServerByItsFirstProbe() {
         final AtomicLong clock = new AtomicLong();
         try (StowageClient client = StowageClient.connect(context().nanoClock(clock::get))) {
-            server.forget();
-            waiting.until("the request is taken", () -> client.offer(new UnsafeBuffer(new byte[64]), 0, 64) > 0);
+            server.simulateRestart();
+            waiter.until("the request is taken", () -> client.offer(new UnsafeBuffer(new byte[64]), 0, 64) > 0);
             client.poll(IGNORE);
 
             clock.addAndGet(RestartProbe.INTERVAL_NS);
-            waiting.until("the session is lost", () -> {
+            waiter.until("the session is lost", () -> {
                 client.poll(IGNORE);
                 return client.state() == StowageClient.State.LOST;
             });
 
             assertThat(client.lossText()).contains("restarted");
-            waiting.until("the probe's handshake is ended", () -> server.closes() == 1);
+            waiter.until("the probe's handshake is ended", () -> server.closes() == 1);
         }
     }
 
@@ -134,7 +134,7 @@ class StowageClientTest {
         final Set<ConnectState> seen = EnumSet.noneOf(ConnectState.class);
         final AsyncConnect connect = StowageClient.asyncConnect(context());
         final AtomicReference<@Nullable StowageClient> client = new AtomicReference<>();
-        waiting.until("connected", () -> {
+        waiter.until("connected", () -> {
             seen.add(connect.state());
             client.set(connect.poll());
             return client.get() != null;
@@ -156,7 +156,7 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldSayThatTheSecretIsWrong() {
+    void shouldReportAWrongSecret() {
         server.secret(SECRET);
         assertThatThrownBy(() -> StowageClient.connect(context().secret(new byte[] {1, 2, 3})))
                 .isInstanceOf(StowageException.class)
@@ -186,7 +186,7 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithTheSecretsFile(@TempDir final Path directory) throws IOException {
+    void shouldExplainAnUnusableSecretsFile(@TempDir final Path directory) throws IOException {
         final Path file = directory.resolve("secrets");
         assertThatThrownBy(() -> context().secretsFile(file))
                 .isInstanceOf(StowageException.class)
@@ -210,7 +210,7 @@ class StowageClientTest {
                     .embeddedDriver(true)
                     .channel(udp.resolvedChannel())
                     .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60))
-                    .idleStrategy(new Waiting(udp::poll));
+                    .idleStrategy(new PollingWaiter(udp::poll));
             final File directory;
             try (StowageClient client = StowageClient.connect(session)) {
                 directory = session.aeron().context().aeronDirectory();
@@ -231,7 +231,7 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldCarryCommandsAsLongAsEverForWhoRaisesTheItemsOfARequest() {
+    void shouldAllowLongerMessagesIfMaxItemsPerRequestIsRaised() {
         final SessionContext session = new SessionContext()
                 .embeddedDriver(true)
                 .channel("aeron:udp?endpoint=127.0.0.1:0")
@@ -251,7 +251,7 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldSayThatTheClusterIsAnother() {
+    void shouldReportAWrongClusterId() {
         assertThatThrownBy(() -> StowageClient.connect(context().clusterId(new UUID(9, 9))))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("the server refused the session: the command names another cluster and nothing was changed;"
@@ -259,23 +259,23 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldSayThatNobodyAnswers() {
+    void shouldReportAnUnresponsiveServer() {
         server.mute(true);
         final SessionContext context = context().connectTimeoutNs(TimeUnit.MILLISECONDS.toNanos(700));
-        assertThatThrownBy(() -> LateConnect.at(ConnectState.AWAIT_CHALLENGE, context, waiting))
+        assertThatThrownBy(() -> ForcedConnectTimeout.at(ConnectState.AWAIT_CHALLENGE, context, waiter))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no session on aeron:ipc within 700 ms (AWAIT_CHALLENGE): the server did not answer; check"
                         + " that it is running and can reach aeron:ipc");
     }
 
     @Test
-    void shouldAskAgainWhereTheRequestWasLostWithItsServer() {
+    void shouldResendALostConnectRequest() {
         // given
         server.mute(true);
         final AsyncConnect connect = StowageClient.asyncConnect(context());
-        waiting.until("the request is lost", () -> {
+        waiter.until("the request is lost", () -> {
             assertThat(connect.poll()).isNull();
-            return server.overheard() > 0;
+            return server.ignoredFrames() > 0;
         });
 
         // when
@@ -283,7 +283,7 @@ class StowageClientTest {
 
         // then
         final AtomicReference<@Nullable StowageClient> client = new AtomicReference<>();
-        waiting.until("connected", () -> {
+        waiter.until("connected", () -> {
             client.set(connect.poll());
             return client.get() != null;
         });
@@ -291,19 +291,19 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldSayThatNobodyListens() {
+    void shouldReportThatNoServerIsListening() {
         server.close();
         final SessionContext context = context().streamId(4711).connectTimeoutNs(TimeUnit.MILLISECONDS.toNanos(300));
-        assertThatThrownBy(() -> LateConnect.at(ConnectState.AWAIT_PUBLICATION, context, waiting))
+        assertThatThrownBy(() -> ForcedConnectTimeout.at(ConnectState.AWAIT_PUBLICATION, context, waiter))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no session on aeron:ipc within 300 ms (AWAIT_PUBLICATION): no server is listening there;"
                         + " start it or check the channel");
     }
 
     @Test
-    void shouldConnectOverUdpAndTellThePortThatItBound() {
+    void shouldConnectOverUdpWithAnEphemeralResponsePort() {
         try (ScriptedServer udp = new ScriptedServer(DRIVER.aeron(), "aeron:udp?endpoint=127.0.0.1:0")) {
-            final Waiting meanwhile = new Waiting(udp::poll);
+            final PollingWaiter meanwhile = new PollingWaiter(udp::poll);
             try (StowageClient client = StowageClient.connect(
                     context().channel(udp.resolvedChannel()).idleStrategy(meanwhile))) {
                 assertThat(client.clusterId()).isEqualTo(udp.cluster());
@@ -316,7 +316,7 @@ class StowageClientTest {
     void shouldKeepAnIdleSessionOpen() {
         try (StowageClient client =
                 StowageClient.connect(context().keepAliveIntervalNs(TimeUnit.MILLISECONDS.toNanos(20)))) {
-            waiting.until("three keepalives", () -> {
+            waiter.until("three keepalives", () -> {
                 client.poll(IGNORE);
                 return server.keepAlives() >= 3;
             });
@@ -325,7 +325,7 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldKeepASessionOpenThatOnlyListens() {
+    void shouldSendKeepAlivesWhileOnlyReceiving() {
         // given
         final AtomicLong clock = new AtomicLong();
         final long second = TimeUnit.SECONDS.toNanos(1);
@@ -343,7 +343,7 @@ class StowageClientTest {
             }
 
             // then
-            waiting.until("a keepalive", () -> server.keepAlives() > 0);
+            waiter.until("a keepalive", () -> server.keepAlives() > 0);
         }
     }
 
@@ -351,7 +351,7 @@ class StowageClientTest {
     void shouldNoticeThatTheServerClosedTheSession() {
         try (StowageClient client = StowageClient.connect(context())) {
             server.closeSessions("the reply queue overflowed; read faster");
-            waiting.until("the loss is seen", () -> {
+            waiter.until("the loss is seen", () -> {
                 client.poll(IGNORE);
                 return client.state() == StowageClient.State.LOST;
             });
@@ -364,7 +364,7 @@ class StowageClientTest {
     void shouldNoticeThatTheServerVanished() {
         try (StowageClient client = StowageClient.connect(context())) {
             server.drop();
-            waiting.until("the loss is seen", () -> {
+            waiter.until("the loss is seen", () -> {
                 client.poll(IGNORE);
                 return client.state() == StowageClient.State.LOST;
             });
@@ -374,12 +374,12 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldDeliverAFrameAgainThatWasNotTaken() {
+    void shouldRedeliverAnUnconsumedFrame() {
         try (StowageClient client = StowageClient.connect(context())) {
             server.push(server.opened().getFirst(), server.frames().reportWanted(1));
             server.push(server.opened().getFirst(), server.frames().reportWanted(2));
             final int[] calls = new int[1];
-            waiting.until("both frames are taken", () -> {
+            waiter.until("both frames are taken", () -> {
                 client.poll((buffer, offset, length) -> ++calls[0] > 3);
                 return calls[0] == 5;
             });
@@ -388,7 +388,7 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldRefuseSettingsThatMakeNoSense() {
+    void shouldRejectInvalidSettings() {
         assertThatThrownBy(() -> context().channel("carrier:pigeon").conclude())
                 .hasMessage(
                         "'carrier:pigeon' is not an Aeron channel; write aeron:ipc or aeron:udp?endpoint=host:5707, or "
@@ -404,7 +404,7 @@ class StowageClientTest {
     }
 
     @Test
-    void shouldSayThatThereIsNoMediaDriver() {
+    void shouldReportAMissingMediaDriver() {
         final SessionContext nowhere = new SessionContext()
                 .aeronDirectoryName(DRIVER.directory() + "-none")
                 .connectTimeoutNs(TimeUnit.MILLISECONDS.toNanos(50));

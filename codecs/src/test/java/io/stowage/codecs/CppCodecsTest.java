@@ -85,15 +85,15 @@ class CppCodecsTest {
             "PoolsReply");
 
     @TempDir
-    private Path made = Path.of("");
+    private Path generated = Path.of("");
 
     @Test
     void shouldMatchTheHeadersOfTheCppClient() throws Exception {
-        generate(made);
-        final Map<String, String> expected = contents(made);
+        generate(generated);
+        final Map<String, String> expected = contents(generated);
         if (Boolean.getBoolean("stowage.cpp.update")) {
-            for (final String former : contents(HEADERS).keySet()) {
-                Files.delete(HEADERS.resolve(former));
+            for (final String oldHeader : contents(HEADERS).keySet()) {
+                Files.delete(HEADERS.resolve(oldHeader));
             }
             generate(HEADERS);
         }
@@ -106,12 +106,12 @@ class CppCodecsTest {
                 .isEmpty();
     }
 
-    private static void generate(final Path folder) throws Exception {
+    private static void generate(final Path directory) throws Exception {
         final Ir all;
         try (InputStream schema = CppCodecsTest.class.getResourceAsStream("stowage-schema.xml")) {
             all = new IrGenerator().generate(XmlSchemaParser.parse(schema, ParserOptions.DEFAULT), NAMESPACE);
         }
-        final Ir some = new Ir(
+        final Ir subset = new Ir(
                 all.packageName(),
                 all.namespaceName(),
                 all.id(),
@@ -122,22 +122,22 @@ class CppCodecsTest {
                 all.headerStructure().tokens());
         all.messages().stream()
                 .filter(message -> MESSAGES.contains(message.getFirst().name()))
-                .forEach(message -> some.addMessage(message.getFirst().id(), message));
-        assertThat(some.messages()).hasSameSizeAs(MESSAGES);
+                .forEach(message -> subset.addMessage(message.getFirst().id(), message));
+        assertThat(subset.messages()).hasSameSizeAs(MESSAGES);
         // The client must not throw when a newer server sends an unknown enum value.
         final boolean decodesUnknownEnumValues = true;
         new CppGenerator(
-                        some,
+                        subset,
                         decodesUnknownEnumValues,
-                        new NamespaceOutputManager(folder.toString(), some.applicableNamespace()))
+                        new NamespaceOutputManager(directory.toString(), subset.applicableNamespace()))
                 .generate();
     }
 
-    private static Map<String, String> contents(final Path folder) throws IOException {
+    private static Map<String, String> contents(final Path directory) throws IOException {
         final Map<String, String> byName = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                byName.put(folder.relativize(file).toString(), Files.readString(file));
+                byName.put(directory.relativize(file).toString(), Files.readString(file));
             }
         }
         return byName;

@@ -9,7 +9,7 @@ import org.w3c.dom.Element;
 /** Tests that a message's minimum block length is that of its first schema version, excluding fields appended later. */
 class FirstBlockTest {
     @Test
-    void shouldBeTheWholeBlockOfMessagesToWhichNothingWasAppended() throws Exception {
+    void shouldEqualTheBlockLengthUnlessFieldsWereAppended() throws Exception {
         for (final Element message : new Schema().messages()) {
             final Class<?> decoder = decoder(message);
             final boolean isExtended = Schema.children(message, "field").stream()
@@ -25,7 +25,7 @@ class FirstBlockTest {
     }
 
     @Test
-    void shouldKnowTheEntriesOfGroups() {
+    void shouldSupportGroupEntries() {
         assertThat(FirstBlock.length(KeepAliveDecoder.TiersDecoder.class))
                 .isEqualTo(KeepAliveDecoder.TiersDecoder.sbeBlockLength());
         assertThat(FirstBlock.length(ReserveForAllocationDecoder.ItemsDecoder.ExcludeDecoder.class))
@@ -33,7 +33,7 @@ class FirstBlockTest {
     }
 
     @Test
-    void shouldLeaveOutWhatWasAppended() {
+    void shouldExcludeAppendedFields() {
         assertThat(FirstBlock.length(Extended.class)).isEqualTo(12);
     }
 

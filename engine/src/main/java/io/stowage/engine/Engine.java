@@ -11,7 +11,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.dispatch.CommandDispatcher;
 import io.stowage.engine.explain.Explainer;
 import io.stowage.engine.explain.Explanation;
-import io.stowage.engine.former.FormerHeadroom;
+import io.stowage.engine.legacy.LegacyHeadroom;
 import io.stowage.engine.placement.PlacementTrace;
 import io.stowage.engine.query.QueryDispatcher;
 import io.stowage.engine.snapshot.SnapshotLoader;
@@ -19,7 +19,7 @@ import io.stowage.engine.snapshot.SnapshotTaker;
 import io.stowage.engine.state.HostText;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.UnknownLevelException;
@@ -53,19 +53,19 @@ public final class Engine implements AutoCloseable {
 
     /** Creates an empty engine at feature level 1, where every log begins, and allocates all of its memory. */
     public Engine(final Limits limits) {
-        this(limits, RulesLevel.V0_1);
+        this(limits, FeatureLevel.V0_1);
     }
 
     /**
      * Creates an empty engine at the given feature level, and allocates all of its memory. For simulations and
      * benchmarks, which do not replay logs of released versions.
      *
-     * @param level a {@link RulesLevel} constant.
+     * @param level a {@link FeatureLevel} constant.
      */
     public Engine(final Limits limits, final int level) {
         final Replies replies = new Replies();
         tables = new Tables(limits);
-        candidates = new CandidateIndex(tables, FormerHeadroom::new);
+        candidates = new CandidateIndex(tables, LegacyHeadroom::new);
         commands = new CommandDispatcher(tables, candidates, replies);
         queries = new QueryDispatcher(tables, replies, candidates);
         tables.cluster.level(level);
@@ -116,7 +116,7 @@ public final class Engine implements AutoCloseable {
             final int offset,
             final int length,
             final long extent) {
-        commands.speculation().forget(); // A precomputed placement has no trace.
+        commands.speculation().discard(); // A precomputed placement has no trace.
         final Explainer explainer = new Explainer(tables, candidates, commands.placement(), extent);
         explainer.read(buffer, offset, length);
         commands.placement().trace(explainer);
@@ -148,7 +148,7 @@ public final class Engine implements AutoCloseable {
     public int answerQuietly(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length, final ReplySink sink) {
         command.wrap(position, timestampMs, sessionId, buffer, offset, length, sink);
-        return commands.answerQuietly(command);
+        return commands.answerUnlogged(command);
     }
 
     /** Answers a query from the state; changes nothing. */
@@ -173,12 +173,12 @@ public final class Engine implements AutoCloseable {
      * standalone server passes member -1.
      */
     public void noteFullDisk(final int member, final byte[] directory, final long neededBytes, final long freeBytes) {
-        tables.troubles.noteFullDisk(member, timestampMs, directory, neededBytes, freeBytes);
+        tables.faults.noteFullDisk(member, timestampMs, directory, neededBytes, freeBytes);
     }
 
     /** Clears the fault recorded by {@link #noteFullDisk}. */
     public void settleFullDisk(final int member) {
-        tables.troubles.settle(TroubleKind.SERVER_DISK_FULL, member);
+        tables.faults.settle(TroubleKind.SERVER_DISK_FULL, member);
     }
 
     /**
@@ -186,7 +186,7 @@ public final class Engine implements AutoCloseable {
      * the state.
      */
     public void troublesOfHost(final Consumer<Troubles> host) {
-        queries.troublesOfHost(host);
+        queries.hostFaults(host);
     }
 
     /** Sets the callback that writes the reply rows of each member status query. They are not part of the state. */
@@ -218,7 +218,7 @@ public final class Engine implements AutoCloseable {
         return tables.cluster.peekChunkId();
     }
 
-    /** Returns the current feature level, a {@link RulesLevel} constant. */
+    /** Returns the current feature level, a {@link FeatureLevel} constant. */
     public int level() {
         return tables.cluster.level();
     }
@@ -321,7 +321,7 @@ public final class Engine implements AutoCloseable {
         final SnapshotLoader loader = new SnapshotLoader(source, offset, length);
         loader.load(tables);
         candidates.invalidate();
-        commands.speculation().forget();
+        commands.speculation().discard();
         position = loader.position();
         timestampMs = loader.timestampMs();
         commandCount = loader.commands();

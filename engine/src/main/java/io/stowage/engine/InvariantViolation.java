@@ -4,7 +4,7 @@ package io.stowage.engine;
 public final class InvariantViolation extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    public InvariantViolation(final String law) {
-        super("invariant broken, the engine stops: " + law);
+    public InvariantViolation(final String invariant) {
+        super("invariant broken, the engine stops: " + invariant);
     }
 }

@@ -1,6 +1,6 @@
 package io.stowage.engine;
 
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.LongSupplier;
@@ -36,7 +36,7 @@ public final class SlicedStateHash {
 
     /** Starts a new hash and reads the first slice. Returns true if that completes the hash. */
     public boolean begin() {
-        if (tables.cluster.level() < RulesLevel.V0_4) {
+        if (tables.cluster.level() < FeatureLevel.V0_4) {
             isRunning = false;
             hash = tables.hash();
             return true;
@@ -66,10 +66,10 @@ public final class SlicedStateHash {
     private boolean slice() {
         final int level = tables.cluster.level();
         int budget = sliceBytes;
-        while (budget > 0 && table < tables.facts.size()) {
-            final RowTable rows = tables.facts.get(table);
+        while (budget > 0 && table < tables.hashed.size()) {
+            final RowTable rows = tables.hashed.get(table);
             // A table may have shrunk since the last slice.
-            final int left = rows.isPartOf(level) ? Math.max(0, rows.usedLength(level) - offset) : 0;
+            final int left = rows.existsAt(level) ? Math.max(0, rows.usedLength(level) - offset) : 0;
             final int length = Math.min(left, budget);
             if (length > 0) {
                 hash = rows.hash(hash, level, offset, length);
@@ -82,7 +82,7 @@ public final class SlicedStateHash {
             }
         }
         slicedAtMs = timestampMs.getAsLong();
-        isRunning = table < tables.facts.size();
+        isRunning = table < tables.hashed.size();
         return !isRunning;
     }
 }

@@ -27,7 +27,7 @@ class AllocationFreeTest {
     private static final int ROUNDS = 20_000;
 
     @Test
-    void shouldReserveAndGiveBackWithoutGarbage() {
+    void shouldGrantAndRefuseReservationsWithoutGarbage() {
         try (EngineFixture fixture = new EngineFixture()) {
             for (int i = 1; i <= 50; i++) {
                 fixture.healthyChunk(i, 100 * GIB);
@@ -41,12 +41,12 @@ class AllocationFreeTest {
             final LoggedEngine.Entry keepAlive = fixture.log.getLast();
 
             // Reservations pile up until the chunks are full, so that both the grant and the refusal are covered.
-            shouldMakeNoGarbage(fixture.engine, keepAlive, reserve, reserve, reserve);
+            assertNoGarbage(fixture.engine, keepAlive, reserve, reserve, reserve);
         }
     }
 
     @Test
-    void shouldSteerRepositionsAndQuotasWithoutGarbage() {
+    void shouldHandleRepositionsAndQuotasWithoutGarbage() {
         try (EngineFixture fixture = new EngineFixture()) {
             for (int i = 1; i <= 50; i++) {
                 fixture.healthyChunk(i, 100 * GIB);
@@ -70,9 +70,9 @@ class AllocationFreeTest {
             });
             final LoggedEngine.Entry end = fixture.log.getLast();
             fixture.send(buffer -> {
-                final EmHeartbeatEncoder beat = Blank.message(new EmHeartbeatEncoder(), buffer, fixture.headerEncoder);
-                fixture.header(beat.header(), Role.EXTENT_MANAGER, 1, 1);
-                beat.quotasCount(1)
+                final EmHeartbeatEncoder heartbeat = Blank.message(new EmHeartbeatEncoder(), buffer, fixture.headerEncoder);
+                fixture.header(heartbeat.header(), Role.EXTENT_MANAGER, 1, 1);
+                heartbeat.quotasCount(1)
                         .next()
                         .grantSeen(0)
                         .chunk(1)
@@ -80,18 +80,18 @@ class AllocationFreeTest {
                         .waiting(2)
                         .kind(CommandKind.SINK)
                         .allowed(0);
-                beat.unusableCount(0);
-                return beat.encodedLength();
+                heartbeat.unusableCount(0);
+                return heartbeat.encodedLength();
             });
-            final LoggedEngine.Entry beat = fixture.log.getLast();
+            final LoggedEngine.Entry heartbeat = fixture.log.getLast();
 
             // The second rebuild finds no free slot, which covers the waiting path.
-            shouldMakeNoGarbage(fixture.engine, rebuild, rebuild, end, beat);
+            assertNoGarbage(fixture.engine, rebuild, rebuild, end, heartbeat);
         }
     }
 
     @Test
-    void shouldJudgeDisksWithoutGarbage() {
+    void shouldCheckDiskHealthWithoutGarbage() {
         try (EngineFixture fixture = new EngineFixture()) {
             fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
             for (int i = 1; i <= 8; i++) {
@@ -106,7 +106,7 @@ class AllocationFreeTest {
             final DirectBuffer tick = fixture.log.getLast().frame();
             final Engine engine = fixture.engine;
 
-            shouldMakeNoGarbage(
+            assertNoGarbage(
                     () -> {
                         for (int second = 0; second < 500; second++) {
                             final long position = LogPosition.after(engine.position(), tick.capacity());
@@ -124,22 +124,22 @@ class AllocationFreeTest {
         }
     }
 
-    private static void shouldMakeNoGarbage(final Engine engine, final LoggedEngine.Entry... entries) {
-        shouldMakeNoGarbage(() -> run(engine, entries), 4_095);
+    private static void assertNoGarbage(final Engine engine, final LoggedEngine.Entry... entries) {
+        assertNoGarbage(() -> run(engine, entries), 4_095);
     }
 
-    private static void shouldMakeNoGarbage(final Runnable work, final long mostBytes) {
+    private static void assertNoGarbage(final Runnable work, final long maxBytes) {
         work.run();
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long thread = Thread.currentThread().threadId();
-        long least = Long.MAX_VALUE;
-        for (int attempt = 0; attempt < 5 && least > 0; attempt++) {
+        long minBytes = Long.MAX_VALUE;
+        for (int attempt = 0; attempt < 5 && minBytes > 0; attempt++) {
             final long before = threads.getThreadAllocatedBytes(thread);
             work.run();
-            least = Math.min(least, threads.getThreadAllocatedBytes(thread) - before);
+            minBytes = Math.min(minBytes, threads.getThreadAllocatedBytes(thread) - before);
         }
 
-        assertThat(least).as("bytes of all rounds").isLessThanOrEqualTo(mostBytes);
+        assertThat(minBytes).as("bytes of all rounds").isLessThanOrEqualTo(maxBytes);
     }
 
     private static void run(final Engine engine, final LoggedEngine.Entry... entries) {

@@ -13,7 +13,7 @@ import io.stowage.codecs.RebalanceQueryEncoder;
 import io.stowage.codecs.RebalanceWindowEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.local.LocalEngine;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,126 +33,126 @@ class BalanceTest {
 
     /** Creates four racks that are 75 % full and an empty one, so that every target is 60 %. */
     private void rackJoins() {
-        fleet.chunks(75, "a", "b", "c", "d");
-        fleet.chunks(0, "e");
+        fleet.addChunks(75, "a", "b", "c", "d");
+        fleet.addChunks(0, "e");
         fleet.report();
     }
 
     @Test
-    void shouldMoveTheLeastThatEvensOutAndThenBeSilent() {
+    void shouldMoveTheMinimumToBalanceAndThenStop() {
         rackJoins();
 
-        assertThat(fleet.period()).isEqualTo(Map.of(1, 15L, 2, 15L, 3, 15L, 4, 15L));
-        assertThat(fleet.beat(MoveFixture.EM, true)).isEmpty();
-        assertThat(fleet.pool().toMoveBytes()).isEqualTo(60 * EngineFixture.EXTENT);
+        assertThat(fleet.nextPlan()).isEqualTo(Map.of(1, 15L, 2, 15L, 3, 15L, 4, 15L));
+        assertThat(fleet.heartbeat(MoveFixture.EM, true)).isEmpty();
+        assertThat(fleet.balanceStatus().toMoveBytes()).isEqualTo(60 * EngineFixture.EXTENT);
         for (int i = 0; i < 60; i++) {
             final int source = i % 4 + 1;
             assertThat(fleet.balance(source).destination()).isEqualTo(5);
-            fleet.moved(source, 5);
+            fleet.completeMove(source, 5);
         }
         assertThat(fleet.balance(1).reason()).isEqualTo(Reason.NOTHING_TO_BALANCE);
 
-        assertThat(fleet.period()).isEmpty();
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.EVEN);
-        assertThat(fleet.pool().movedBytes()).isEqualTo(60 * EngineFixture.EXTENT);
+        assertThat(fleet.nextPlan()).isEmpty();
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.EVEN);
+        assertThat(fleet.balanceStatus().movedBytes()).isEqualTo(60 * EngineFixture.EXTENT);
     }
 
     @Test
     void shouldFillNoChunkBeyondItsTargetWhileAnotherIsShort() {
-        fleet.chunks(76, "a", "b", "c", "d");
-        fleet.chunks(0, "e");
-        fleet.chunks(60, "f");
+        fleet.addChunks(76, "a", "b", "c", "d");
+        fleet.addChunks(0, "e");
+        fleet.addChunks(60, "f");
         fleet.report();
-        fleet.period();
+        fleet.nextPlan();
 
         // The last chunk is only two thirds of a segment below its target.
         assertThat(fleet.balance(1, 5).reason()).isEqualTo(Reason.SIBLINGS_IN_THE_WAY);
     }
 
     @Test
-    void shouldShareOutMoreWhereSiblingsWereInTheWayAndGrantNoMore() {
+    void shouldOrderButNotGrantExtraMovesAfterSiblingConflicts() {
         rackJoins();
-        fleet.period();
+        fleet.nextPlan();
         fleet.balance(1, 5);
 
-        assertThat(fleet.period()).containsEntry(1, 17L).containsEntry(2, 15L);
+        assertThat(fleet.nextPlan()).containsEntry(1, 17L).containsEntry(2, 15L);
         for (int i = 0; i < 15; i++) {
-            fleet.moved(1, fleet.balance(1).destination());
+            fleet.completeMove(1, fleet.balance(1).destination());
         }
         assertThat(fleet.balance(1).reason()).isEqualTo(Reason.NOTHING_TO_BALANCE);
     }
 
     @Test
-    void shouldPassOnTheLastSurplusWhoseExtentsAreInTheLargeRackAlready() {
+    void shouldMoveTheLastSurplusElsewhereIfTheLargeRackHasASibling() {
         fleet.setConfig(ConfigKey.BALANCE_START_PPM, 10_000);
         fleet.chunk("z", "a", 1_000, 615);
         fleet.chunk("z", "b", 1_000, 601);
         fleet.chunk("z", "c", 1_000, 602);
         IntStream.range(0, 3).forEach(i -> fleet.chunk("z", "large", 1_000, 294));
         fleet.report();
-        fleet.period();
+        fleet.nextPlan();
 
         assertThat(fleet.balance(1, 2, 4).destination()).isEqualTo(3);
     }
 
     @Test
-    void shouldCountMovesThatAreNotReportedAndForgetThoseThatNeverAre() {
+    void shouldCountUnreportedMovesUntilTheyExpire() {
         rackJoins();
-        fleet.period();
+        fleet.nextPlan();
         for (int i = 0; i < 8; i++) {
             fleet.balance(1);
         }
         fleet.endAll(MoveFixture.EM);
 
-        assertThat(fleet.period()).containsEntry(1, 7L).containsEntry(2, 15L);
+        assertThat(fleet.nextPlan()).containsEntry(1, 7L).containsEntry(2, 15L);
         fleet.report();
-        IntStream.range(0, 8).forEach(i -> fleet.period());
-        assertThat(fleet.period()).containsEntry(1, 15L);
+        IntStream.range(0, 8).forEach(i -> fleet.nextPlan());
+        assertThat(fleet.nextPlan()).containsEntry(1, 15L);
     }
 
     @Test
-    void shouldStartAtFivePointsOnEitherSideAndOnceTheTopologyStands() {
-        fleet.chunks(52, "a", "b", "c", "d", "e", "f", "g", "h", "i");
-        fleet.chunks(47, "j");
+    void shouldStartAtFivePercentDeviationOnceTheTopologyIsStable() {
+        fleet.addChunks(52, "a", "b", "c", "d", "e", "f", "g", "h", "i");
+        fleet.addChunks(47, "j");
         fleet.report();
-        assertThat(fleet.period()).isEmpty();
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.EVEN);
+        assertThat(fleet.nextPlan()).isEmpty();
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.EVEN);
 
         fleet.setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 150_000);
         fleet.held.put(10, 42);
         fleet.report();
-        assertThat(fleet.period()).isEmpty();
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.TOPOLOGY_CHANGING);
-        fleet.period();
-        assertThat(fleet.period()).hasSize(9);
+        assertThat(fleet.nextPlan()).isEmpty();
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.TOPOLOGY_CHANGING);
+        fleet.nextPlan();
+        assertThat(fleet.nextPlan()).hasSize(9);
     }
 
     @Test
     void shouldGiveARackNoMoreThanOneSegmentOfEachExtent() {
-        fleet.chunks(90, "a", "b", "c");
-        fleet.chunks(30, "large", "large", "large");
+        fleet.addChunks(90, "a", "b", "c");
+        fleet.addChunks(30, "large", "large", "large");
         fleet.report();
 
         assertThat(fleet.targets()).containsExactly(80.0, 80.0, 80.0, 40.0, 40.0, 40.0);
-        assertThat(fleet.pool().boundChunks()).isEqualTo(3);
+        assertThat(fleet.balanceStatus().boundChunks()).isEqualTo(3);
     }
 
     @Test
-    void shouldEvenOutWithinRacksThatMustHoldAsMuchAsEachOther() {
-        fleet.chunks(60, "a", "b", "c");
-        fleet.chunks(0, "c");
+    void shouldBalanceWithinRacksThatMustHoldEqualData() {
+        fleet.addChunks(60, "a", "b", "c");
+        fleet.addChunks(0, "c");
         fleet.report();
 
         assertThat(fleet.targets()).containsExactly(60.0, 60.0, 30.0, 30.0);
-        assertThat(fleet.period()).isEqualTo(Map.of(3, 30L));
+        assertThat(fleet.nextPlan()).isEqualTo(Map.of(3, 30L));
     }
 
     @Test
-    void shouldSayWhenSiblingsAreInTheWay() {
-        fleet.chunks(75, "a", "b", "c", "d");
-        fleet.chunks(0, "d");
+    void shouldReportSiblingConflicts() {
+        fleet.addChunks(75, "a", "b", "c", "d");
+        fleet.addChunks(0, "d");
         fleet.report();
-        fleet.period();
+        fleet.nextPlan();
 
         assertThat(fleet.balance(1, 2, 4).reason()).isEqualTo(Reason.SIBLINGS_IN_THE_WAY);
         assertThat(fleet.balance(1, 2, 3).destination()).isEqualTo(5);
@@ -161,18 +161,18 @@ class BalanceTest {
     }
 
     @Test
-    void shouldShareInWholeSegmentsAmongThoseThatMove() {
-        fleet.chunks(0, "a", "b", "c", "d", "e");
+    void shouldSplitOrdersIntoWholeSegmentsAmongParticipants() {
+        fleet.addChunks(0, "a", "b", "c", "d", "e");
         for (int em = 1; em <= 25; em++) {
             fleet.connectEm(em, 1);
             fleet.report(em, Provision.THICK, Map.of(1, 3, 2, 3, 3, 3, 4, 3));
-            fleet.beat(em, em <= 20);
+            fleet.heartbeat(em, em <= 20);
         }
-        fleet.seconds(1);
+        fleet.advanceSeconds(1);
 
         final Map<Integer, Long> sums = new TreeMap<>();
         for (int em = 1; em <= 25; em++) {
-            final Map<Integer, Long> share = fleet.beat(em, em <= 20);
+            final Map<Integer, Long> share = fleet.heartbeat(em, em <= 20);
             assertThat(share.values()).allMatch(segments -> segments == 1);
             assertThat(em <= 20 || share.isEmpty()).isTrue();
             share.forEach((chunk, segments) -> sums.merge(chunk, segments, Long::sum));
@@ -181,38 +181,38 @@ class BalanceTest {
     }
 
     @Test
-    void shouldTellNoMoreToWhoWaitsForASlot() {
+    void shouldSendNoOrdersToAManagerWaitingForASlot() {
         for (int i = 0; i < 300; i++) {
             fleet.chunk("z", "r" + i, 100, i < 280 ? 90 : 0);
         }
         fleet.report();
         fleet.setConfig(ConfigKey.MOVE_SLOTS_PER_CHUNK, 1);
-        final int source = fleet.period().keySet().iterator().next();
+        final int source = fleet.nextPlan().keySet().iterator().next();
         fleet.balance(source);
 
         assertThat(fleet.balance(source).result()).isEqualTo(ResultCode.NO_SLOT);
-        assertThat(fleet.beat(MoveFixture.EM, true)).isEmpty();
+        assertThat(fleet.heartbeat(MoveFixture.EM, true)).isEmpty();
         fleet.endAll(MoveFixture.EM);
         fleet.balance(source);
-        assertThat(fleet.beat(MoveFixture.EM, true)).hasSize(280 - 256);
+        assertThat(fleet.heartbeat(MoveFixture.EM, true)).hasSize(280 - 256);
     }
 
     @Test
     void shouldPlanEarlyForAChunkThatComesBack() {
         rackJoins();
         fleet.maintenance(1, true);
-        fleet.beat(MoveFixture.EM, true);
-        fleet.seconds(1);
-        assertThat(fleet.beat(MoveFixture.EM, true)).containsOnlyKeys(2, 3, 4);
+        fleet.heartbeat(MoveFixture.EM, true);
+        fleet.advanceSeconds(1);
+        assertThat(fleet.heartbeat(MoveFixture.EM, true)).containsOnlyKeys(2, 3, 4);
 
         fleet.maintenance(1, false);
-        fleet.seconds(15);
-        assertThat(fleet.beat(MoveFixture.EM, true)).containsKey(1);
+        fleet.advanceSeconds(15);
+        assertThat(fleet.heartbeat(MoveFixture.EM, true)).containsKey(1);
     }
 
     @Test
     void shouldWeighThinSegmentsByWhatTheyStore() {
-        fleet.chunks(0, "a", "b", "c", "d", "e");
+        fleet.addChunks(0, "a", "b", "c", "d", "e");
         fleet.report(MoveFixture.EM, Provision.THIN, Map.of(1, 200, 2, 100, 3, 100, 4, 100));
         for (int chunk = 1; chunk <= 4; chunk++) {
             fleet.keepAlive(chunk, 1, -1, 100 * EngineFixture.EXTENT, 50 * EngineFixture.EXTENT);
@@ -220,16 +220,16 @@ class BalanceTest {
         }
 
         assertThat(fleet.targets()).containsOnly(40.0);
-        assertThat(fleet.period()).isEqualTo(Map.of(1, 40L, 2, 20L, 3, 20L, 4, 20L));
+        assertThat(fleet.nextPlan()).isEqualTo(Map.of(1, 40L, 2, 20L, 3, 20L, 4, 20L));
     }
 
     @Test
-    void shouldKeepTheTargetsOfAChunkThatIsAwayAndNotOfOneThatIsLeftOut() {
+    void shouldKeepTargetsDuringMaintenanceButReplanForAnExcludedChunk() {
         rackJoins();
         fleet.maintenance(5, true);
-        assertThat(fleet.period()).isEmpty();
+        assertThat(fleet.nextPlan()).isEmpty();
         assertThat(fleet.targets()).containsOnly(60.0);
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.CHUNKS_UNUSABLE);
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.CHUNKS_UNUSABLE);
 
         fleet.maintenance(5, false);
         fleet.local.submit(fleet.local
@@ -238,30 +238,30 @@ class BalanceTest {
                 .on(BooleanType.TRUE)
                 .encodedLength());
         assertThat(fleet.targets()).containsExactly(75.0, 56.25, 56.25, 56.25, 56.25);
-        assertThat(fleet.period()).containsOnlyKeys(2, 3, 4);
+        assertThat(fleet.nextPlan()).containsOnlyKeys(2, 3, 4);
     }
 
     @Test
-    void shouldPauseAtOnceAndLetADrainGoOn() {
+    void shouldPauseImmediatelyWithoutStoppingDrains() {
         rackJoins();
-        fleet.period();
+        fleet.nextPlan();
 
         fleet.pause(true);
         assertThat(fleet.balance(1).reason()).isEqualTo(Reason.NOTHING_TO_BALANCE);
-        fleet.remove(4);
+        fleet.startDrain(4);
         assertThat(fleet.move(4, 1, 2).destination()).isEqualTo(5);
         fleet.local.cancelRemoval(fleet.operator(), 4);
-        IntStream.range(0, 10).forEach(i -> assertThat(fleet.period()).isEmpty());
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.PAUSED);
+        IntStream.range(0, 10).forEach(i -> assertThat(fleet.nextPlan()).isEmpty());
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.PAUSED);
 
         fleet.pause(false);
-        fleet.seconds(1);
-        assertThat(fleet.beat(MoveFixture.EM, true)).hasSize(4);
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.RUNNING);
+        fleet.advanceSeconds(1);
+        assertThat(fleet.heartbeat(MoveFixture.EM, true)).hasSize(4);
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.RUNNING);
     }
 
     @Test
-    void shouldRunInItsWindowWhichBelongsToTheDayOnWhichItOpens() {
+    void shouldAssignAnOvernightWindowToItsStartDay() {
         rackJoins();
         final int friday = 1 << 4;
         fleet.local.submit(fleet.local
@@ -285,12 +285,12 @@ class BalanceTest {
 
     private boolean isOpenAtUtc(final String time) {
         fleet.tick(Instant.parse(time + ":00Z").toEpochMilli() - fleet.local.nowMs());
-        return fleet.pool().state() != BalanceState.OUTSIDE_WINDOW;
+        return fleet.balanceStatus().state() != BalanceState.OUTSIDE_WINDOW;
     }
 
     @Test
-    void shouldSteerNothingAtTheLevelOfAReleasedVersion() {
-        try (EngineFixture released = new EngineFixture(RulesLevel.V0_2)) {
+    void shouldRefuseBalanceCommandsAtLevel2() {
+        try (EngineFixture released = new EngineFixture(FeatureLevel.V0_2)) {
             final LocalEngine local = released.local;
             local.submit(local.begin(new PauseRebalanceEncoder(), released.operator())
                     .encodedLength());
@@ -302,16 +302,16 @@ class BalanceTest {
     }
 
     @Test
-    void shouldSayWhyNothingMoves() {
+    void shouldReportWhyNothingMoves() {
         rackJoins();
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.NO_MOVERS);
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.NO_MOVERS);
 
-        IntStream.range(0, 10).forEach(i -> fleet.period());
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.BLOCKED);
-        fleet.moved(1, fleet.balance(1).destination());
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.RUNNING);
+        IntStream.range(0, 10).forEach(i -> fleet.nextPlan());
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.BLOCKED);
+        fleet.completeMove(1, fleet.balance(1).destination());
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.RUNNING);
 
         fleet.setConfig(ConfigKey.MOVE_SLOTS_PER_CHUNK, 0);
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.NO_SLOTS);
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.NO_SLOTS);
     }
 }

@@ -17,7 +17,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.RegistrationWriter;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class CapabilitiesTest {
         fixture.close();
     }
 
-    private void canDo(final int chunk, final long capabilities) {
+    private void reportCapabilities(final int chunk, final long capabilities) {
         fixture.send(buffer -> {
             fixture.header(
                     alive.wrap(buffer, chunk, -1).capabilities(capabilities).header(), Role.CHUNK, chunk, 1);
@@ -56,7 +56,7 @@ class CapabilitiesTest {
         });
     }
 
-    private void pass(final int seconds) {
+    private void advanceSeconds(final int seconds) {
         for (int i = 0; i < seconds; i++) {
             fixture.tick(1_000);
         }
@@ -105,13 +105,13 @@ class CapabilitiesTest {
     }
 
     @Test
-    void shouldEnableWhatAllChunksCanDoOnceTheTopologyIsStable() {
-        canDo(1, ENCRYPTS | COMPRESSES);
-        pass(20);
+    void shouldEnableCommonCapabilitiesOnceTheTopologyIsStable() {
+        reportCapabilities(1, ENCRYPTS | COMPRESSES);
+        advanceSeconds(20);
         assertThat(status().enabledCapabilities()).isZero();
 
-        canDo(2, ENCRYPTS);
-        pass(1);
+        reportCapabilities(2, ENCRYPTS);
+        advanceSeconds(1);
         assertThat(status().enabledCapabilities()).isEqualTo(ENCRYPTS);
         assertThat(fixture.events).contains(CapabilityEnabledDecoder.TEMPLATE_ID);
 
@@ -122,56 +122,56 @@ class CapabilitiesTest {
     }
 
     @Test
-    void shouldNotJudgeByTheFirstOnesOfACluster() {
-        canDo(1, ENCRYPTS);
-        canDo(2, ENCRYPTS);
-        pass(5);
+    void shouldNotEnableCapabilitiesWhileChunksAreStillJoining() {
+        reportCapabilities(1, ENCRYPTS);
+        reportCapabilities(2, ENCRYPTS);
+        advanceSeconds(5);
         assertThat(status().enabledCapabilities()).isZero();
         assertThat(register("10.0.0.9", 0)).isEqualTo(ResultCode.OK);
-        pass(60);
+        advanceSeconds(60);
         assertThat(status().enabledCapabilities()).isZero();
     }
 
     @Test
-    void shouldHoldBackWhatIsNotInUse() {
+    void shouldHoldOnlyCapabilitiesNotYetEnabled() {
         assertThat(hold(ENCRYPTS, true, false)).isEqualTo(ResultCode.OK);
-        canDo(1, ENCRYPTS | COMPRESSES);
-        canDo(2, ENCRYPTS | COMPRESSES);
-        pass(20);
+        reportCapabilities(1, ENCRYPTS | COMPRESSES);
+        reportCapabilities(2, ENCRYPTS | COMPRESSES);
+        advanceSeconds(20);
         assertThat(status().enabledCapabilities()).isEqualTo(COMPRESSES);
         assertThat(status().heldCapabilities()).isEqualTo(ENCRYPTS);
         assertThat(hold(COMPRESSES, true, false)).isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(Reason.CAPABILITY_IN_USE);
 
         hold(ENCRYPTS, false, false);
-        pass(1);
+        advanceSeconds(1);
         assertThat(status().enabledCapabilities()).isEqualTo(ENCRYPTS | COMPRESSES);
     }
 
     @Test
-    void shouldDoTheSameForExtentManagers() {
+    void shouldEnableCommonExtentManagerCapabilities() {
         connect(1, ENCRYPTS);
         connect(2, ENCRYPTS | COMPRESSES);
-        pass(20);
+        advanceSeconds(20);
         assertThat(status().enabledEmCapabilities()).isEqualTo(ENCRYPTS);
         assertThat(status().enabledCapabilities()).isZero();
         assertThat(connect(3, COMPRESSES)).isEqualTo(ResultCode.CAPABILITY_MISSING);
     }
 
     @Test
-    void shouldEnableNothingThatClientsOfAVersionTellWhichEnabledNone() {
+    void shouldIgnoreCapabilitiesOfSchemaVersion1Clients() {
         assertThat(connect(fixture, Role.EXTENT_MANAGER, 1, ENCRYPTS, 1)).isEqualTo(ResultCode.OK);
-        pass(20);
+        advanceSeconds(20);
         assertThat(status().enabledEmCapabilities()).isZero();
         assertThat(connect(2, 0)).isEqualTo(ResultCode.OK);
     }
 
     @Test
-    void shouldEnableNothingThatWasToldBeforeAnyVersionEnabledIt() {
-        try (EngineFixture upgraded = new EngineFixture(RulesLevel.V0_1)) {
+    void shouldIgnoreCapabilitiesReportedAtLevel1() {
+        try (EngineFixture upgraded = new EngineFixture(FeatureLevel.V0_1)) {
             upgraded.setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 0);
             connect(upgraded, Role.EXTENT_MANAGER, 1, ENCRYPTS, 1);
-            upgraded.raiseLevel(RulesLevel.NEWEST);
+            upgraded.raiseLevel(FeatureLevel.NEWEST);
             upgraded.tick(1_000);
             upgraded.tick(1_000);
             assertThat(connect(upgraded, Role.EXTENT_MANAGER, 2, 0, ConnectEmEncoder.SCHEMA_VERSION))
@@ -181,11 +181,11 @@ class CapabilitiesTest {
 
     @Test
     void shouldDecideALogOfLevel2AsVersion02Did() {
-        try (EngineFixture former = new EngineFixture(RulesLevel.V0_2)) {
-            former.setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 0);
-            connect(former, Role.EXTENT_MANAGER, 1, ENCRYPTS, 1);
-            former.tick(1_000);
-            assertThat(connect(former, Role.OPERATOR, 2, 0, 2)).isEqualTo(ResultCode.CAPABILITY_MISSING);
+        try (EngineFixture level2 = new EngineFixture(FeatureLevel.V0_2)) {
+            level2.setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 0);
+            connect(level2, Role.EXTENT_MANAGER, 1, ENCRYPTS, 1);
+            level2.tick(1_000);
+            assertThat(connect(level2, Role.OPERATOR, 2, 0, 2)).isEqualTo(ResultCode.CAPABILITY_MISSING);
         }
     }
 
@@ -194,11 +194,11 @@ class CapabilitiesTest {
      * daemon itself must still support the enabled ones.
      */
     @Test
-    void shouldLetAnOperatorSpeakForDaemonsWhoseSoftwareHeDoesNotKnow() {
+    void shouldExemptOperatorsFromCapabilityChecks() {
         connect(1, ENCRYPTS);
-        canDo(1, ENCRYPTS);
-        canDo(2, ENCRYPTS);
-        pass(20);
+        reportCapabilities(1, ENCRYPTS);
+        reportCapabilities(2, ENCRYPTS);
+        advanceSeconds(20);
         assertThat(status().enabledEmCapabilities()).isEqualTo(ENCRYPTS);
         assertThat(status().enabledCapabilities()).isEqualTo(ENCRYPTS);
 

@@ -15,7 +15,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.RegistrationWriter;
 import io.stowage.engine.EngineFixture.Row;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 class ChunkIdentityTest {
     private static final int PORT = 10_000;
-    private static final int SILENCE_MS = 20_000;
+    private static final int UNRESPONSIVE_MS = 20_000;
 
     private EngineFixture fixture = new EngineFixture();
 
@@ -45,15 +45,15 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldKeepTheIdThatALaterStateGave() {
+    void shouldAcceptAnIdAssignedByANewerState() {
         assertThat(register("10.0.9.5", 5)).isEqualTo(5);
         assertThat(register("10.0.9.4", 4)).isEqualTo(4);
         assertThat(register("10.0.9.6", 0)).isEqualTo(6);
     }
 
     @Test
-    void shouldGiveNewChunksIdsFromAboveOnceAnOlderCopyWasPutBack() {
-        putBack(1_000);
+    void shouldAssignHigherIdsAfterARestore() {
+        simulateRestore(1_000);
 
         assertThat(register("10.0.9.9", 0)).isEqualTo(1_000);
         assertThat(register("10.0.9.4", 4)).isEqualTo(4);
@@ -61,8 +61,8 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldKnowADiskAtAnotherAddress() {
-        silence(2, 1, 3);
+    void shouldRecogniseADiskAtAnotherAddress() {
+        disconnect(2, 1, 3);
 
         assertThat(register("10.0.9.2", 2)).isEqualTo(2);
 
@@ -73,8 +73,8 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldTellAnotherDiskAtTheSameAddress() {
-        silence(2, 1, 3);
+    void shouldDetectADifferentDiskAtTheSameAddress() {
+        disconnect(2, 1, 3);
 
         assertThat(register("10.0.0.2", 2))
                 .as("the second disk in the place of the first")
@@ -86,7 +86,7 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldMissTheSegmentsOfADisplacedDiskAtOnce() {
+    void shouldMarkADisplacedDiskLostImmediately() {
         register("10.0.0.2", 7);
 
         assertThat(fixture.status().lost()).isEqualTo(1);
@@ -104,8 +104,8 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldCountASilentChunkForTheNodeThatItMovesTo() {
-        silence(2, 1, 3);
+    void shouldCountADisconnectedChunkOnItsNewNode() {
+        disconnect(2, 1, 3);
 
         register("10.0.9.2", 2);
 
@@ -113,7 +113,7 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldNotTakeAnEmptyDiskForOneThatCarriedItsId() {
+    void shouldGiveAnEmptyReplacementDiskANewId() {
         assertThat(claim("10.0.0.2", 0, 2)).as("a daemon begins to keep its id").isEqualTo(1);
         keepAlive(1, 2);
 
@@ -124,28 +124,28 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldGiveAPlaceThatAnOperatorRegisteredToOneDiskOnly() {
+    void shouldGiveAPreregisteredIdToOnlyOneDisk() {
         remove(3);
         fixture.registerChunk("10.0.9.4", PORT);
         fixture.registerChunk("10.0.9.5", PORT);
 
         assertThat(claim("10.0.9.4", 0, 2)).isEqualTo(4);
         assertThat(fixture.registerChunk("10.0.9.4", PORT, Role.CHUNK, 3, 3)).isEqualTo(ResultCode.CONFLICT);
-        putBack(1_000);
+        simulateRestore(1_000);
         assertThat(keepAlive(5, 2)).as("its disk may be anywhere").isEqualTo(ResultCode.UNKNOWN_CHUNK);
         assertThat(claim("10.0.9.5", 0, 2)).as("5 may be taken since the copy").isEqualTo(1_000);
     }
 
     @Test
-    void shouldFollowADiskThatMovedBeforeItWasHeard() {
+    void shouldFollowADiskThatMovedBeforeItsFirstKeepAlive() {
         assertThat(claim("10.0.9.4", 0, 2)).isEqualTo(4);
 
         assertThat(claim("10.0.9.5", 4, 3)).isEqualTo(4);
     }
 
     @Test
-    void shouldHearOnlyTheCloneThatRegisteredLast() {
-        silence(2, 1, 3);
+    void shouldAcceptOnlyTheCloneThatRegisteredLast() {
+        disconnect(2, 1, 3);
         claim("10.0.0.3", 2, 9);
         claim("10.0.9.2", 2, 5);
 
@@ -154,8 +154,8 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldHaveACloneOfTheSameIncarnationTakeAnother() {
-        silence(2, 1, 3);
+    void shouldFenceACloneWithTheSameIncarnation() {
+        disconnect(2, 1, 3);
         claim("10.0.0.3", 2, 9);
 
         assertThat(tryClaim("10.0.9.2", 2, 9)).isEqualTo(ResultCode.FENCED);
@@ -164,10 +164,10 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldNotHearADaemonFromTheAddressThatItsNodeHasLost() {
+    void shouldRefuseKeepAlivesAfterTheNodeLostItsAddress() {
         claim("10.0.0.2", 1, 1);
         claim("10.0.0.3", 2, 1);
-        silence(2, 3);
+        disconnect(2, 3);
 
         assertThat(fixture.registerNode("10.0.0.2", "n2", "z2", "r2", Role.CHUNK, 2))
                 .isEqualTo(ResultCode.OK);
@@ -177,10 +177,10 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldAskWhereDisksAreOnceAnOlderCopyWasPutBack() {
+    void shouldRequireReregistrationAfterARestore() {
         claim("10.0.0.3", 2, 1);
 
-        putBack(1_000);
+        simulateRestore(1_000);
 
         assertThat(fixture.status().disconnected()).isEqualTo(1);
         assertThat(keepAlive(1, 1)).as("known by its address").isEqualTo(ResultCode.OK);
@@ -190,21 +190,21 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldNotGiveIdsAgainWhereTheClockIsBehindThem() {
-        putBack(1_000);
+    void shouldNotReuseIdsIfTheClockIsBehind() {
+        simulateRestore(1_000);
         assertThat(register("10.0.9.4", 0)).isEqualTo(1_000);
 
-        putBack(1_000);
+        simulateRestore(1_000);
         assertThat(register("10.0.9.5", 1_001)).as("given since the copy").isEqualTo(1_001);
-        putBack(500);
+        simulateRestore(500);
         assertThat(register("10.0.9.6", 0)).isGreaterThan(100_000);
     }
 
     @Test
-    void shouldKeepRemovedChunksOutOnceAnOlderCopyWasPutBack() {
+    void shouldRefuseRemovedChunksAfterARestore() {
         assertThat(register("10.0.9.4", 0)).isEqualTo(4);
         remove(4);
-        putBack(1_000);
+        simulateRestore(1_000);
         remove(3);
 
         for (final int removed : new int[] {3, 4}) {
@@ -215,13 +215,13 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldRefuseASecondDiskOfOneIdentity() {
+    void shouldRefuseASecondDiskWithTheSameId() {
         assertThat(fixture.registerChunk("10.0.9.2", PORT, Role.CHUNK, 2, 2)).isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(Reason.CHUNK_ELSEWHERE);
     }
 
     @Test
-    void shouldNotTakeARemovedChunkBackUntilItIsRegisteredAgain() {
+    void shouldRefuseARemovedChunkUntilItIsRegisteredAgain() {
         remove(3);
 
         assertThat(fixture.registerChunk("10.0.0.4", PORT, Role.CHUNK, 3, 2)).isEqualTo(ResultCode.CONFLICT);
@@ -232,31 +232,31 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldGoByTheAddressAloneUpToTheSecondLevel() {
+    void shouldIdentifyChunksByAddressUpToLevel2() {
         fixture.close();
-        fixture = new EngineFixture(RulesLevel.V0_2);
+        fixture = new EngineFixture(FeatureLevel.V0_2);
         threeChunks();
 
         assertThat(register("10.0.9.5", 5)).isEqualTo(4);
         assertThat(register("10.0.9.2", 2)).isEqualTo(5);
     }
 
-    private int register(final String ip, final int had) {
-        assertThat(fixture.registerChunk(ip, PORT, Role.CHUNK, had, 2)).isEqualTo(ResultCode.OK);
+    private int register(final String ip, final int storedId) {
+        assertThat(fixture.registerChunk(ip, PORT, Role.CHUNK, storedId, 2)).isEqualTo(ResultCode.OK);
         return fixture.chunk();
     }
 
     /** Registers as a daemon that keeps the id on its disk. */
-    private int claim(final String ip, final int had, final long incarnation) {
-        assertThat(tryClaim(ip, had, incarnation)).isEqualTo(ResultCode.OK);
+    private int claim(final String ip, final int storedId, final long incarnation) {
+        assertThat(tryClaim(ip, storedId, incarnation)).isEqualTo(ResultCode.OK);
         return fixture.chunk();
     }
 
-    private ResultCode tryClaim(final String ip, final int had, final long incarnation) {
+    private ResultCode tryClaim(final String ip, final int storedId, final long incarnation) {
         return fixture.send(buffer -> {
             final RegisterChunkEncoder encoder =
                     new RegistrationWriter().chunk(buffer, IpAddresses.parse(ip), PORT, "");
-            fixture.header(encoder.header(), Role.CHUNK, had, incarnation);
+            fixture.header(encoder.header(), Role.CHUNK, storedId, incarnation);
             return encoder.keepsId(BooleanType.TRUE).encodedLength();
         });
     }
@@ -265,7 +265,7 @@ class ChunkIdentityTest {
         return fixture.keepAlive(chunk, incarnation, -1, 20 * GIB, 0);
     }
 
-    private void putBack(final int firstNewChunk) {
+    private void simulateRestore(final int firstNewChunk) {
         fixture.apply(
                 0,
                 buffer -> new RaiseChunkIdsEncoder()
@@ -274,15 +274,15 @@ class ChunkIdentityTest {
                         .encodedLength());
     }
 
-    /** Advances time until chunk {@code silent} is disconnected, while {@code others} send keepalives. */
-    private void silence(final int silent, final int... others) {
-        for (int passed = 0; passed < SILENCE_MS; passed += 1_000) {
+    /** Advances time until chunk {@code unresponsive} is disconnected, while {@code others} send keepalives. */
+    private void disconnect(final int unresponsive, final int... others) {
+        for (int passed = 0; passed < UNRESPONSIVE_MS; passed += 1_000) {
             for (final int other : others) {
                 fixture.keepAlive(other, 1, -1, 20 * GIB, 0);
             }
             fixture.tick(1_000);
         }
-        assertThat(fixture.status().disconnected()).as("chunk %d", silent).isPositive();
+        assertThat(fixture.status().disconnected()).as("chunk %d", unresponsive).isPositive();
     }
 
     private void remove(final int chunk) {

@@ -30,7 +30,7 @@ class ClockStepTest {
 
     @ParameterizedTest
     @ValueSource(longs = {60, 3_600, 86_400, 400 * 86_400L, -60, -3_600, -86_400, -400 * 86_400L})
-    void shouldTellTheLivingFromTheDeadWhateverTheClockSays(final long seconds) {
+    void shouldDetectUnresponsiveChunksAcrossAClockStep(final long seconds) {
         fixture.healthyChunk(1, 10 * GIB);
         fixture.healthyChunk(2, 10 * GIB);
         fixture.tick(1_000);
@@ -58,7 +58,7 @@ class ClockStepTest {
 
     @ParameterizedTest
     @ValueSource(longs = {3_600, -3_600})
-    void shouldKeepCountingSinceTheTopologyChanged(final long seconds) {
+    void shouldReachAStableTopologyAcrossAClockStep(final long seconds) {
         fixture.healthyChunk(1, 10 * GIB);
         fixture.tick(1_000);
 

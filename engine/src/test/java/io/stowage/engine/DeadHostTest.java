@@ -28,28 +28,28 @@ class DeadHostTest {
         "2, 5,  4, 1, 0, 35",
         "2, 4,  2, 1, 0, 35"
     })
-    void shouldTakeHostsForLost(
-            final int level, final int nodes, final int disks, final int dead, final int planned, final int minutes) {
+    void shouldDeclareDeadHostsLostAfterTheDelay(
+            final int level, final int nodes, final int disks, final int dead, final int inMaintenance, final int minutes) {
         try (EngineFixture fixture = new EngineFixture(level)) {
             for (int chunk = 0; chunk < nodes * disks; chunk++) {
                 fixture.registerChunk("10.0.0." + (1 + chunk / disks), 10_000 + chunk % disks);
                 fixture.keepAlive(chunk + 1, 1, -1, CAPACITY, 0);
             }
-            for (int node = 1; node <= planned; node++) {
+            for (int node = 1; node <= inMaintenance; node++) {
                 fixture.maintenance(node, true);
             }
 
-            long silentMs = 0;
-            while (fixture.status().lost() == 0 && silentMs < 60 * MINUTE_MS) {
+            long unresponsiveMs = 0;
+            while (fixture.status().lost() == 0 && unresponsiveMs < 60 * MINUTE_MS) {
                 fixture.tick(STEP_MS);
-                silentMs += STEP_MS;
-                for (int chunk = dead * disks; silentMs % (5 * STEP_MS) == 0 && chunk < nodes * disks; chunk++) {
+                unresponsiveMs += STEP_MS;
+                for (int chunk = dead * disks; unresponsiveMs % (5 * STEP_MS) == 0 && chunk < nodes * disks; chunk++) {
                     fixture.keepAlive(chunk + 1, 1, -1, CAPACITY, 0);
                 }
             }
 
-            assertThat(silentMs / MINUTE_MS).isEqualTo(minutes);
-            assertThat(fixture.status().lost()).isEqualTo((long) (dead - planned) * disks);
+            assertThat(unresponsiveMs / MINUTE_MS).isEqualTo(minutes);
+            assertThat(fixture.status().lost()).isEqualTo((long) (dead - inMaintenance) * disks);
         }
     }
 }

@@ -35,7 +35,7 @@ class DeltaTest {
     }
 
     @Test
-    void shouldLowerWhatWasReported() {
+    void shouldReduceReportedSpace() {
         assertThat(fixture.delta(EM, 1, new Change(chunk, Provision.THICK, -1, -EXTENT, 0, 0)))
                 .isEqualTo(ResultCode.OK);
 
@@ -44,7 +44,7 @@ class DeltaTest {
     }
 
     @Test
-    void shouldForgetARowOfWhichNothingIsLeft() {
+    void shouldRemoveAnEmptyRow() {
         fixture.delta(
                 EM,
                 1,
@@ -57,7 +57,7 @@ class DeltaTest {
     }
 
     @Test
-    void shouldMoveWhatBecameThinToWhatIsNotYetMeasured() {
+    void shouldCountNewlyThinSpaceAsUnmeasured() {
         fixture.keepAlive(chunk, 1, fixture.engine.position() - 1_000_000, 100 * GIB, 0);
         final long aging = fixture.space(chunk).thinNewAging();
 
@@ -74,7 +74,7 @@ class DeltaTest {
     }
 
     @Test
-    void shouldRefuseTheWholeOfADeltaThatGoesBelowZeroAndAskForAReport() {
+    void shouldRefuseAnUnderflowingDeltaAndRequestAReport() {
         final long hash = fixture.engine.stateHash();
 
         assertThat(fixture.delta(
@@ -90,7 +90,7 @@ class DeltaTest {
     }
 
     @Test
-    void shouldRefuseGrowthThatDoesNotComeByReservation() {
+    void shouldRefuseGrowthWithoutAReservation() {
         final long hash = fixture.engine.stateHash();
 
         assertThat(fixture.delta(EM, 1, new Change(chunk, Provision.THICK, 1, EXTENT, 0, 0)))

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeterminismTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void shouldComeToTheSameBytesFromTheLogAndFromAnySnapshot(final long seed) {
+    void shouldReachTheSameStateFromTheLogAndFromAnySnapshot(final long seed) {
         try (EngineFixture fixture = new EngineFixture()) {
             final SplittableRandom random = new SplittableRandom(seed);
             final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
@@ -30,7 +30,7 @@ class DeterminismTest {
             for (int step = 0; step < 400; step++) {
                 step(fixture, random, version, tables);
                 if (step == snapshotAt) {
-                    snapshotLength = take(fixture.engine, snapshot);
+                    snapshotLength = takeSnapshot(fixture.engine, snapshot);
                 }
             }
             fixture.engine.verify();
@@ -49,7 +49,7 @@ class DeterminismTest {
     }
 
     @Test
-    void shouldKnowNobodyWhoWasRemovedBeforeTheSnapshot() {
+    void shouldNotRestoreRemovedExtentManagersFromASnapshot() {
         try (EngineFixture fixture = new EngineFixture();
                 Engine fromSnapshot = new Engine(Limits.small())) {
             // given
@@ -60,7 +60,7 @@ class DeterminismTest {
             fixture.removeEm(2);
             fixture.removeEm(3);
             final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
-            final int length = take(fixture.engine, snapshot);
+            final int length = takeSnapshot(fixture.engine, snapshot);
 
             // when
             fixture.sessionClosed(0);
@@ -83,7 +83,7 @@ class DeterminismTest {
                 fixture.healthyChunk(i, GIB);
             }
             final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
-            final int length = take(fixture.engine, snapshot);
+            final int length = takeSnapshot(fixture.engine, snapshot);
             final SplittableRandom random = new SplittableRandom(seed);
             int refused = 0;
             for (int i = 0; i < 40; i++) {
@@ -135,7 +135,7 @@ class DeterminismTest {
         }
     }
 
-    static int take(final Engine engine, final ExpandableArrayBuffer target) {
+    static int takeSnapshot(final Engine engine, final ExpandableArrayBuffer target) {
         final int[] length = {0};
         engine.snapshot((buffer, offset, count) -> {
             target.putBytes(length[0], buffer, offset, count);

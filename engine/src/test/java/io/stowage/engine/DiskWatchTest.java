@@ -17,7 +17,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.engine.local.Sender;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.table.RowTable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * chunk holds at most 100 segments and, by default, has its own node.
  */
 class DiskWatchTest {
-    private static final int FAST = 500;
+    private static final int FAST_MICROS = 500;
     private static final short SPARE_LOW = 1;
     private static final short IO_ERRORS = 128;
 
@@ -52,156 +52,156 @@ class DiskWatchTest {
     }
 
     @Test
-    void shouldGiveASlowDiskLittleNewDataUntilItIsMended() {
-        fleet(10, 0);
-        takes(4, 10 * FAST);
-        periods(2);
+    void shouldGiveASlowDiskLittleNewDataUntilItRecovers() {
+        addChunks(10, 0);
+        reportLatency(4, 10 * FAST_MICROS);
+        advancePeriods(2);
         assertThat(scores()).isEmpty();
 
-        periods(1);
+        advancePeriods(1);
         assertThat(scores()).isEqualTo(Map.of(4, 10));
         assertThat(ailmentOf(4)).isEqualTo(Ailment.SLOW);
         assertThat(Collections.frequency(place(100), 4)).as("of 300, a fair 30").isLessThan(6);
 
-        takes(4, FAST);
-        periods(5);
+        reportLatency(4, FAST_MICROS);
+        advancePeriods(5);
         assertThat(scores()).containsOnlyKeys(4);
-        periods(1);
+        advancePeriods(1);
         assertThat(scores()).isEmpty();
         assertThat(Collections.frequency(place(100), 4)).isGreaterThan(30);
     }
 
     @Test
-    void shouldNotBlameADiskForItsLoadNorForItsModel() {
-        fleet(10, 0);
-        tell(1, disk -> disk.diskLatencyMicros(40 * FAST).writeIops(5_000));
-        tell(2, disk -> disk.diskLatencyMicros(40 * FAST).writeBytesPerSecond(500 << 20));
-        tell(3, disk -> disk.diskLatencyMicros(40 * FAST).diskModel(2));
-        periods(10);
+    void shouldCompareLatencyOnlyAtSimilarLoadAndModel() {
+        addChunks(10, 0);
+        reportDisk(1, disk -> disk.diskLatencyMicros(40 * FAST_MICROS).writeIops(5_000));
+        reportDisk(2, disk -> disk.diskLatencyMicros(40 * FAST_MICROS).writeBytesPerSecond(500 << 20));
+        reportDisk(3, disk -> disk.diskLatencyMicros(40 * FAST_MICROS).diskModel(2));
+        advancePeriods(10);
         assertThat(scores()).isEmpty();
 
         IntStream.of(4, 5, 6, 7)
                 .forEach(chunk ->
-                        tell(chunk, disk -> disk.diskLatencyMicros(FAST).readIops(6_000)));
-        periods(3);
+                        reportDisk(chunk, disk -> disk.diskLatencyMicros(FAST_MICROS).readIops(6_000)));
+        advancePeriods(3);
         assertThat(scores()).as("others do as much, and are fast").containsOnlyKeys(1, 2);
     }
 
     @Test
-    void shouldSayNothingOfFewDisksNorOfAllAtOnce() {
-        fleet(3, 0);
-        takes(1, 100 * FAST);
-        periods(10);
+    void shouldFlagNoDiskIfPeersAreTooFewOrAllSlow() {
+        addChunks(3, 0);
+        reportLatency(1, 100 * FAST_MICROS);
+        advancePeriods(10);
         assertThat(scores()).isEmpty();
 
-        fixture.chunks(0, "r", "r", "r");
-        IntStream.rangeClosed(1, 6).forEach(chunk -> takes(chunk, 100 * FAST));
-        periods(10);
+        fixture.addChunks(0, "r", "r", "r");
+        IntStream.rangeClosed(1, 6).forEach(chunk -> reportLatency(chunk, 100 * FAST_MICROS));
+        advancePeriods(10);
         assertThat(scores()).isEmpty();
     }
 
     @Test
-    void shouldIgnoreSpikesAndTrustARelapsingDiskLater() {
-        fleet(10, 0);
+    void shouldIgnoreSpikesAndDelayRecoveryAfterEachRelapse() {
+        addChunks(10, 0);
         for (int i = 0; i < 10; i++) {
-            takes(1, 20 * FAST);
-            periods(2);
-            takes(1, FAST);
-            periods(1);
+            reportLatency(1, 20 * FAST_MICROS);
+            advancePeriods(2);
+            reportLatency(1, FAST_MICROS);
+            advancePeriods(1);
             assertThat(scores()).isEmpty();
         }
 
         for (final int goodPeriods : new int[] {6, 12, 24}) {
-            takes(1, 20 * FAST);
-            periods(3);
-            takes(1, 3 * FAST);
-            periods(30);
-            takes(1, FAST);
-            periods(goodPeriods - 1);
+            reportLatency(1, 20 * FAST_MICROS);
+            advancePeriods(3);
+            reportLatency(1, 3 * FAST_MICROS);
+            advancePeriods(30);
+            reportLatency(1, FAST_MICROS);
+            advancePeriods(goodPeriods - 1);
             assertThat(scores()).containsOnlyKeys(1);
-            periods(1);
+            advancePeriods(1);
             assertThat(scores()).isEmpty();
         }
     }
 
     @Test
-    void shouldLetAMendedDiskRecoverThroughNoise() {
-        fleet(10, 0);
-        takes(1, 20 * FAST);
-        periods(3);
+    void shouldRecoverDespiteNoisyLatency() {
+        addChunks(10, 0);
+        reportLatency(1, 20 * FAST_MICROS);
+        advancePeriods(3);
         for (int i = 0; i < 6; i++) {
-            takes(1, 2 * FAST);
-            periods(1);
-            takes(1, FAST);
-            periods(1);
+            reportLatency(1, 2 * FAST_MICROS);
+            advancePeriods(1);
+            reportLatency(1, FAST_MICROS);
+            advancePeriods(1);
         }
 
         assertThat(scores()).isEmpty();
     }
 
     @Test
-    void shouldWeighWhatDisksAndLinksSayOfThemselves() {
-        fleet(30, 0);
-        tell(1, disk -> disk.linkMegabits(1_000).linkBestMegabits(25_000));
-        tell(2, disk -> disk.linkMegabits(25_000).linkBestMegabits(50_000));
-        tell(3, disk -> disk.diskWarnings((short) 2));
-        tell(4, disk -> disk.diskWearPercent((short) 100));
-        tell(5, disk -> disk.diskKelvin(300).diskMediaErrors(7));
-        periods(3);
+    void shouldScoreSmartDataAndLinkSpeed() {
+        addChunks(30, 0);
+        reportDisk(1, disk -> disk.linkMegabits(1_000).linkBestMegabits(25_000));
+        reportDisk(2, disk -> disk.linkMegabits(25_000).linkBestMegabits(50_000));
+        reportDisk(3, disk -> disk.diskWarnings((short) 2));
+        reportDisk(4, disk -> disk.diskWearPercent((short) 100));
+        reportDisk(5, disk -> disk.diskKelvin(300).diskMediaErrors(7));
+        advancePeriods(3);
         assertThat(scores()).isEqualTo(Map.of(1, 4, 3, 50, 4, 50));
 
-        tell(5, disk -> disk.diskKelvin(300).diskMediaErrors(8));
-        periods(3);
+        reportDisk(5, disk -> disk.diskKelvin(300).diskMediaErrors(8));
+        advancePeriods(3);
         assertThat(IntStream.of(1, 3, 4, 5).mapToObj(this::ailmentOf))
                 .containsExactly(Ailment.LINK, Ailment.TEMPERATURE, Ailment.WORN, Ailment.MEDIA_ERRORS);
     }
 
     @Test
-    void shouldKeepTheBudgetForTheWorstAndLowerNothingWhenSwitchedOff() {
-        fleet(10, 0);
-        IntStream.rangeClosed(5, 9).forEach(chunk -> tell(chunk, disk -> disk.diskWearPercent((short) 120)));
-        periods(3);
+    void shouldLowerOnlyTheWorstScoresAndNoneWhenDisabled() {
+        addChunks(10, 0);
+        IntStream.rangeClosed(5, 9).forEach(chunk -> reportDisk(chunk, disk -> disk.diskWearPercent((short) 120)));
+        advancePeriods(3);
         assertThat(scores()).isEqualTo(Map.of(5, 50, 6, 50, 7, 100, 8, 100, 9, 100));
 
-        tell(1, disk -> disk.diskWearPercent((short) 120));
-        fails(10);
-        periods(3);
+        reportDisk(1, disk -> disk.diskWearPercent((short) 120));
+        reportFailing(10);
+        advancePeriods(3);
         assertThat(scores()).containsAllEntriesOf(Map.of(10, 0, 5, 50, 6, 100, 1, 100));
 
         fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 0);
-        periods(1);
+        advancePeriods(1);
         assertThat(scores().values()).hasSize(7).containsOnly(100);
     }
 
     @Test
     void shouldEmptyAFailingDiskToItsLastSegmentAndMoveNothingToASlowOne() {
-        fleet(10, 20);
+        addChunks(10, 20);
         fixture.held.put(2, 0);
         fixture.report();
-        fails(1);
-        takes(2, 10 * FAST);
-        periods(3);
+        reportFailing(1);
+        reportLatency(2, 10 * FAST_MICROS);
+        advancePeriods(3);
 
         for (int plan = 0; plan < 5; plan++) {
-            for (long left = fixture.period().getOrDefault(1, 0L); left > 0; left--) {
-                final MoveFixture.Answer answer = fixture.balance(1);
+            for (long left = fixture.nextPlan().getOrDefault(1, 0L); left > 0; left--) {
+                final MoveFixture.MoveReply answer = fixture.balance(1);
                 if (answer.result() == ResultCode.OK) {
-                    fixture.moved(1, answer.destination());
+                    fixture.completeMove(1, answer.destination());
                 }
             }
             fixture.report();
         }
 
         assertThat(fixture.held).containsEntry(1, 0).containsEntry(2, 0);
-        assertThat(fixture.pool().state()).isEqualTo(BalanceState.EVEN);
+        assertThat(fixture.balanceStatus().state()).isEqualTo(BalanceState.EVEN);
     }
 
     @ParameterizedTest
     @CsvSource({"3, 2, 3, 5", "4, 2, 3, 5", "4, 1, 2, 3", "3, 4, 5, 9"})
-    void shouldEmptyAFailingDiskOfFewNodes(final int nodes, final int disksEach, final int one, final int other) {
-        nodes(nodes, disksEach, 12);
-        fails(1);
-        periods(3);
+    void shouldEmptyAFailingDiskInASmallCluster(final int addNodes, final int disksEach, final int one, final int other) {
+        addNodes(addNodes, disksEach, 12);
+        reportFailing(1);
+        advancePeriods(3);
 
         assertThat(fixture.targets().getFirst()).isZero();
         assertThat(moveOff(1, one, other)).hasSize(12).doesNotContain(one, other);
@@ -209,20 +209,20 @@ class DiskWatchTest {
 
     @Test
     void shouldPlanNoMoveWhereEveryOtherNodeHasASibling() {
-        fleet(3, 12);
-        fails(1);
-        periods(3);
+        addChunks(3, 12);
+        reportFailing(1);
+        advancePeriods(3);
 
-        assertThat(fixture.period()).isEmpty();
-        assertThat(fixture.pool().state()).isEqualTo(BalanceState.EVEN);
+        assertThat(fixture.nextPlan()).isEmpty();
+        assertThat(fixture.balanceStatus().state()).isEqualTo(BalanceState.EVEN);
     }
 
     @Test
-    void shouldEmptyAFailingDiskUpToHighWaterOfTheDiskBesideIt() {
-        nodes(3, 2, 60);
+    void shouldEmptyAFailingDiskUntilItsNeighbourReachesHighWater() {
+        addNodes(3, 2, 60);
         fixture.setConfig(ConfigKey.HIGH_WATER_PPM, 800_000);
-        fails(1);
-        periods(3);
+        reportFailing(1);
+        advancePeriods(3);
 
         assertThat(moveOff(1, 3, 5)).hasSize(20).containsOnly(2);
         assertThat(moveOff(1, 3, 5)).isEmpty();
@@ -230,41 +230,41 @@ class DiskWatchTest {
 
     @Test
     void shouldEmptyAFailingDiskOntoAWornOneIfNoOtherWillDo() {
-        nodes(3, 2, 12);
+        addNodes(3, 2, 12);
         fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 1_000_000);
-        fails(1);
-        tell(2, disk -> disk.diskWearPercent((short) 100));
-        periods(3);
+        reportFailing(1);
+        reportDisk(2, disk -> disk.diskWearPercent((short) 100));
+        advancePeriods(3);
 
         assertThat(moveOff(1, 3, 5)).hasSize(12).containsOnly(2);
     }
 
     @Test
     void shouldEmptyAFailingDiskWhileADeadNodeCannotBeRebuilt() {
-        nodes(3, 2, 40);
+        addNodes(3, 2, 40);
         fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 15_000);
         fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 1_000);
         fixture.setConfig(ConfigKey.MASS_FAILURE_HOLD_MS, 0);
         for (int period = 0; period < 5; period++) {
-            fails(1);
-            IntStream.of(2, 3, 4).forEach(chunk -> takes(chunk, FAST));
-            periods(1);
+            reportFailing(1);
+            IntStream.of(2, 3, 4).forEach(chunk -> reportLatency(chunk, FAST_MICROS));
+            advancePeriods(1);
         }
 
         assertThat(fixture.targets()).startsWith(0.0).endsWith(0.0, 0.0);
     }
 
     @Test
-    void shouldEmptyFailingDisksInTurnAndFillNoAilingOne() {
-        fleet(9, 10);
-        takes(1, 100 * FAST);
-        periods(60);
-        fails(2);
-        tell(3, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW));
-        tell(3, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW).diskMediaErrors(9));
-        tell(4, disk -> disk.diskKelvin(300));
-        tell(4, disk -> disk.diskKelvin(300).diskMediaErrors(9));
-        periods(3);
+    void shouldEmptyFailingDisksInTurnAndFillNoDegradedOne() {
+        addChunks(9, 10);
+        reportLatency(1, 100 * FAST_MICROS);
+        advancePeriods(60);
+        reportFailing(2);
+        reportDisk(3, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW));
+        reportDisk(3, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW).diskMediaErrors(9));
+        reportDisk(4, disk -> disk.diskKelvin(300));
+        reportDisk(4, disk -> disk.diskKelvin(300).diskMediaErrors(9));
+        advancePeriods(3);
         assertThat(scores()).isEqualTo(Map.of(1, 0, 2, 0, 3, 0, 4, 50));
 
         for (final int worst : new int[] {3, 2, 1}) {
@@ -277,10 +277,10 @@ class DiskWatchTest {
 
     @Test
     void shouldNotLetADiskWhoseSegmentsCannotMoveHoldUpTheNext() {
-        fleet(5, 4);
-        fails(1);
-        fails(2);
-        periods(3);
+        addChunks(5, 4);
+        reportFailing(1);
+        reportFailing(2);
+        advancePeriods(3);
         assertThat(fixture.targets().get(1)).isEqualTo(4);
 
         assertThat(moveOff(1, 3, 4, 5)).isEmpty();
@@ -289,29 +289,29 @@ class DiskWatchTest {
     }
 
     @Test
-    void shouldLowerOnlyOneScoreOfFewChunksAtLevelThree() {
+    void shouldLowerOnlyOneScoreInASmallPoolAtLevelThree() {
         atLevelThree();
-        nodes(4, 2, 12);
-        fails(1);
-        fails(3);
-        periods(3);
+        addNodes(4, 2, 12);
+        reportFailing(1);
+        reportFailing(3);
+        advancePeriods(3);
 
         assertThat(scores()).isEqualTo(Map.of(1, 0, 3, 100));
         assertThat(fixture.targets()).containsOnly(12.0);
     }
 
     @Test
-    void shouldTakeOneIoErrorForAFailureUntilReadsSucceedAgain() {
-        fleet(5, 0);
-        tell(1, disk -> disk.diskWarnings(IO_ERRORS));
-        tell(1, disk -> disk.diskName("sda"));
-        periods(1);
+    void shouldTreatAnIoErrorAsFailureUntilReadsSucceedAgain() {
+        addChunks(5, 0);
+        reportDisk(1, disk -> disk.diskWarnings(IO_ERRORS));
+        reportDisk(1, disk -> disk.diskName("sda"));
+        advancePeriods(1);
         assertThat(scores()).isEqualTo(Map.of(1, 0));
-        periods(100);
+        advancePeriods(100);
         assertThat(scores()).isEqualTo(Map.of(1, 0));
 
-        takes(1, FAST);
-        periods(7);
+        reportLatency(1, FAST_MICROS);
+        advancePeriods(7);
         assertThat(scores()).isEqualTo(Map.of(1, 50));
         assertThat(ailmentOf(1)).isEqualTo(Ailment.MEDIA_ERRORS);
     }
@@ -319,37 +319,37 @@ class DiskWatchTest {
     @ParameterizedTest
     @ValueSource(strings = {"unmeasured", "silent on its disk", "busiest", "busiest and worn", "peers unmeasured"})
     void shouldKeepTheScoreOfASlowDiskWithoutAComparison(final String how) {
-        fleet(6, 0);
-        takes(1, 100 * FAST);
-        periods(60);
+        addChunks(6, 0);
+        reportLatency(1, 100 * FAST_MICROS);
+        advancePeriods(60);
 
         switch (how) {
-            case "unmeasured" -> tell(1, disk -> disk.diskName("sda"));
-            case "silent on its disk" -> takes(1, 0);
-            case "busiest" -> tell(1, disk -> disk.diskLatencyMicros(100 * FAST).readIops(900));
+            case "unmeasured" -> reportDisk(1, disk -> disk.diskName("sda"));
+            case "silent on its disk" -> reportLatency(1, 0);
+            case "busiest" -> reportDisk(1, disk -> disk.diskLatencyMicros(100 * FAST_MICROS).readIops(900));
             case "busiest and worn" ->
-                tell(1, disk -> disk.diskLatencyMicros(100 * FAST).readIops(900).diskWearPercent((short) 100));
-            default -> IntStream.of(2, 3, 4).forEach(chunk -> takes(chunk, 0));
+                reportDisk(1, disk -> disk.diskLatencyMicros(100 * FAST_MICROS).readIops(900).diskWearPercent((short) 100));
+            default -> IntStream.of(2, 3, 4).forEach(chunk -> reportLatency(chunk, 0));
         }
-        periods(100);
+        advancePeriods(100);
         assertThat(scores()).isEqualTo(Map.of(1, 0));
 
-        tell(1, disk -> disk.diskLatencyMicros(FAST).readIops(900));
-        periods(6);
+        reportDisk(1, disk -> disk.diskLatencyMicros(FAST_MICROS).readIops(900));
+        advancePeriods(6);
         assertThat(scores()).as("as fast as its peers were").isEmpty();
     }
 
     @Test
     void shouldKeepTheVerdictOfADiskWhoseSmartCannotBeReadAnyMore() {
-        fleet(5, 0);
-        tell(1, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW));
-        periods(3);
-        takes(1, FAST);
-        periods(100);
+        addChunks(5, 0);
+        reportDisk(1, disk -> disk.diskKelvin(300).diskWarnings(SPARE_LOW));
+        advancePeriods(3);
+        reportLatency(1, FAST_MICROS);
+        advancePeriods(100);
         assertThat(scores()).isEqualTo(Map.of(1, 0));
 
-        tell(1, disk -> disk.diskKelvin(300));
-        periods(6);
+        reportDisk(1, disk -> disk.diskKelvin(300));
+        advancePeriods(6);
         assertThat(scores()).isEmpty();
     }
 
@@ -364,16 +364,16 @@ class DiskWatchTest {
         "12, 100, 0, 0, FAILING",
         "68, 100, 0, 0, FAILING"
     })
-    void shouldTellAWornDiskFromAFailingOne(
+    void shouldDistinguishAWornDiskFromAFailingOne(
             final short warnings, final short wear, final short spareUsed, final int errors, final Ailment expected) {
-        fleet(5, 0);
-        tell(
+        addChunks(5, 0);
+        reportDisk(
                 1,
                 disk -> disk.diskWarnings(warnings)
                         .diskWearPercent(wear)
                         .diskSpareUsedPercent(spareUsed)
                         .diskMediaErrors(errors));
-        periods(3);
+        advancePeriods(3);
 
         assertThat(ailmentOf(1)).isEqualTo(expected);
         assertThat(scores()).isEqualTo(Map.of(1, expected == Ailment.FAILING ? 0 : 50));
@@ -381,92 +381,92 @@ class DiskWatchTest {
 
     @Test
     void shouldEmptyTheDyingDiskOfAWornFleet() {
-        fleet(8, 10);
+        addChunks(8, 10);
         IntStream.rangeClosed(1, 8)
                 .forEach(chunk ->
-                        tell(chunk, disk -> disk.diskWarnings((short) 4).diskWearPercent((short) 100)));
-        periods(3);
-        tell(8, disk -> disk.diskWarnings((short) 5).diskWearPercent((short) 100));
-        periods(3);
+                        reportDisk(chunk, disk -> disk.diskWarnings((short) 4).diskWearPercent((short) 100)));
+        advancePeriods(3);
+        reportDisk(8, disk -> disk.diskWarnings((short) 5).diskWearPercent((short) 100));
+        advancePeriods(3);
 
         assertThat(moveOff(8)).hasSize(10);
     }
 
     @ParameterizedTest
     @CsvSource({"0 1 0 1 0 1 0, false", "5 6 5, false", "0 1, true", "0 1 2 1, true", "0 3 4 3, true", "0 2 1, true"})
-    void shouldForgetOnePendingSectorThatGoesAway(final String counts, final boolean isDoubtful) {
-        fleet(5, 0);
+    void shouldForgetOnePendingSectorThatGoesAway(final String counts, final boolean isDegraded) {
+        addChunks(5, 0);
         for (final String count : counts.split(" ", -1)) {
-            periods(5);
-            tell(1, disk -> disk.diskKelvin(300).diskMediaErrors(Integer.parseInt(count)));
+            advancePeriods(5);
+            reportDisk(1, disk -> disk.diskKelvin(300).diskMediaErrors(Integer.parseInt(count)));
         }
-        periods(3);
+        advancePeriods(3);
 
-        assertThat(scores()).isEqualTo(isDoubtful ? Map.of(1, 50) : Map.of());
+        assertThat(scores()).isEqualTo(isDegraded ? Map.of(1, 50) : Map.of());
     }
 
     @Test
     void shouldEmptyASlowDiskOnlyAfterTenVerySlowMinutes() {
-        fleet(10, 20);
-        takes(1, 20 * FAST);
-        periods(59);
+        addChunks(10, 20);
+        reportLatency(1, 20 * FAST_MICROS);
+        advancePeriods(59);
         assertThat(fixture.targets()).containsOnly(20.0);
 
-        periods(1);
+        advancePeriods(1);
         assertThat(fixture.targets().getFirst()).isZero();
     }
 
     @ParameterizedTest
     @CsvSource({"4, 30", "5, 30", "5, 70", "10, 60", "10, 85"})
-    void shouldGrantAsMuchAsWithSoundDisksAtLevelThree(final int chunks, final int segments) {
+    void shouldGrantAsMuchAsWithHealthyDisksAtLevelThree(final int chunks, final int segments) {
         atLevelThree();
-        final int withSoundDisks;
-        try (MoveFixture sound = new MoveFixture(RulesLevel.V0_3)) {
-            IntStream.range(0, chunks).forEach(i -> sound.chunks(segments, "r"));
-            sound.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
-            sound.report();
-            withSoundDisks = fill(sound);
+        final int withHealthyDisks;
+        try (MoveFixture healthy = new MoveFixture(FeatureLevel.V0_3)) {
+            IntStream.range(0, chunks).forEach(i -> healthy.addChunks(segments, "r"));
+            healthy.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
+            healthy.report();
+            withHealthyDisks = fill(healthy);
         }
-        fleet(chunks, segments);
+        addChunks(chunks, segments);
         fixture.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
         fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 1_000_000);
-        fails(1);
-        takes(2, 100 * FAST);
-        periods(3);
+        reportFailing(1);
+        reportLatency(2, 100 * FAST_MICROS);
+        advancePeriods(3);
         for (int plan = 0; plan < 3; plan++) {
-            fixture.period();
-            for (MoveFixture.Answer answer = fixture.balance(1);
+            fixture.nextPlan();
+            for (MoveFixture.MoveReply answer = fixture.balance(1);
                     answer.result() == ResultCode.OK;
                     answer = fixture.balance(1)) {
-                fixture.moved(1, answer.destination());
+                fixture.completeMove(1, answer.destination());
             }
             fixture.report();
         }
 
         assertThat(scores()).containsEntry(1, 0);
-        assertThat(fill(fixture)).isEqualTo(withSoundDisks);
+        assertThat(fill(fixture)).isEqualTo(withHealthyDisks);
     }
 
     @Test
-    void shouldKeepAFlickeringReadingOutOfTheLog() {
-        fleet(1, 0);
-        assertThat(isQuiet(disk -> disk.diskLatencyMicros(9 * FAST)))
+    void shouldNotLogLatencyJitter() {
+        addChunks(1, 0);
+        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(9 * FAST_MICROS)))
                 .as("once a period")
                 .isTrue();
-        periods(1);
+        advancePeriods(1);
 
-        assertThat(isQuiet(disk -> disk.diskLatencyMicros(FAST + 200))).isTrue();
-        assertThat(isQuiet(disk -> disk.diskLatencyMicros(FAST - 150))).isTrue();
-        assertThat(isQuiet(disk -> disk.diskLatencyMicros(3 * FAST))).isFalse();
-        assertThat(isQuiet(disk -> disk.diskLatencyMicros(FAST).diskWarnings(SPARE_LOW)))
+        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS + 200))).isTrue();
+        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS - 150))).isTrue();
+        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(3 * FAST_MICROS))).isFalse();
+        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS).diskWarnings(SPARE_LOW)))
                 .isFalse();
     }
 
     @Test
     void shouldKeepScoresInASnapshotAndForgetThoseOfALostChunk() {
-        fleet(5, 0);
-        fails(3);
-        periods(3);
+        addChunks(5, 0);
+        reportFailing(3);
+        advancePeriods(3);
         final ExpandableArrayBuffer saved = new ExpandableArrayBuffer();
         final int[] length = {0};
         fixture.engine.snapshot((bytes, offset, count) -> {
@@ -484,41 +484,41 @@ class DiskWatchTest {
         fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 1_000);
         fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 1_000);
         fixture.setConfig(ConfigKey.MASS_FAILURE_HOLD_MS, 0);
-        periods(2);
+        advancePeriods(2);
         assertThat(scores()).isEmpty();
     }
 
     @Test
-    void shouldLeaveTheStateOfLevelTwoAsItIs() {
+    void shouldIgnoreDiskWarningsAtLevelTwo() {
         assertThat(hashAtLevelTwo(SPARE_LOW)).isEqualTo(hashAtLevelTwo((short) 0));
     }
 
     private static long hashAtLevelTwo(final short warnings) {
-        try (EngineFixture old = new EngineFixture(RulesLevel.V0_2)) {
+        try (EngineFixture old = new EngineFixture(FeatureLevel.V0_2)) {
             old.healthyChunk(1, 100 * EXTENT);
             old.local.submit(keepAlive(old, 1, disk -> disk.diskWarnings(warnings)));
-            old.local.raiseLevel(RulesLevel.V0_3);
+            old.local.raiseLevel(FeatureLevel.V0_3);
             return old.engine.stateHash();
         }
     }
 
     private void atLevelThree() {
         fixture.close();
-        fixture = new MoveFixture(RulesLevel.V0_3);
+        fixture = new MoveFixture(FeatureLevel.V0_3);
     }
 
     /** Adds nodes with several disks each. Chunks are numbered node by node. */
-    private void nodes(final int count, final int disksEach, final int segments) {
+    private void addNodes(final int count, final int disksEach, final int segments) {
         for (int node = 1, chunk = 1; node <= count; node++) {
             fixture.registerNode("10.0.0." + node, "n" + node, "z", "r");
             for (int disk = 0; disk < disksEach; disk++, chunk++) {
                 fixture.registerChunk("10.0.0." + node, 10_000 + disk);
-                takes(chunk, FAST);
+                reportLatency(chunk, FAST_MICROS);
                 fixture.held.put(chunk, segments);
             }
         }
         fixture.report();
-        periods(1);
+        advancePeriods(1);
     }
 
     /**
@@ -527,10 +527,10 @@ class DiskWatchTest {
      */
     private List<Integer> moveOff(final int chunk, final int... siblings) {
         final List<Integer> destinations = new ArrayList<>();
-        for (long left = fixture.period().getOrDefault(chunk, 0L); left > 0; left--) {
-            final MoveFixture.Answer answer = fixture.balance(chunk, siblings);
+        for (long left = fixture.nextPlan().getOrDefault(chunk, 0L); left > 0; left--) {
+            final MoveFixture.MoveReply answer = fixture.balance(chunk, siblings);
             if (answer.result() == ResultCode.OK) {
-                fixture.moved(chunk, answer.destination());
+                fixture.completeMove(chunk, answer.destination());
                 destinations.add(answer.destination());
             }
         }
@@ -538,26 +538,26 @@ class DiskWatchTest {
         return destinations;
     }
 
-    private void fleet(final int chunks, final int segments) {
+    private void addChunks(final int chunks, final int segments) {
         for (int chunk = 1; chunk <= chunks; chunk++) {
-            fixture.chunks(segments, "r");
-            takes(chunk, FAST);
+            fixture.addChunks(segments, "r");
+            reportLatency(chunk, FAST_MICROS);
         }
         fixture.report();
         if (chunks > 1) {
-            periods(1);
+            advancePeriods(1);
         }
     }
 
-    private void takes(final int chunk, final int micros) {
-        tell(chunk, disk -> disk.diskLatencyMicros(micros));
+    private void reportLatency(final int chunk, final int micros) {
+        reportDisk(chunk, disk -> disk.diskLatencyMicros(micros));
     }
 
-    private void fails(final int chunk) {
-        tell(chunk, disk -> disk.diskWarnings(SPARE_LOW));
+    private void reportFailing(final int chunk) {
+        reportDisk(chunk, disk -> disk.diskWarnings(SPARE_LOW));
     }
 
-    private void tell(final int chunk, final Consumer<KeepAliveEncoder> disk) {
+    private void reportDisk(final int chunk, final Consumer<KeepAliveEncoder> disk) {
         fixture.local.require(fixture.local.submit(keepAlive(fixture, chunk, disk)));
     }
 
@@ -568,13 +568,13 @@ class DiskWatchTest {
         return alive.encodedLength();
     }
 
-    private boolean isQuiet(final Consumer<KeepAliveEncoder> disk) {
+    private boolean isUnlogged(final Consumer<KeepAliveEncoder> disk) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + keepAlive(fixture, 1, disk);
         final DirectBuffer frame = fixture.local.buffer();
         return fixture.engine.answerQuietly(fixture.sessionId, frame, 0, length, fixture.local) != RowTable.NONE;
     }
 
-    private void periods(final int count) {
+    private void advancePeriods(final int count) {
         for (int i = 0; i < 2 * count; i++) {
             fixture.tick(5_000);
         }
@@ -597,12 +597,12 @@ class DiskWatchTest {
     /** Returns the effective score of each degraded or failing disk, by chunk ID. */
     private Map<Integer, Integer> scores() {
         final Map<Integer, Integer> scores = new TreeMap<>();
-        ailing().forEach(row -> scores.put((int) row.chunk(), (int) row.score()));
+        degradedDisks().forEach(row -> scores.put((int) row.chunk(), (int) row.score()));
         return scores;
     }
 
     private Ailment ailmentOf(final int chunk) {
-        for (final DisksReplyDecoder.RowsDecoder row : ailing()) {
+        for (final DisksReplyDecoder.RowsDecoder row : degradedDisks()) {
             if (row.chunk() == chunk) {
                 return row.ailment();
             }
@@ -610,7 +610,7 @@ class DiskWatchTest {
         return Ailment.NONE;
     }
 
-    private DisksReplyDecoder.RowsDecoder ailing() {
+    private DisksReplyDecoder.RowsDecoder degradedDisks() {
         fixture.local.submit(fixture.local
                 .begin(new DisksQueryEncoder(), fixture.operator())
                 .onlyAiling(BooleanType.TRUE)

@@ -12,8 +12,8 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
-import io.stowage.engine.MoveFixture.Answer;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.MoveFixture.MoveReply;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A drain keeps the spread where it can, and its preview warns where it cannot. Each chunk is a node, and holds 100 segments at most. */
 class DrainSpreadTest {
-    private static final Answer WAITS = new Answer(ResultCode.NO_DOMAIN, Reason.SPREAD_AWAITED, 0);
+    private static final MoveReply WAITS = new MoveReply(ResultCode.NO_DOMAIN, Reason.SPREAD_AWAITED, 0);
 
     private MoveFixture fleet = new MoveFixture();
 
@@ -34,13 +34,13 @@ class DrainSpreadTest {
 
     /** Creates three racks of two chunks and starts draining chunk 1, which shares its rack with chunk 2. */
     private void threeRacks(final int segments) {
-        fleet.chunks(segments, "a", "a", "b", "b", "c", "c");
+        fleet.addChunks(segments, "a", "a", "b", "b", "c", "c");
         fleet.report();
-        fleet.remove(1);
-        fleet.seconds(2);
+        fleet.startDrain(1);
+        fleet.advanceSeconds(2);
     }
 
-    private Answer move() {
+    private MoveReply move() {
         return fleet.move(1, 3, 5);
     }
 
@@ -55,22 +55,22 @@ class DrainSpreadTest {
     }
 
     @Test
-    void shouldWaitForASilentNeighbourUntilItIsLost() {
+    void shouldWaitForAnUnresponsiveNeighbourUntilItIsLost() {
         threeRacks(30);
         fleet.setConfig(ConfigKey.RECOVER_DELAY_MS, 20_000);
-        silence(2, 10);
+        stopKeepAlives(2, 10);
         assertThat(move()).isEqualTo(WAITS);
 
-        silence(2, 20);
+        stopKeepAlives(2, 20);
         assertThat(fleet.status().lost()).isEqualTo(1);
         assertThat(move().destination()).isIn(4, 6);
     }
 
     @Test
     void shouldWaitForTheFirstKeepaliveOfAReplacement() {
-        fleet.chunks(30, "a", "b", "b", "c", "c");
+        fleet.addChunks(30, "a", "b", "b", "c", "c");
         fleet.report();
-        fleet.remove(1);
+        fleet.startDrain(1);
         fleet.registerNode("10.9.0.1", "new", "z", "a");
         fleet.registerChunk("10.9.0.1", 10_000);
         assertThat(fleet.move(1, 2, 4)).isEqualTo(WAITS);
@@ -88,11 +88,11 @@ class DrainSpreadTest {
         assertThat(move()).isEqualTo(WAITS);
 
         switch (how) {
-            case "silent" -> silence(1, 10);
+            case "silent" -> stopKeepAlives(1, 10);
             case "faulty" -> keepAlive(1, disk -> disk.warning(BooleanType.TRUE));
             default -> {
                 keepAlive(1, disk -> disk.diskLatencyMicros(500).diskWarnings((short) 1));
-                fleet.seconds(40);
+                fleet.advanceSeconds(40);
             }
         }
 
@@ -100,10 +100,10 @@ class DrainSpreadTest {
     }
 
     @Test
-    void shouldNotWaitForANeighbourThatLeavesToo() {
+    void shouldNotWaitForANeighbourThatIsAlsoDraining() {
         threeRacks(30);
         fleet.maintenance(2, true);
-        fleet.remove(2);
+        fleet.startDrain(2);
 
         assertThat(move().destination()).isIn(4, 6);
     }
@@ -112,7 +112,7 @@ class DrainSpreadTest {
     void shouldNotWaitForANeighbourThatWouldNotGetTheSegment() {
         threeRacks(30);
         fleet.maintenance(2, true);
-        assertThat(fleet.ask(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.segmentBytes(50 * EXTENT), 1, 3, 5))
+        assertThat(fleet.requestReposition(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.segmentBytes(50 * EXTENT), 1, 3, 5))
                 .isEqualTo(WAITS);
 
         fleet.held.put(2, 90);
@@ -122,23 +122,23 @@ class DrainSpreadTest {
 
     @Test
     void shouldNotWaitWhereAnotherRackKeepsTheSpread() {
-        fleet.chunks(30, "a", "a", "b", "b", "c", "c", "d");
+        fleet.addChunks(30, "a", "a", "b", "b", "c", "c", "d");
         fleet.report();
-        fleet.remove(1);
+        fleet.startDrain(1);
         fleet.maintenance(2, true);
 
         assertThat(move().destination()).isEqualTo(7);
     }
 
     @Test
-    void shouldKeepTheRackWhereTheZoneIsLostAnyway() {
+    void shouldKeepRackSpreadIfZoneSpreadIsLostAnyway() {
         fleet.chunk("x", "a", 100, 30);
         fleet.chunk("y", "b", 100, 30);
         fleet.chunk("z", "c", 100, 30);
         fleet.chunk("y", "b", 100, 0);
         fleet.chunk("y", "d", 100, 0);
         fleet.report();
-        fleet.remove(1);
+        fleet.startDrain(1);
         fleet.maintenance(5, true);
         assertThat(fleet.move(1, 2, 3)).isEqualTo(WAITS);
 
@@ -154,10 +154,10 @@ class DrainSpreadTest {
         fleet.chunk("home", "d", 100, 0);
         fleet.chunk("away", "e", 100, 0);
         fleet.report();
-        fleet.remove(1);
+        fleet.startDrain(1);
         fleet.maintenance(4, true);
 
-        assertThat(fleet.ask(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.preferZone(1), 1, 2, 3))
+        assertThat(fleet.requestReposition(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.preferZone(1), 1, 2, 3))
                 .isEqualTo(WAITS);
         assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(5);
     }
@@ -166,12 +166,12 @@ class DrainSpreadTest {
      * Before the first plan no chunk has a balance target, so ordinary placement would favour the one critical host.
      */
     @Test
-    void shouldNotGiveUpARackForACriticalHost() {
-        fleet.chunks(30, "a", "a", "b");
+    void shouldNotReduceRackSpreadForACriticalHost() {
+        fleet.addChunks(30, "a", "a", "b");
         fleet.chunk("z", "b", 10_000, 0);
-        fleet.chunks(30, "c", "c", "b", "c");
+        fleet.addChunks(30, "c", "c", "b", "c");
         fleet.report();
-        fleet.remove(1);
+        fleet.startDrain(1);
 
         assertThat(move().destination()).isEqualTo(2);
     }
@@ -190,13 +190,13 @@ class DrainSpreadTest {
         final String[] names = racks.split(" ", -1);
         final String[] segments = held.split(" ", -1);
         for (int i = 0; i < names.length; i++) {
-            fleet.chunks(Integer.parseInt(segments[i]), names[i]);
+            fleet.addChunks(Integer.parseInt(segments[i]), names[i]);
         }
         fleet.report();
 
-        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.TRUE);
-        assertThat(fleet.drain(1).lessSpread()).isEqualTo(missing > 0 ? BooleanType.TRUE : BooleanType.FALSE);
-        assertThat(Math.round((double) fleet.drain(1).spreadMissingBytes() / EXTENT))
+        assertThat(fleet.queryDrain(1).feasible()).isEqualTo(BooleanType.TRUE);
+        assertThat(fleet.queryDrain(1).lessSpread()).isEqualTo(missing > 0 ? BooleanType.TRUE : BooleanType.FALSE);
+        assertThat(Math.round((double) fleet.queryDrain(1).spreadMissingBytes() / EXTENT))
                 .isEqualTo(missing);
     }
 
@@ -204,21 +204,21 @@ class DrainSpreadTest {
     void shouldNotEstimateTheSpreadOfADrainThatIsNotFeasible() {
         threeRacks(89);
 
-        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.FALSE);
-        assertThat(fleet.drain(1).lessSpread()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.queryDrain(1).feasible()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.queryDrain(1).lessSpread()).isEqualTo(BooleanType.FALSE);
     }
 
     @Test
     void shouldLoseAsMuchSpreadAsThePreviewSays() {
         threeRacks(60);
         fleet.maintenance(2, true);
-        final long missing = Math.round((double) fleet.drain(1).spreadMissingBytes() / EXTENT);
+        final long missing = Math.round((double) fleet.queryDrain(1).spreadMissingBytes() / EXTENT);
         fleet.maintenance(2, false);
 
         int elsewhere = 0;
         for (int i = 0; i < 60; i++) {
             final int destination = fleet.move(1, 3 + i % 2, 5 + i % 2).destination();
-            fleet.moved(1, destination);
+            fleet.completeMove(1, destination);
             elsewhere += destination == 2 ? 0 : 1;
         }
 
@@ -228,22 +228,22 @@ class DrainSpreadTest {
     @Test
     void shouldNeitherWaitNorWarnAtLevel3() {
         fleet.close();
-        fleet = new MoveFixture(RulesLevel.V0_3);
+        fleet = new MoveFixture(FeatureLevel.V0_3);
         threeRacks(60);
-        assertThat(fleet.drain(1).lessSpread()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.queryDrain(1).lessSpread()).isEqualTo(BooleanType.FALSE);
 
         fleet.maintenance(2, true);
         assertThat(move().destination()).isIn(4, 6);
     }
 
-    /** Advances time while every chunk except {@code silent} sends keepalives. */
-    private void silence(final int silent, final int seconds) {
+    /** Advances time while every chunk except {@code unresponsive} sends keepalives. */
+    private void stopKeepAlives(final int unresponsive, final int seconds) {
         fleet.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 5_000);
         for (int second = 0; second < seconds; second++) {
             fleet.held.keySet().stream()
-                    .filter(chunk -> chunk != silent)
+                    .filter(chunk -> chunk != unresponsive)
                     .forEach(chunk -> keepAlive(chunk, disk -> {}));
-            fleet.seconds(1);
+            fleet.advanceSeconds(1);
         }
     }
 

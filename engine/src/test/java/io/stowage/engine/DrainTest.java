@@ -25,59 +25,59 @@ class DrainTest {
 
     @Test
     void shouldBoundTheFullestChunkByWhatLeavesOrSayThatItIsNotKnown() {
-        fleet.chunks(40, "a", "b", "c", "d", "e", "f", "g", "h", "i");
+        fleet.addChunks(40, "a", "b", "c", "d", "e", "f", "g", "h", "i");
         fleet.report();
 
-        assertThat(fleet.drain(1).fullestAtMostPpm()).isEqualTo(800_000);
-        assertThat(fleet.drain(1, 2).fullestAtMostPpm())
+        assertThat(fleet.queryDrain(1).fullestAtMostPpm()).isEqualTo(800_000);
+        assertThat(fleet.queryDrain(1, 2).fullestAtMostPpm())
                 .isEqualTo(DrainReplyDecoder.RowsDecoder.fullestAtMostPpmNullValue());
     }
 
     @Test
     void shouldBoundTheFullestChunkByOneSegmentOfEachExtent() {
-        fleet.chunks(60, "a", "b", "c", "d");
+        fleet.addChunks(60, "a", "b", "c", "d");
         fleet.report();
 
-        assertThat(fleet.drain(1).fullestAtMostPpm()).isEqualTo(800_000);
+        assertThat(fleet.queryDrain(1).fullestAtMostPpm()).isEqualTo(800_000);
     }
 
     @Test
-    void shouldJudgeASetAsAWhole() {
-        fleet.chunks(70, "a", "b", "c", "d", "e", "f");
+    void shouldAssessFeasibilityOfAllDrainedChunksTogether() {
+        fleet.addChunks(70, "a", "b", "c", "d", "e", "f");
         fleet.report();
 
-        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.TRUE);
-        assertThat(fleet.drain(1).fullestAfterPpm()).isCloseTo(840_000, within(1L));
-        assertThat(fleet.drain(1).losableNodes()).isZero();
-        assertThat(fleet.drain(1, 2).feasible()).isEqualTo(BooleanType.FALSE);
-        assertThat(fleet.drain(1, 2).missingBytes()).isEqualTo((420 - 4 * 99) * EngineFixture.EXTENT);
+        assertThat(fleet.queryDrain(1).feasible()).isEqualTo(BooleanType.TRUE);
+        assertThat(fleet.queryDrain(1).fullestAfterPpm()).isCloseTo(840_000, within(1L));
+        assertThat(fleet.queryDrain(1).losableNodes()).isZero();
+        assertThat(fleet.queryDrain(1, 2).feasible()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.queryDrain(1, 2).missingBytes()).isEqualTo((420 - 4 * 99) * EngineFixture.EXTENT);
 
-        fleet.remove(2);
-        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.FALSE);
+        fleet.startDrain(2);
+        assertThat(fleet.queryDrain(1).feasible()).isEqualTo(BooleanType.FALSE);
     }
 
     @Test
-    void shouldPlanWhatOverflowsIntoAnotherRack() {
-        fleet.chunks(30, "a", "a", "a", "a");
-        fleet.chunks(60, "b", "b");
+    void shouldPlanOverflowIntoAnotherRack() {
+        fleet.addChunks(30, "a", "a", "a", "a");
+        fleet.addChunks(60, "b", "b");
         fleet.widths = 1L << 2;
         fleet.report();
-        fleet.remove(6);
+        fleet.startDrain(6);
 
         assertThat(fleet.targets().get(4)).isEqualTo(90);
         assertThat(fleet.targets().getFirst()).isCloseTo((240 - 90) / 4.0, within(0.5));
     }
 
     @Test
-    void shouldMarkAllOfASetOrNone() {
-        fleet.chunks(10, "a", "b", "c", "d", "e", "f");
+    void shouldStartDrainingASetAtomically() {
+        fleet.addChunks(10, "a", "b", "c", "d", "e", "f");
         fleet.report();
-        fleet.remove(2);
+        fleet.startDrain(2);
 
         assertThat(removeTogether(1, 99)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
         assertThat(fleet.status().removing()).isEqualTo(1);
         assertThat(removeTogether(1, 2, 3)).isEqualTo(ResultCode.OK);
-        assertThat(fleet.drain().startBytes()).isEqualTo(30 * EngineFixture.EXTENT);
+        assertThat(fleet.queryDrain().startBytes()).isEqualTo(30 * EngineFixture.EXTENT);
     }
 
     private ResultCode removeTogether(final int... chunks) {
@@ -88,46 +88,46 @@ class DrainTest {
     }
 
     @Test
-    void shouldNeedAsManyNodesAsAnExtentHasSegmentsAndTellOfLessSpread() {
-        fleet.chunks(10, "a", "b", "c", "c");
+    void shouldRequireANodePerSegmentAndWarnOfReducedSpread() {
+        fleet.addChunks(10, "a", "b", "c", "c");
         fleet.report();
 
-        assertThat(fleet.drain(4).lessSpread()).isEqualTo(BooleanType.FALSE);
-        assertThat(fleet.drain(1).lessSpread()).isEqualTo(BooleanType.TRUE);
-        assertThat(fleet.drain(1).feasible()).isEqualTo(BooleanType.TRUE);
-        assertThat(fleet.drain(1, 2).feasible()).isEqualTo(BooleanType.FALSE);
-        assertThat(fleet.drain(1, 2).places()).isEqualTo(2);
+        assertThat(fleet.queryDrain(4).lessSpread()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.queryDrain(1).lessSpread()).isEqualTo(BooleanType.TRUE);
+        assertThat(fleet.queryDrain(1).feasible()).isEqualTo(BooleanType.TRUE);
+        assertThat(fleet.queryDrain(1, 2).feasible()).isEqualTo(BooleanType.FALSE);
+        assertThat(fleet.queryDrain(1, 2).places()).isEqualTo(2);
     }
 
     @Test
-    void shouldFillTheNewChunkAndStartNoBalanceBesideIt() {
-        fleet.chunks(60, "a", "b", "c", "d");
-        fleet.chunks(0, "e");
+    void shouldDrainOntoANewChunkWithoutStartingBalance() {
+        fleet.addChunks(60, "a", "b", "c", "d");
+        fleet.addChunks(0, "e");
         fleet.report();
-        fleet.remove(1);
+        fleet.startDrain(1);
 
-        assertThat(fleet.period()).isEmpty();
-        assertThat(fleet.pool().state()).isEqualTo(BalanceState.EVEN);
+        assertThat(fleet.nextPlan()).isEmpty();
+        assertThat(fleet.balanceStatus().state()).isEqualTo(BalanceState.EVEN);
         for (int i = 0; i < 60; i++) {
             assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(5);
-            fleet.moved(1, 5);
+            fleet.completeMove(1, 5);
         }
     }
 
     @Test
-    void shouldTellProgressAndWhoIsRefused() {
-        fleet.chunks(20, "a", "b", "c", "d");
+    void shouldReportProgressAndRefusedMoves() {
+        fleet.addChunks(20, "a", "b", "c", "d");
         fleet.report();
-        fleet.remove(1);
+        fleet.startDrain(1);
         for (int i = 0; i < 10; i++) {
-            fleet.seconds(6);
-            fleet.moved(1, fleet.move(1, 2, 3).destination());
+            fleet.advanceSeconds(6);
+            fleet.completeMove(1, fleet.move(1, 2, 3).destination());
         }
         fleet.maintenance(4, true);
         fleet.move(1, 2, 3);
-        fleet.seconds(3);
+        fleet.advanceSeconds(3);
 
-        final DrainReplyDecoder.RowsDecoder drain = fleet.drain();
+        final DrainReplyDecoder.RowsDecoder drain = fleet.queryDrain();
         assertThat(drain.startBytes()).isEqualTo(20 * EngineFixture.EXTENT);
         assertThat(drain.leftBytes()).isEqualTo(10 * EngineFixture.EXTENT);
         assertThat(drain.runningMs()).isEqualTo(63_000);

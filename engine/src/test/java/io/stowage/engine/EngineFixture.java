@@ -10,7 +10,7 @@ import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SpaceClasses;
 import io.stowage.codecs.wire.SpaceRowsWriter;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -113,11 +113,11 @@ class EngineFixture extends LoggedEngine {
             final boolean partial) {
         final ReserveForAllocationWriter allocation = local.allocation(em(em, incarnation), version);
         allocation
-                .item(capacity(provision))
+                .item(capacityClass(provision))
                 .extents(extents)
                 .replicas((short) replicas)
                 .partial(partial ? BooleanType.TRUE : BooleanType.FALSE);
-        return local.submit(sent(local.buffer(), allocation.encodedLength()));
+        return local.submit(adaptFrame(local.buffer(), allocation.encodedLength()));
     }
 
     ReserveForAllocationReplyDecoder.ItemsDecoder grantedItem() {
@@ -132,7 +132,7 @@ class EngineFixture extends LoggedEngine {
 
     ResultCode free(
             final int em, final long version, final Provision provision, final long bytes, final int... chunks) {
-        final FreeWriter free = local.free(em(em, 1), false, version, capacity(provision), bytes);
+        final FreeWriter free = local.free(em(em, 1), false, version, capacityClass(provision), bytes);
         for (final int chunk : chunks) {
             free.chunk(chunk);
         }
@@ -157,17 +157,17 @@ class EngineFixture extends LoggedEngine {
     ResultCode reportRows(final int em, final long version, final Row... rows) {
         final SpaceRowsWriter rowsOfSpace = local.reportRows(em(em, 1), version);
         for (final Row row : rows) {
-            rowsOfSpace.row(row.chunk, capacity(row.provision), row.segments, row.bytes, 0, 0);
+            rowsOfSpace.row(row.chunk, capacityClass(row.provision), row.segments, row.bytes, 0, 0);
             rowsOfSpace.localBytes(localSegments.getOrDefault(row.chunk, 0) * EXTENT);
         }
-        return local.submit(sent(local.buffer(), rowsOfSpace.encodedLength()));
+        return local.submit(adaptFrame(local.buffer(), rowsOfSpace.encodedLength()));
     }
 
     /**
      * Returns the length to submit for an encoded reservation or report rows. A subclass may first rewrite the frame as
      * an older client would send it.
      */
-    int sent(final UnsafeBuffer buffer, final int length) {
+    int adaptFrame(final UnsafeBuffer buffer, final int length) {
         return length;
     }
 
@@ -184,12 +184,12 @@ class EngineFixture extends LoggedEngine {
             final ReportSpaceEndEncoder encoder = Blank.message(new ReportSpaceEndEncoder(), buffer, headerEncoder);
             header(encoder.header(), Role.EXTENT_MANAGER, em, 1);
             encoder.version(version).checksum(checksum).rowCount(rowCount).widths(widths);
-            if (engine.level() >= RulesLevel.V0_3) {
+            if (engine.level() >= FeatureLevel.V0_3) {
                 return encoder.encodedLength();
             }
             headerEncoder
                     .blockLength(ReportSpaceEndEncoder.widthsEncodingOffset())
-                    .version(RulesLevel.V0_2);
+                    .version(FeatureLevel.V0_2);
             return ReportSpaceEndEncoder.widthsEncodingOffset();
         });
     }
@@ -201,7 +201,7 @@ class EngineFixture extends LoggedEngine {
         for (final Change change : changes) {
             rowsOfSpace.row(
                     change.chunk,
-                    capacity(change.provision),
+                    capacityClass(change.provision),
                     change.segments,
                     change.bytes,
                     change.rxSegments,
@@ -218,7 +218,7 @@ class EngineFixture extends LoggedEngine {
             final int replace,
             final int... sources) {
         final ReserveForRepositionWriter reposition = local.reposition(em(em, 1), version, kind);
-        reposition.item(capacity(provision), replace).replicas((short) 3).redundancyLeft((short) 1);
+        reposition.item(capacityClass(provision), replace).replicas((short) 3).redundancyLeft((short) 1);
         for (final int source : sources) {
             reposition.source(source);
         }
@@ -236,14 +236,14 @@ class EngineFixture extends LoggedEngine {
     }
 
     /** Returns the space class with the given provision, the {@code CAPACITY} tier and normal priority. */
-    private static int capacity(final Provision provision) {
+    private static int capacityClass(final Provision provision) {
         return SpaceClasses.of(Tier.CAPACITY, provision, Priority.NORMAL);
     }
 
     static long checksum(final Row... rows) {
         long sum = 0;
         for (final Row row : rows) {
-            sum += ReportChecksum.ofRow(row.chunk, capacity(row.provision), row.segments, row.bytes, 0, 0);
+            sum += ReportChecksum.ofRow(row.chunk, capacityClass(row.provision), row.segments, row.bytes, 0, 0);
         }
         return sum;
     }
@@ -252,7 +252,7 @@ class EngineFixture extends LoggedEngine {
         return local.configure(operator(), key, value);
     }
 
-    ResultCode onChunk(final int templateId, final int chunk) {
+    ResultCode sendChunkCommand(final int templateId, final int chunk) {
         return send(buffer -> {
             final RemoveChunkEncoder encoder = Blank.message(new RemoveChunkEncoder(), buffer, headerEncoder);
             header(encoder.header(), Role.OPERATOR, 0, 0);

@@ -15,7 +15,7 @@ import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.engine.EngineFixture.Row;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class ExtentWidthsTest {
     }
 
     @Test
-    void shouldForgetAWideExtentThatWasTriedAndDropped() {
+    void shouldForgetAWidthThatWasGrantedButNotReported() {
         fixture.reserve(1, 1, Provision.THICK, 3, 1);
         fixture.reserve(1, 1, Provision.THICK, 7, 1);
         assertThat(widest()).isEqualTo(7);
@@ -55,7 +55,7 @@ class ExtentWidthsTest {
     }
 
     @Test
-    void shouldRememberWhatWasGrantedWhileTheReportWasOnItsWay() {
+    void shouldKeepWidthsGrantedWhileAReportWasInFlight() {
         fixture.reserve(1, 1, Provision.THICK, 3, 1);
         fixture.reserve(1, 2, Provision.THICK, 6, 1);
         fixture.reserve(1, 3, Provision.THICK, 5, 1);
@@ -71,7 +71,7 @@ class ExtentWidthsTest {
     }
 
     @Test
-    void shouldCountAllThatAnOlderClientWasGrantedUntilItHoldsNothing() {
+    void shouldKeepAnOlderClientsWidthsUntilItReportsNoSegments() {
         fixture.reserve(1, 1, Provision.THICK, 7, 1);
 
         fixture.report(1, 2, ONE_SEGMENT);
@@ -96,8 +96,8 @@ class ExtentWidthsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({RulesLevel.V0_3 + ", 3", RulesLevel.V0_4 + ", 1"})
-    void shouldCountAnExtentThatWasCutDownAsTheNarrowest(final int level, final int narrowest) {
+    @CsvSource({FeatureLevel.V0_3 + ", 3", FeatureLevel.V0_4 + ", 1"})
+    void shouldCountANarrowedExtentAsTheNarrowest(final int level, final int narrowest) {
         fixture.close();
         fixture = new EngineFixture(level);
         aPoolAndTwoExtentManagers();
@@ -133,15 +133,15 @@ class ExtentWidthsTest {
     }
 
     @Test
-    void shouldTakeOverWhatTheRulesOfBeforeKnew() {
+    void shouldKeepWidthsAcrossAFeatureLevelUpgrade() {
         fixture.close();
-        fixture = new EngineFixture(RulesLevel.V0_2);
+        fixture = new EngineFixture(FeatureLevel.V0_2);
         aPoolAndTwoExtentManagers();
         fixture.reserve(1, 1, Provision.THICK, 3, 1);
         fixture.reserve(1, 1, Provision.THICK, 6, 1);
         fixture.report(1, 2, ONE_SEGMENT);
 
-        fixture.raiseLevel(RulesLevel.V0_3);
+        fixture.raiseLevel(FeatureLevel.V0_3);
         assertThat(widest()).isEqualTo(6);
 
         report(1, 3, 1 << 3, ONE_SEGMENT);
@@ -150,14 +150,14 @@ class ExtentWidthsTest {
 
     /** Otherwise an engine's state would depend on whether it was restarted before the feature level rose. */
     @Test
-    void shouldNotTakeWhatWasReportedBeforeTheRulesRoseForAReportThatFollows() {
+    void shouldNotCarryReportStateAcrossAFeatureLevelUpgrade() {
         fixture.close();
-        fixture = new EngineFixture(RulesLevel.V0_2);
+        fixture = new EngineFixture(FeatureLevel.V0_2);
         aPoolAndTwoExtentManagers();
         fixture.reserve(1, 1, Provision.THICK, 6, 1);
         fixture.report(1, 2, ONE_SEGMENT);
 
-        fixture.raiseLevel(RulesLevel.V0_3);
+        fixture.raiseLevel(FeatureLevel.V0_3);
         fixture.report(1, 3);
 
         assertThat(widest()).isZero();

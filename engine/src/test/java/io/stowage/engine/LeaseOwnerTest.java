@@ -52,12 +52,12 @@ class LeaseOwnerTest {
     }
 
     @Test
-    void shouldPreferTheFirstOfEquals() {
+    void shouldKeepRequestOrderOnTies() {
         assertThat(owners(3, 1, 2)).containsExactly(3, 1, 2);
     }
 
     @Test
-    void shouldPutIsolatedChunksLastAndLeaveSilentOnesOut() {
+    void shouldRankIsolatedChunksLastAndOmitUnresponsiveOnes() {
         fixture.maintenance(3, true);
         assertThat(owners(3, 1, 99, 2)).containsExactly(1, 2, 3);
         assertThat(fixture.events).contains(LeaseOwnerHintDecoder.TEMPLATE_ID);

@@ -50,7 +50,7 @@ class LicenceTest {
     }
 
     @Test
-    void shouldKeepWhatAChunkHadWhenItGrowsBeyondTheLicence() {
+    void shouldKeepTheOldCapacityOfAChunkThatOutgrowsTheLicence() {
         licence(0, 100 * GIB, 0);
         final int chunk = fixture.healthyChunk(1, 60 * GIB);
 
@@ -88,11 +88,11 @@ class LicenceTest {
     }
 
     @Test
-    void shouldListAChunkWhoseCapacityIsNotCoveredUntilItIs() {
+    void shouldReportUnlicensedCapacityUntilTheLicenceCoversIt() {
         licence(0, 100 * GIB, 0);
         final int chunk = fixture.healthyChunk(1, 120 * GIB);
 
-        final TroublesReplyDecoder.RowsDecoder rows = troubles();
+        final TroublesReplyDecoder.RowsDecoder rows = faults();
         assertThat(rows.count()).isOne();
         assertThat(rows.next().kind()).isEqualTo(TroubleKind.CAPACITY_UNLICENSED);
         assertThat(rows.subject()).isEqualTo(chunk);
@@ -100,10 +100,10 @@ class LicenceTest {
 
         licence(0, 200 * GIB, 0);
         fixture.keepAlive(chunk, 1, -1, 120 * GIB, 0);
-        assertThat(troubles().count()).isZero();
+        assertThat(faults().count()).isZero();
     }
 
-    private TroublesReplyDecoder.RowsDecoder troubles() {
+    private TroublesReplyDecoder.RowsDecoder faults() {
         fixture.local.submit(fixture.local
                 .begin(new TroublesQueryEncoder(), fixture.operator())
                 .encodedLength());

@@ -15,7 +15,7 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionEncoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -39,22 +39,22 @@ class LocalityTest {
         fixture.close();
     }
 
-    private static ReserveForRepositionReplyDecoder.ItemsDecoder ask(
-            final SafetyFixture at,
+    private static ReserveForRepositionReplyDecoder.ItemsDecoder requestReposition(
+            final SafetyFixture cluster,
             final RepositionKind kind,
-            final Consumer<ReserveForRepositionEncoder.ItemsEncoder> more,
+            final Consumer<ReserveForRepositionEncoder.ItemsEncoder> customizer,
             final int from,
             final int... siblings) {
-        final var request = at.local.reposition(at.em(SafetyFixture.EM, 1), 9, kind);
-        more.accept(request.item(0, from).replicas((short) 3).redundancyLeft((short) 1));
+        final var request = cluster.local.reposition(cluster.em(SafetyFixture.EM, 1), 9, kind);
+        customizer.accept(request.item(0, from).replicas((short) 3).redundancyLeft((short) 1));
         Arrays.stream(siblings).forEach(request::source);
-        at.local.submit(request.encodedLength());
-        return at.repositioned();
+        cluster.local.submit(request.encodedLength());
+        return cluster.repositioned();
     }
 
     /** Requests a locality move from chunk {@code from} to the given node, for an extent on chunks 1, 3 and 5. */
-    private ReserveForRepositionReplyDecoder.ItemsDecoder follow(final int from, final int node) {
-        return ask(
+    private ReserveForRepositionReplyDecoder.ItemsDecoder requestLocalityMove(final int from, final int node) {
+        return requestReposition(
                 fixture,
                 RepositionKind.MIGRATE,
                 item -> item.goal(MoveGoal.LOCALITY).localNode(node),
@@ -62,9 +62,9 @@ class LocalityTest {
                 IntStream.of(1, 3, 5).filter(chunk -> chunk != from).toArray());
     }
 
-    private static Reason balance(final SafetyFixture at, final int node) {
-        return ask(
-                        at,
+    private static Reason balance(final SafetyFixture cluster, final int node) {
+        return requestReposition(
+                        cluster,
                         RepositionKind.MIGRATE,
                         item -> item.forBalance(BooleanType.TRUE).localNode(node),
                         1,
@@ -74,23 +74,23 @@ class LocalityTest {
     }
 
     /** Reports all data on half of the chunks, and waits for a balance plan. */
-    private static void unbalance(final SafetyFixture at, final long version, final int segments) {
-        at.setConfig(ConfigKey.BALANCE_PERIOD_MS, 1_000);
-        at.hold(version, segments, 0, segments, 0, segments, 0);
-        at.heartbeat(SafetyFixture.EM, _ -> {});
-        at.tick(1_000);
+    private static void unbalance(final SafetyFixture cluster, final long version, final int segments) {
+        cluster.setConfig(ConfigKey.BALANCE_PERIOD_MS, 1_000);
+        cluster.reportSegments(version, segments, 0, segments, 0, segments, 0);
+        cluster.heartbeat(SafetyFixture.EM, _ -> {});
+        cluster.tick(1_000);
     }
 
-    private static BalanceState state(final SafetyFixture at) {
-        at.local.submit(
-                at.local.begin(new RebalanceQueryEncoder(), at.operator()).encodedLength());
-        return at.local.reply(new RebalanceReplyDecoder()).rows().next().state();
+    private static BalanceState state(final SafetyFixture cluster) {
+        cluster.local.submit(
+                cluster.local.begin(new RebalanceQueryEncoder(), cluster.operator()).encodedLength());
+        return cluster.local.reply(new RebalanceReplyDecoder()).rows().next().state();
     }
 
     @Test
     void shouldGiveEachNewExtentAReplicaOnTheEmptiestLocalChunkUpToItsLimit() {
         fixture.addChunk(1, "r1");
-        fixture.hold(2, 60, 0, 0, 0, 0, 0, 66);
+        fixture.reportSegments(2, 60, 0, 0, 0, 0, 0, 66);
         final ReserveForAllocationWriter request = fixture.local.allocation(fixture.em(SafetyFixture.EM, 1), 2);
         request.item(0).extents(14).replicas((short) 3).localNode(1);
 
@@ -99,23 +99,23 @@ class LocalityTest {
         final List<Integer> chunks = fixture.grantedChunks();
         assertThat(IntStream.range(0, 14).map(extent -> chunks.get(3 * extent)))
                 .containsExactly(1, 1, 1, 1, 1, 1, 1, 7, 1, 7, 1, 7, 1, 7);
-        assertThat(follow(3, 1).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
+        assertThat(requestLocalityMove(3, 1).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
     }
 
     @Test
     void shouldMoveOnlyTheReplicaThatKeepsTheSpread() {
-        assertThat(follow(3, 2).reason()).isEqualTo(Reason.MOVE_LOWERS_SPREAD);
-        assertThat(follow(1, 2).destination()).isEqualTo(2);
+        assertThat(requestLocalityMove(3, 2).reason()).isEqualTo(Reason.MOVE_LOWERS_SPREAD);
+        assertThat(requestLocalityMove(1, 2).destination()).isEqualTo(2);
     }
 
     @Test
     void shouldRefuseANodeThatIsTooFullUnknownOrLocalAlready() {
-        fixture.hold(2, 10, 70, 10, 69, 10, 10);
+        fixture.reportSegments(2, 10, 70, 10, 69, 10, 10);
 
-        assertThat(follow(1, 2).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
-        assertThat(follow(1, 1).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
-        assertThat(follow(1, 99).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
-        assertThat(follow(3, 4).destination()).isEqualTo(4);
+        assertThat(requestLocalityMove(1, 2).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
+        assertThat(requestLocalityMove(1, 1).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
+        assertThat(requestLocalityMove(1, 99).reason()).isEqualTo(Reason.LOCAL_NODE_UNAVAILABLE);
+        assertThat(requestLocalityMove(3, 4).destination()).isEqualTo(4);
     }
 
     @ParameterizedTest
@@ -128,9 +128,9 @@ class LocalityTest {
                 "TOPOLOGY_CHANGING",
                 "OUTSIDE_WINDOW"
             })
-    void shouldSuspendLocalityAndSayWhy(final BalanceState why) {
-        switch (why) {
-            case TOO_FULL -> fixture.hold(2, 90, 0, 90, 90, 90, 90);
+    void shouldSuspendLocalityAndReportTheCause(final BalanceState expectedState) {
+        switch (expectedState) {
+            case TOO_FULL -> fixture.reportSegments(2, 90, 0, 90, 90, 90, 90);
             case PAUSED ->
                 fixture.local.submit(fixture.local
                         .begin(new PauseRebalanceEncoder(), fixture.operator())
@@ -147,30 +147,30 @@ class LocalityTest {
         }
         fixture.tick(1_000);
         fixture.reportSpread(row -> row.localityWaiting(1)
-                .rebuilds(why == BalanceState.WAITS_FOR_RECOVERY ? 1 : 0)
-                .movesWaiting(why == BalanceState.WAITS_FOR_SPREAD ? 1 : 0));
+                .rebuilds(expectedState == BalanceState.WAITS_FOR_RECOVERY ? 1 : 0)
+                .movesWaiting(expectedState == BalanceState.WAITS_FOR_SPREAD ? 1 : 0));
 
-        assertThat(follow(1, 2).reason()).isEqualTo(Reason.LOCALITY_SUSPENDED);
-        assertThat(fixture.spread().locality()).isEqualTo(why);
+        assertThat(requestLocalityMove(1, 2).reason()).isEqualTo(Reason.LOCALITY_SUSPENDED);
+        assertThat(fixture.spread().locality()).isEqualTo(expectedState);
     }
 
     @Test
     void shouldRebuildAndDrainOntoTheLocalNode() {
-        fixture.hold(2, 10, 60, 10, 10, 10, 10);
+        fixture.reportSegments(2, 10, 60, 10, 10, 10, 10);
         fixture.addChunk(7, "r1");
         fixture.local.require(fixture.local.removeChunk(fixture.operator(), 1));
 
         for (final RepositionKind kind : List.of(RepositionKind.RECOVER, RepositionKind.MIGRATE)) {
-            assertThat(ask(fixture, kind, item -> item.localNode(2), 1, 3, 5).destination())
+            assertThat(requestReposition(fixture, kind, item -> item.localNode(2), 1, 3, 5).destination())
                     .isEqualTo(2);
         }
     }
 
     @Test
     void shouldRepairSpreadOntoTheLocalNode() {
-        fixture.hold(2, 10, 10, 10, 10, 10, 60);
+        fixture.reportSegments(2, 10, 10, 10, 10, 10, 60);
 
-        assertThat(ask(
+        assertThat(requestReposition(
                                 fixture,
                                 RepositionKind.MIGRATE,
                                 item -> item.goal(MoveGoal.SPREAD).localNode(6),
@@ -179,7 +179,7 @@ class LocalityTest {
                                 3)
                         .destination())
                 .isEqualTo(6);
-        assertThat(ask(
+        assertThat(requestReposition(
                                 fixture,
                                 RepositionKind.MIGRATE,
                                 item -> item.goal(MoveGoal.SPREAD).localNode(4),
@@ -209,7 +209,7 @@ class LocalityTest {
         assertThat(state(fixture)).isEqualTo(BalanceState.EVEN);
 
         final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
-        final int length = DeterminismTest.take(fixture.engine, snapshot);
+        final int length = DeterminismTest.takeSnapshot(fixture.engine, snapshot);
         fixture.engine.load(snapshot, 0, length);
         assertThat(state(fixture)).isEqualTo(BalanceState.EVEN);
 
@@ -219,7 +219,7 @@ class LocalityTest {
     }
 
     @Test
-    void shouldEvictALocalReplicaOnlyFromAChunkThatStaysAtThreeQuarters() {
+    void shouldEvictALocalReplicaOnlyIfItsChunkStays75PercentFull() {
         unbalance(fixture, 2, 76);
 
         assertThat(balance(fixture, 1)).isEqualTo(Reason.NONE);
@@ -228,8 +228,8 @@ class LocalityTest {
     }
 
     @Test
-    void shouldDecideAsVersionThreeDidAtItsLevel() {
-        try (SafetyFixture old = new SafetyFixture(RulesLevel.V0_3)) {
+    void shouldIgnoreLocalityAtLevel3() {
+        try (SafetyFixture old = new SafetyFixture(FeatureLevel.V0_3)) {
             old.localSegments.putAll(Map.of(1, 12, 3, 12, 5, 12));
             unbalance(old, 2, 12);
 

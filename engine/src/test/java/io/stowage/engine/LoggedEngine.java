@@ -3,7 +3,7 @@ package io.stowage.engine;
 import io.stowage.codecs.*;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -33,14 +33,14 @@ class LoggedEngine implements AutoCloseable, LocalEngine.Observer {
 
     /** Creates an engine at the newest feature level. */
     LoggedEngine(final Limits limits) {
-        this(limits, RulesLevel.NEWEST);
+        this(limits, FeatureLevel.NEWEST);
     }
 
     LoggedEngine(final Limits limits, final int level) {
         engine = new Engine(limits);
         local = new LocalEngine(engine, 1_000_000).observe(this).start(CLUSTER_HIGH, CLUSTER_LOW, 42);
         reply = local.reply();
-        if (level > RulesLevel.V0_1) {
+        if (level > FeatureLevel.V0_1) {
             raiseLevel(level);
         }
     }

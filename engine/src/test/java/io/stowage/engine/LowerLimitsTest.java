@@ -27,7 +27,7 @@ class LowerLimitsTest {
     private static final Limits ONE_EACH = new Limits(1, 1, 1, 1, 1, 1, 1, 1);
 
     @Test
-    void shouldTakeAnEmptyStateWithRoomForOneOfEach() {
+    void shouldLoadAnEmptyStateWithAllLimitsAtOne() {
         try (EngineFixture fixture = new EngineFixture();
                 Engine engine = loaded(fixture.engine, ONE_EACH)) {
             engine.verify();
@@ -41,7 +41,7 @@ class LowerLimitsTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void shouldCountOnlyWhatIsHeld(final long seed) {
+    void shouldCountOnlyLiveRows(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         try (EngineFixture fixture = new EngineFixture()) {
             for (int i = 1; i <= CHUNKS; i++) {
@@ -69,32 +69,32 @@ class LowerLimitsTest {
             fixture.reportBegin(1, 100);
             fixture.reportRows(1, 100, new Row(1, Provision.THICK, 1, EXTENT));
 
-            final Engine held = fixture.engine;
+            final Engine original = fixture.engine;
             final Limits tight = new Limits(
-                    held(held, "nodes"),
-                    held(held, "domains"),
-                    held(held, "pools"),
-                    held(held, "chunks"),
-                    held(held, "extentManagers"),
-                    held(held, "spaceRows"),
+                    rowCount(original, "nodes"),
+                    rowCount(original, "domains"),
+                    rowCount(original, "pools"),
+                    rowCount(original, "chunks"),
+                    rowCount(original, "extentManagers"),
+                    rowCount(original, "spaceRows"),
                     1,
-                    held(held, "reservations"));
-            assertThat(held(held, "extentManagers")).isEqualTo(ems - 2);
+                    rowCount(original, "reservations"));
+            assertThat(rowCount(original, "extentManagers")).isEqualTo(ems - 2);
             try (Engine lowered = loaded(fixture.engine, tight);
                     Engine raised = loaded(lowered, Limits.small())) {
                 lowered.verify();
                 raised.verify();
                 assertThat(raised.stateHash()).isEqualTo(lowered.stateHash());
-                assertThat(held(lowered, "spaceRows")).isEqualTo(tight.spaceRows());
-                assertThat(held(lowered, "reservations")).isEqualTo(tight.reservationRows());
+                assertThat(rowCount(lowered, "spaceRows")).isEqualTo(tight.spaceRows());
+                assertThat(rowCount(lowered, "reservations")).isEqualTo(tight.reservationRows());
 
                 fixture.sessionClosed(0);
                 fixture.reserve(2, 20, Provision.THICK, 3, 2);
                 fixture.report(1, 101, new Row(1, Provision.THICK, 1, EXTENT), new Row(2, Provision.THICK, 1, EXTENT));
                 LoggedEngine.replay(fixture.log, raised);
                 raised.verify();
-                assertThat(held(raised, "spaceRows")).isEqualTo(held(held, "spaceRows"));
-                assertThat(held(raised, "reservations")).isEqualTo(held(held, "reservations"));
+                assertThat(rowCount(raised, "spaceRows")).isEqualTo(rowCount(original, "spaceRows"));
+                assertThat(rowCount(raised, "reservations")).isEqualTo(rowCount(original, "reservations"));
             }
         }
     }
@@ -105,8 +105,8 @@ class LowerLimitsTest {
             for (int i = 1; i <= 3; i++) {
                 fixture.healthyChunk(i, 100 * GIB);
             }
-            assertThat(fixture.onChunk(RemoveChunkEncoder.TEMPLATE_ID, 1)).isEqualTo(ResultCode.OK);
-            assertThat(fixture.onChunk(CompleteRemovalEncoder.TEMPLATE_ID, 1)).isEqualTo(ResultCode.OK);
+            assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, 1)).isEqualTo(ResultCode.OK);
+            assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, 1)).isEqualTo(ResultCode.OK);
 
             assertThatThrownBy(() -> loaded(fixture.engine, new Limits(2, 20, 2, 2, 2, 2, 2, 2)))
                     .isInstanceOf(TooManyRowsException.class)
@@ -118,7 +118,7 @@ class LowerLimitsTest {
 
     /** Snapshots must include the open report of an extent manager that connected after the limit was raised. */
     @Test
-    void shouldKeepTheReportOfAnExtentManagerForWhichThereWasNoRoomBefore() {
+    void shouldSnapshotTheReportOfAnExtentManagerBeyondTheOldLimit() {
         try (EngineFixture fixture = new EngineFixture();
                 Engine before = new Engine(Limits.small().withExtentManagers(1))) {
             fixture.healthyChunk(1, 100 * GIB);
@@ -140,7 +140,7 @@ class LowerLimitsTest {
         }
     }
 
-    private static int held(final Engine engine, final String table) {
+    private static int rowCount(final Engine engine, final String table) {
         final int[] found = {0};
         engine.visitTables((name, count, highWater, capacity) -> found[0] += name.equals(table) ? count : 0);
         return found[0];

@@ -46,7 +46,7 @@ class MalformedCommandTest {
     }
 
     @Test
-    void shouldRefuseEveryFrameThatIsCutOffAnywhere() {
+    void shouldRefuseEveryTruncatedFrame() {
         final long hash = fixture.engine.stateHash();
         for (final LoggedEngine.Entry entry : List.copyOf(fixture.log)) {
             final int length = entry.frame().capacity();
@@ -99,7 +99,7 @@ class MalformedCommandTest {
     }
 
     @Test
-    void shouldNameWhatIsWrongWithAFrame() {
+    void shouldReportAnUnknownTemplateOrSchema() {
         final UnsafeBuffer frame = new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + 64]);
         new MessageHeaderEncoder()
                 .wrap(frame, 0)

@@ -35,13 +35,13 @@ class MemberListTest {
     }
 
     @Test
-    void shouldKnowNoListBeforeOneIsSet() {
+    void shouldStartWithAnEmptyList() {
         assertThat(list()).isEmpty();
         assertThat(generation()).isZero();
     }
 
     @Test
-    void shouldKeepAListInTheOrderOfTheMembers() {
+    void shouldSortTheListByMemberId() {
         assertThat(set(4, TWO_MOVED, ZERO, ONE)).isEqualTo(ResultCode.OK);
 
         assertThat(list()).containsExactly(ZERO, ONE, TWO_MOVED);
@@ -49,7 +49,7 @@ class MemberListTest {
     }
 
     @Test
-    void shouldTakeTheSameListAgainAndChangeNothing() {
+    void shouldAcceptTheSameListIdempotently() {
         set(4, ZERO, ONE, TWO_MOVED);
         final long hash = fixture.engine.stateHash();
 
@@ -58,10 +58,10 @@ class MemberListTest {
     }
 
     @Test
-    void shouldNeverLetAnOlderListTakeThePlaceOfANewerOne() {
+    void shouldRefuseAnOlderGeneration() {
         set(4, ZERO, ONE, TWO_MOVED);
 
-        refuse(ResultCode.CONFLICT, Reason.LIST_TOO_OLD, 4, 3, set(3, ZERO, ONE, TWO));
+        assertRefused(ResultCode.CONFLICT, Reason.LIST_TOO_OLD, 4, 3, set(3, ZERO, ONE, TWO));
         assertThat(list()).containsExactly(ZERO, ONE, TWO_MOVED);
     }
 
@@ -69,42 +69,42 @@ class MemberListTest {
     void shouldRefuseAnotherListOfTheSameGeneration() {
         set(4, ZERO, ONE, TWO_MOVED);
 
-        refuse(ResultCode.CONFLICT, Reason.LIST_TOO_OLD, 4, 4, set(4, ZERO, ONE, TWO));
+        assertRefused(ResultCode.CONFLICT, Reason.LIST_TOO_OLD, 4, 4, set(4, ZERO, ONE, TWO));
         assertThat(list()).containsExactly(ZERO, ONE, TWO_MOVED);
     }
 
     @Test
     void shouldMoveFewerThanHalfOfTheMembersAtATime() {
         final Entry oneMoved = new Entry(1, "10.0.0.8");
-        refuse(ResultCode.CONFLICT, Reason.TOO_MANY_MOVES, 1, 2, set(1, ZERO, oneMoved, TWO_MOVED));
+        assertRefused(ResultCode.CONFLICT, Reason.TOO_MANY_MOVES, 1, 2, set(1, ZERO, oneMoved, TWO_MOVED));
 
         assertThat(set(1, ZERO, ONE, TWO_MOVED)).isEqualTo(ResultCode.OK);
         assertThat(set(2, ZERO, oneMoved, TWO_MOVED)).isEqualTo(ResultCode.OK);
-        refuse(ResultCode.CONFLICT, Reason.TOO_MANY_MOVES, 1, 2, set(3, ZERO, ONE, TWO));
+        assertRefused(ResultCode.CONFLICT, Reason.TOO_MANY_MOVES, 1, 2, set(3, ZERO, ONE, TWO));
         assertThat(set(3, ZERO, oneMoved, TWO)).isEqualTo(ResultCode.OK);
     }
 
     @Test
     void shouldNotMoveTheOnlyMember() {
-        refuse(ResultCode.CONFLICT, Reason.TOO_MANY_MOVES, 0, 1, set(1, new Entry(0, "elsewhere")));
+        assertRefused(ResultCode.CONFLICT, Reason.TOO_MANY_MOVES, 0, 1, set(1, new Entry(0, "elsewhere")));
     }
 
     @Test
-    void shouldKeepTheMembersThatItKnows() {
+    void shouldRefuseADifferentSetOfMembers() {
         set(1, ZERO, ONE, TWO);
 
-        refuse(ResultCode.CONFLICT, Reason.MEMBER_COUNT, 3, 2, set(2, ZERO, ONE));
-        refuse(ResultCode.CONFLICT, Reason.UNKNOWN_MEMBER, 0, 7, set(2, ZERO, ONE, new Entry(7, "")));
+        assertRefused(ResultCode.CONFLICT, Reason.MEMBER_COUNT, 3, 2, set(2, ZERO, ONE));
+        assertRefused(ResultCode.CONFLICT, Reason.UNKNOWN_MEMBER, 0, 7, set(2, ZERO, ONE, new Entry(7, "")));
     }
 
     @Test
-    void shouldRefuseListsThatAreNone() {
-        refuse(ResultCode.MALFORMED, Reason.EMPTY, 0, 0, set(1));
-        refuse(ResultCode.MALFORMED, Reason.BAD_VALUE, 1, 0, set(0, ZERO, ONE, TWO));
-        refuse(ResultCode.MALFORMED, Reason.BAD_VALUE, 1, -3, set(-3, ZERO, ONE, TWO));
-        refuse(ResultCode.MALFORMED, Reason.DUPLICATE_MEMBER, 0, 1, set(1, ZERO, ONE, new Entry(1, "elsewhere")));
-        refuse(ResultCode.MALFORMED, Reason.UNKNOWN_MEMBER, 0, -1, set(1, ZERO, ONE, new Entry(-1, "")));
-        refuse(
+    void shouldRefuseMalformedLists() {
+        assertRefused(ResultCode.MALFORMED, Reason.EMPTY, 0, 0, set(1));
+        assertRefused(ResultCode.MALFORMED, Reason.BAD_VALUE, 1, 0, set(0, ZERO, ONE, TWO));
+        assertRefused(ResultCode.MALFORMED, Reason.BAD_VALUE, 1, -3, set(-3, ZERO, ONE, TWO));
+        assertRefused(ResultCode.MALFORMED, Reason.DUPLICATE_MEMBER, 0, 1, set(1, ZERO, ONE, new Entry(1, "elsewhere")));
+        assertRefused(ResultCode.MALFORMED, Reason.UNKNOWN_MEMBER, 0, -1, set(1, ZERO, ONE, new Entry(-1, "")));
+        assertRefused(
                 ResultCode.MALFORMED,
                 Reason.TOO_MANY_ITEMS,
                 Limits.MAX_MEMBERS,
@@ -124,7 +124,7 @@ class MemberListTest {
                 "::ffff:10.0.0.9",
                 "9lives"
             })
-    void shouldTakeNamesAndAddresses(final String host) {
+    void shouldAcceptNamesAndAddresses(final String host) {
         assertThat(set(1, ZERO, ONE, new Entry(2, host))).isEqualTo(ResultCode.OK);
         assertThat(list()).contains(new Entry(2, host));
     }
@@ -155,12 +155,12 @@ class MemberListTest {
                 "a,b",
                 "\n"
             })
-    void shouldRefuseHostsThatAreNone(final String host) {
-        refuse(ResultCode.MALFORMED, Reason.BAD_HOST, 0, 2, set(1, ZERO, ONE, new Entry(2, host)));
+    void shouldRefuseInvalidHosts(final String host) {
+        assertRefused(ResultCode.MALFORMED, Reason.BAD_HOST, 0, 2, set(1, ZERO, ONE, new Entry(2, host)));
     }
 
     @Test
-    void shouldFindTheListInASnapshotAndInAReplay() {
+    void shouldRestoreTheListFromSnapshotAndLog() {
         set(1, ZERO, ONE, TWO);
         set(5, ZERO, ONE, TWO_MOVED);
         final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
@@ -183,13 +183,13 @@ class MemberListTest {
         }
     }
 
-    private void refuse(
+    private void assertRefused(
             final ResultCode result,
             final Reason reason,
             final long expected,
             final long found,
-            final ResultCode told) {
-        assertThat(told).isEqualTo(result);
+            final ResultCode actual) {
+        assertThat(actual).isEqualTo(result);
         assertThat(fixture.reason()).isEqualTo(reason);
         assertThat(fixture.commandReply().expected()).isEqualTo(expected);
         assertThat(fixture.commandReply().found()).isEqualTo(found);

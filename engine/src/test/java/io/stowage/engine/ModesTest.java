@@ -24,7 +24,7 @@ class ModesTest {
 
     @Test
     void shouldSinkHarderAndStopElevatingAsThePerformanceTierFills() {
-        fleet.chunks(0, "a");
+        fleet.addChunks(0, "a");
 
         assertThat(modesAt(29, 1)).isEqualTo("LOW OFF TRUE");
         assertThat(modesAt(30, 1)).isEqualTo("LOW SLOW TRUE");
@@ -35,7 +35,7 @@ class ModesTest {
 
     @Test
     void shouldNotFlap() {
-        fleet.chunks(0, "a");
+        fleet.addChunks(0, "a");
         modesAt(80, 1);
         fleet.events.clear();
 
@@ -46,8 +46,8 @@ class ModesTest {
     }
 
     @Test
-    void shouldStayInEveryModeButFast() {
-        fleet.chunks(0, "a");
+    void shouldDelayLeavingEveryModeExceptFast() {
+        fleet.addChunks(0, "a");
         modesAt(80, 1);
         fleet.events.clear();
 
@@ -65,8 +65,8 @@ class ModesTest {
         alive.tier(Tier.CAPACITY, 100 * EngineFixture.GIB).thinUsedNormal(percent * EngineFixture.GIB);
         alive.tier(Tier.PERFORMANCE, 100 * EngineFixture.GIB).thinUsedNormal(percent * EngineFixture.GIB);
         fleet.local.require(fleet.local.submit(alive.encodedLength()));
-        fleet.seconds(seconds);
-        fleet.beat(MoveFixture.EM, false);
+        fleet.advanceSeconds(seconds);
+        fleet.heartbeat(MoveFixture.EM, false);
         final EmHeartbeatReplyDecoder reply = fleet.local.reply(new EmHeartbeatReplyDecoder());
         assertThat(reply.performanceLoadPpm()).isEqualTo(percent * 10_000L);
         return reply.migrate() + " " + reply.drain() + " " + reply.elevate();

@@ -18,7 +18,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
-import io.stowage.engine.MoveFixture.Answer;
+import io.stowage.engine.MoveFixture.MoveReply;
 import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.Cluster;
 import io.stowage.model.placement.LocalityRules;
@@ -71,13 +71,13 @@ class MoveCyclesTest {
 
     @ParameterizedTest
     @CsvSource({"1, 20", "2, 35", "3, 50", "4, 60", "5, 66", "6, 72"})
-    void shouldEndInAnyOrder(final int seed, final int percent) {
+    void shouldTerminateInAnyOrder(final int seed, final int percent) {
         final Random random = new Random(seed);
         build(random, percent);
 
         for (int period = 0, idle = 0; idle < 15; period++) {
             assertThat(period).as("periods until moving ends").isLessThan(100);
-            idle = period(random) ? 0 : idle + 1;
+            idle = runPeriod(random) ? 0 : idle + 1;
         }
 
         assertThat(granted).containsKeys(MoveGoal.SPREAD, MoveGoal.LOCALITY, MoveGoal.NONE);
@@ -121,20 +121,20 @@ class MoveCyclesTest {
     }
 
     /** Runs one balance period, trying a random move for each extent. Returns whether any segment moved. */
-    private boolean period(final Random random) {
-        final Map<Integer, Long> toBalance = fleet.period();
+    private boolean runPeriod(final Random random) {
+        final Map<Integer, Long> toBalance = fleet.nextPlan();
         Collections.shuffle(extents, random);
         boolean hasMoved = false;
         for (final Extent extent : extents) {
             final int source = extent.chunks.get(random.nextInt(3));
             final MoveGoal goal =
                     List.of(MoveGoal.SPREAD, MoveGoal.LOCALITY, MoveGoal.NONE).get(random.nextInt(3));
-            hasMoved |= (goal != MoveGoal.NONE || toBalance.containsKey(source)) && moves(extent, source, goal);
+            hasMoved |= (goal != MoveGoal.NONE || toBalance.containsKey(source)) && tryMove(extent, source, goal);
         }
         return hasMoved;
     }
 
-    private boolean moves(final Extent extent, final int source, final MoveGoal goal) {
+    private boolean tryMove(final Extent extent, final int source, final MoveGoal goal) {
         final List<Integer> siblings =
                 extent.chunks.stream().filter(id -> id != source).toList();
         final Cluster cluster = cluster();
@@ -144,7 +144,7 @@ class MoveCyclesTest {
                 cluster.chunk(source),
                 extent.node);
 
-        final Answer answer = fleet.ask(
+        final MoveReply answer = fleet.requestReposition(
                 EM,
                 RepositionKind.MIGRATE,
                 item -> item.goal(goal)
@@ -173,7 +173,7 @@ class MoveCyclesTest {
         }
         final long[] before = measures();
         extent.chunks.set(extent.chunks.indexOf(source), answer.destination());
-        fleet.moved(source, answer.destination());
+        fleet.completeMove(source, answer.destination());
         report();
         assertThat(Arrays.compare(measures(), before))
                 .as(

@@ -23,7 +23,7 @@ import io.stowage.codecs.TargetsReplyDecoder;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.EngineFixture.Change;
 import io.stowage.engine.EngineFixture.Row;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -45,7 +45,7 @@ final class MoveFixture extends EngineFixture {
     final Map<Integer, Integer> held = new TreeMap<>();
 
     /** The IDs of the extent managers that were sent {@code SlotsFreed}, in order. */
-    final List<Integer> told = new ArrayList<>();
+    final List<Integer> notifiedOfSlots = new ArrayList<>();
 
     private final Map<Integer, Long> versions = new HashMap<>();
     private int chunks;
@@ -54,7 +54,7 @@ final class MoveFixture extends EngineFixture {
     long widths = 1L << 3;
 
     MoveFixture() {
-        this(RulesLevel.NEWEST);
+        this(FeatureLevel.NEWEST);
     }
 
     MoveFixture(final int level) {
@@ -73,7 +73,7 @@ final class MoveFixture extends EngineFixture {
     public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
         super.onEvent(role, id, buffer, offset, length);
         if (events.getLast() == SlotsFreedDecoder.TEMPLATE_ID) {
-            told.add(id);
+            notifiedOfSlots.add(id);
         }
     }
 
@@ -81,7 +81,7 @@ final class MoveFixture extends EngineFixture {
      * Adds one chunk per given rack, with a capacity of 100 segments and {@code segments} in use. Call
      * {@link #report()} to send the usage to the engine.
      */
-    void chunks(final int segments, final String... racks) {
+    void addChunks(final int segments, final String... racks) {
         for (final String rack : racks) {
             chunk("z", rack, 100, segments);
         }
@@ -114,29 +114,29 @@ final class MoveFixture extends EngineFixture {
     }
 
     /** The reply to one reposition item. The destination is 0 if it was refused. */
-    record Answer(ResultCode result, Reason reason, int destination) {}
+    record MoveReply(ResultCode result, Reason reason, int destination) {}
 
-    Answer move(final int from, final int... siblings) {
-        return ask(EM, RepositionKind.MIGRATE, item -> {}, from, siblings);
+    MoveReply move(final int from, final int... siblings) {
+        return requestReposition(EM, RepositionKind.MIGRATE, item -> {}, from, siblings);
     }
 
-    Answer balance(final int from, final int... siblings) {
-        return ask(EM, RepositionKind.MIGRATE, item -> item.forBalance(BooleanType.TRUE), from, siblings);
+    MoveReply balance(final int from, final int... siblings) {
+        return requestReposition(EM, RepositionKind.MIGRATE, item -> item.forBalance(BooleanType.TRUE), from, siblings);
     }
 
-    Answer ask(
+    MoveReply requestReposition(
             final int em,
             final RepositionKind kind,
-            final Consumer<ReserveForRepositionEncoder.ItemsEncoder> more,
+            final Consumer<ReserveForRepositionEncoder.ItemsEncoder> customizer,
             final int from,
             final int... siblings) {
         final ReserveForRepositionWriter request = local.reposition(em(em, 1), versions.getOrDefault(em, 1L), kind);
         request.takeSlots();
-        more.accept(request.item(0, from).replicas((short) 3));
+        customizer.accept(request.item(0, from).replicas((short) 3));
         Arrays.stream(siblings).forEach(request::source);
         local.submit(request.encodedLength());
         final ReserveForRepositionReplyDecoder.ItemsDecoder item = repositioned();
-        return new Answer(item.result(), item.reason(), (int) item.destination());
+        return new MoveReply(item.result(), item.reason(), (int) item.destination());
     }
 
     /** Ends all repositions of an extent manager, freeing their slots without changing the space accounting. */
@@ -150,7 +150,7 @@ final class MoveFixture extends EngineFixture {
      * Completes a move as the SDK does: a delta shrinks the source immediately, and the destination stays reserved
      * until the next report.
      */
-    void moved(final int from, final int to) {
+    void completeMove(final int from, final int to) {
         held.merge(from, -1, Integer::sum);
         held.merge(to, 1, Integer::sum);
         delta(EM, versions.getOrDefault(EM, 1L), new Change(from, Provision.THICK, -1, -EXTENT, 0, 0));
@@ -158,11 +158,11 @@ final class MoveFixture extends EngineFixture {
     }
 
     /** Sends a heartbeat and returns its move orders: the number of segments to move off each chunk. */
-    Map<Integer, Long> beat(final int em, final boolean takesMoves) {
-        final EmHeartbeatEncoder beat = local.begin(new EmHeartbeatEncoder(), em(em, 1));
-        beat.takesMoves(takesMoves ? BooleanType.TRUE : BooleanType.FALSE).quotasCount(0);
-        beat.unusableCount(0);
-        local.require(local.submit(beat.encodedLength()));
+    Map<Integer, Long> heartbeat(final int em, final boolean takesMoves) {
+        final EmHeartbeatEncoder heartbeat = local.begin(new EmHeartbeatEncoder(), em(em, 1));
+        heartbeat.takesMoves(takesMoves ? BooleanType.TRUE : BooleanType.FALSE).quotasCount(0);
+        heartbeat.unusableCount(0);
+        local.require(local.submit(heartbeat.encodedLength()));
         final EmHeartbeatReplyDecoder reply = local.reply(new EmHeartbeatReplyDecoder());
         reply.quotas().forEach(quota -> {});
         final Map<Integer, Long> moves = new TreeMap<>();
@@ -170,7 +170,7 @@ final class MoveFixture extends EngineFixture {
         return moves;
     }
 
-    void seconds(final int count) {
+    void advanceSeconds(final int count) {
         for (int i = 0; i < count; i++) {
             tick(1_000);
         }
@@ -180,13 +180,13 @@ final class MoveFixture extends EngineFixture {
      * Lets one balance period pass with extent manager 1 participating, and returns the number of segments it should
      * move off each chunk.
      */
-    Map<Integer, Long> period() {
-        beat(EM, true);
-        seconds(60);
-        return beat(EM, true);
+    Map<Integer, Long> nextPlan() {
+        heartbeat(EM, true);
+        advanceSeconds(60);
+        return heartbeat(EM, true);
     }
 
-    RebalanceReplyDecoder.RowsDecoder pool() {
+    RebalanceReplyDecoder.RowsDecoder balanceStatus() {
         local.submit(local.begin(new RebalanceQueryEncoder(), operator()).encodedLength());
         return local.reply(new RebalanceReplyDecoder()).rows().next();
     }
@@ -205,7 +205,7 @@ final class MoveFixture extends EngineFixture {
         return targets(TargetsReplyDecoder.RowsDecoder::targetBytes);
     }
 
-    DrainReplyDecoder.RowsDecoder drain(final int... set) {
+    DrainReplyDecoder.RowsDecoder queryDrain(final int... set) {
         final DrainQueryEncoder query = local.begin(new DrainQueryEncoder(), operator());
         final DrainQueryEncoder.ChunksEncoder named = query.chunksCount(set.length);
         Arrays.stream(set).forEach(chunk -> named.next().chunk(chunk));
@@ -213,7 +213,7 @@ final class MoveFixture extends EngineFixture {
         return local.reply(new DrainReplyDecoder()).rows().next();
     }
 
-    void remove(final int... set) {
+    void startDrain(final int... set) {
         Arrays.stream(set).forEach(chunk -> local.require(local.removeChunk(operator(), chunk)));
     }
 

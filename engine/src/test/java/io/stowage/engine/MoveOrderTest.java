@@ -16,7 +16,7 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,43 +33,43 @@ class MoveOrderTest {
     }
 
     private static ReserveForRepositionReplyDecoder.ItemsDecoder move(
-            final SafetyFixture at, final MoveGoal goal, final int from, final int... siblings) {
-        final ReserveForRepositionWriter request = at.local.reposition(at.em(EM, 1), 9, RepositionKind.MIGRATE);
+            final SafetyFixture cluster, final MoveGoal goal, final int from, final int... siblings) {
+        final ReserveForRepositionWriter request = cluster.local.reposition(cluster.em(EM, 1), 9, RepositionKind.MIGRATE);
         request.item(0, from)
                 .replicas((short) 3)
                 .goal(goal)
                 .forBalance(goal == MoveGoal.NONE ? BooleanType.TRUE : BooleanType.FALSE);
         Arrays.stream(siblings).forEach(request::source);
-        at.local.submit(request.encodedLength());
-        return at.repositioned();
+        cluster.local.submit(request.encodedLength());
+        return cluster.repositioned();
     }
 
-    private static void unbalance(final SafetyFixture at) {
-        at.setConfig(ConfigKey.BALANCE_PERIOD_MS, 1_000);
-        at.hold(2, 60, 0, 60, 0, 60, 0);
-        at.heartbeat(EM, _ -> {});
-        at.tick(1_000);
-        assertThat(state(at)).isEqualTo(BalanceState.RUNNING);
+    private static void unbalance(final SafetyFixture cluster) {
+        cluster.setConfig(ConfigKey.BALANCE_PERIOD_MS, 1_000);
+        cluster.reportSegments(2, 60, 0, 60, 0, 60, 0);
+        cluster.heartbeat(EM, _ -> {});
+        cluster.tick(1_000);
+        assertThat(state(cluster)).isEqualTo(BalanceState.RUNNING);
     }
 
-    private static BalanceState state(final SafetyFixture at) {
-        at.local.submit(
-                at.local.begin(new RebalanceQueryEncoder(), at.operator()).encodedLength());
-        return at.local.reply(new RebalanceReplyDecoder()).rows().next().state();
+    private static BalanceState state(final SafetyFixture cluster) {
+        cluster.local.submit(
+                cluster.local.begin(new RebalanceQueryEncoder(), cluster.operator()).encodedLength());
+        return cluster.local.reply(new RebalanceReplyDecoder()).rows().next().state();
     }
 
     @Test
     void shouldMoveForSpreadToTheRackWithoutASiblingEvenUphill() {
-        fixture.hold(2, 1, 1, 1, 0, 80, 70);
+        fixture.reportSegments(2, 1, 1, 1, 0, 80, 70);
 
         assertThat(move(fixture, MoveGoal.SPREAD, 1, 2, 3).destination()).isEqualTo(6);
     }
 
     @Test
-    void shouldPreferTheHighestLevelThatGains() {
+    void shouldPreferImprovingSpreadOverTheLargestDomain() {
         fixture.addChunk(7, "r4");
         fixture.moveNode(7, "other", "r4");
-        fixture.hold(2, 1, 1, 1, 0, 0, 0, 50);
+        fixture.reportSegments(2, 1, 1, 1, 0, 0, 0, 50);
 
         assertThat(move(fixture, MoveGoal.SPREAD, 1, 2, 3).destination()).isEqualTo(7);
     }
@@ -78,7 +78,7 @@ class MoveOrderTest {
     void shouldRefuseAMoveForSpreadThatGainsNothingOrPassesHighWater() {
         assertThat(move(fixture, MoveGoal.SPREAD, 1, 3, 5).reason()).isEqualTo(Reason.SPREAD_NOT_IMPROVED);
 
-        fixture.hold(2, 1, 1, 1, 0, 90, 90);
+        fixture.reportSegments(2, 1, 1, 1, 0, 90, 90);
         assertThat(move(fixture, MoveGoal.SPREAD, 1, 2, 3).reason()).isEqualTo(Reason.SPREAD_NOT_IMPROVED);
     }
 
@@ -102,7 +102,7 @@ class MoveOrderTest {
         unbalance(fixture);
         fixture.connectEm(2, 1);
 
-        fixture.heartbeat(2, beat -> beat.needsRecover(BooleanType.TRUE).missingAtRisk(100));
+        fixture.heartbeat(2, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(100));
 
         assertThat(state(fixture)).isEqualTo(BalanceState.WAITS_FOR_RECOVERY);
         assertThat(move(fixture, MoveGoal.NONE, 1, 3, 5).reason()).isEqualTo(Reason.NOTHING_TO_BALANCE);
@@ -117,20 +117,20 @@ class MoveOrderTest {
         unbalance(fixture);
         fixture.connectEm(2, 1);
         final int em = what.startsWith("are of") ? 2 : EM;
-        fixture.heartbeat(em, beat -> beat.needsRecover(BooleanType.TRUE).missingAtRisk(7));
+        fixture.heartbeat(em, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(7));
         assertThat(state(fixture)).isEqualTo(BalanceState.WAITS_FOR_RECOVERY);
 
         switch (what) {
             case "lack space" ->
                 fixture.heartbeat(
                         em,
-                        beat -> beat.needsRecover(BooleanType.TRUE)
+                        heartbeat -> heartbeat.needsRecover(BooleanType.TRUE)
                                 .missingAtRisk(7)
                                 .waitingForSpace(7));
             case "fail" ->
                 fixture.heartbeat(
                         em,
-                        beat -> beat.needsRecover(BooleanType.TRUE)
+                        heartbeat -> heartbeat.needsRecover(BooleanType.TRUE)
                                 .missingAtRisk(7)
                                 .failingSegments(7));
             case "are reported to be elsewhere" -> fixture.reportSpread(row -> row.rebuilds(0));
@@ -152,7 +152,7 @@ class MoveOrderTest {
         fixture.reportSpread(row -> row.movesRefused(3));
         assertThat(state(fixture)).isEqualTo(BalanceState.RUNNING);
         fixture.reportSpread(row -> row.movesWaiting(3));
-        fixture.hold(3, 93, 0, 93, 0, 93, 0);
+        fixture.reportSegments(3, 93, 0, 93, 0, 93, 0);
         assertThat(state(fixture)).isEqualTo(BalanceState.RUNNING);
     }
 
@@ -189,10 +189,10 @@ class MoveOrderTest {
     }
 
     @Test
-    void shouldDecideAsVersionThreeDidAtItsLevel() {
-        try (SafetyFixture old = new SafetyFixture(RulesLevel.V0_3)) {
+    void shouldNeitherOrderMovesNorCheckTheirGoalAtLevel3() {
+        try (SafetyFixture old = new SafetyFixture(FeatureLevel.V0_3)) {
             unbalance(old);
-            old.heartbeat(EM, beat -> beat.needsRecover(BooleanType.TRUE).missingAtRisk(100));
+            old.heartbeat(EM, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(100));
 
             assertThat(move(old, MoveGoal.NONE, 1, 3, 5).result()).isEqualTo(ResultCode.OK);
             assertThat(move(old, MoveGoal.SPREAD, 1, 3, 5).result()).isEqualTo(ResultCode.OK);

@@ -11,7 +11,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TargetsReplyDecoder;
 import io.stowage.codecs.Tier;
-import io.stowage.engine.MoveFixture.Answer;
+import io.stowage.engine.MoveFixture.MoveReply;
 import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.Cluster;
 import io.stowage.model.placement.MoveRules;
@@ -67,13 +67,13 @@ class MovePropertyTest {
         int snapshotLength = 0;
         int granted = 0;
         for (int period = 0; period < 3; period++) {
-            final List<Integer> sources = List.copyOf(fleet.period().keySet());
+            final List<Integer> sources = List.copyOf(fleet.nextPlan().keySet());
             final List<Double> targets = fleet.targets();
             for (int step = 0; step < 60 && !sources.isEmpty(); step++) {
-                granted += moves(sources.get(random.nextInt(sources.size())), targets, random) ? 1 : 0;
+                granted += tryMove(sources.get(random.nextInt(sources.size())), targets, random) ? 1 : 0;
                 fleet.reserve(MoveFixture.EM, 2 + period, Provision.THICK, 3, 1 + random.nextInt(2));
                 if (period == 0 && step == 20) {
-                    snapshotLength = DeterminismTest.take(fleet.engine, snapshot);
+                    snapshotLength = DeterminismTest.takeSnapshot(fleet.engine, snapshot);
                 }
             }
             fleet.engine.verify();
@@ -109,7 +109,7 @@ class MovePropertyTest {
         fleet.report();
     }
 
-    private boolean moves(final int source, final List<Double> targets, final Random random) {
+    private boolean tryMove(final int source, final List<Double> targets, final Random random) {
         final List<Integer> others = new ArrayList<>(chunks.keySet());
         others.removeIf(id -> id == source);
         Collections.shuffle(others, random);
@@ -130,7 +130,7 @@ class MovePropertyTest {
         final double sourceAfter = (loads.get(source - 1) - 1) / sizes.get(source - 1);
         final IntPredicate isDownhill = id -> (loads.get(id - 1) + 1) / sizes.get(id - 1) <= sourceAfter;
 
-        final Answer answer = fleet.balance(source, siblings.get(0), siblings.get(1));
+        final MoveReply answer = fleet.balance(source, siblings.get(0), siblings.get(1));
         if (answer.result() != ResultCode.OK) {
             if (answer.reason() != Reason.NOTHING_TO_BALANCE) {
                 assertThat(best.isEmpty() || !best.stream().allMatch(isDownhill::test))
@@ -145,7 +145,7 @@ class MovePropertyTest {
         if (best.stream().allMatch(isDownhill::test)) {
             assertThat(answer.destination()).isIn(best);
         }
-        fleet.moved(source, answer.destination());
+        fleet.completeMove(source, answer.destination());
         return true;
     }
 }

@@ -6,7 +6,7 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.MoveFixture.Answer;
+import io.stowage.engine.MoveFixture.MoveReply;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,27 +23,27 @@ class MoveTest {
     }
 
     @Test
-    void shouldNotGoUphill() {
-        fleet.chunks(40, "a");
-        fleet.chunks(80, "b", "c", "d", "e");
+    void shouldNotMoveToAMuchFullerChunk() {
+        fleet.addChunks(40, "a");
+        fleet.addChunks(80, "b", "c", "d", "e");
         fleet.report();
 
-        assertThat(fleet.move(1, 2, 3)).isEqualTo(new Answer(ResultCode.NO_SPACE, Reason.MOVE_UPHILL, 0));
+        assertThat(fleet.move(1, 2, 3)).isEqualTo(new MoveReply(ResultCode.NO_SPACE, Reason.MOVE_UPHILL, 0));
     }
 
     @Test
-    void shouldLetAnExtentManagerMoveAmongChunksThatAreAboutAsFull() {
-        fleet.chunks(77, "a");
-        fleet.chunks(80, "b", "c", "d");
+    void shouldAllowMovesBetweenSimilarlyFullChunks() {
+        fleet.addChunks(77, "a");
+        fleet.addChunks(80, "b", "c", "d");
         fleet.report();
 
         assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(4);
     }
 
     @Test
-    void shouldGoUphillForABetterSpread() {
-        fleet.chunks(40, "a", "a", "b");
-        fleet.chunks(80, "c");
+    void shouldMoveToAFullerChunkForBetterSpread() {
+        fleet.addChunks(40, "a", "a", "b");
+        fleet.addChunks(80, "c");
         fleet.report();
 
         assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(4);
@@ -52,9 +52,9 @@ class MoveTest {
     @Test
     void shouldFillANewChunkAndWaitForItsSlots() {
         for (int i = 0; i < 30; i++) {
-            fleet.chunks(80, "r" + i);
+            fleet.addChunks(80, "r" + i);
         }
-        fleet.chunks(0, "new");
+        fleet.addChunks(0, "new");
         fleet.report();
 
         for (int i = 1; i <= 8; i++) {
@@ -62,34 +62,34 @@ class MoveTest {
         }
         assertThat(fleet.move(9, 19, 29).result()).isEqualTo(ResultCode.NO_SLOT);
         fleet.endAll(MoveFixture.EM);
-        assertThat(fleet.told).containsExactly(MoveFixture.EM);
+        assertThat(fleet.notifiedOfSlots).containsExactly(MoveFixture.EM);
         assertThat(fleet.move(9, 19, 29).destination()).isEqualTo(31);
     }
 
     @Test
-    void shouldGoToTheChunkThatIsNamedUpToTheHighWaterMark() {
-        fleet.chunks(80, "a", "b", "c");
-        fleet.chunks(10, "d");
-        fleet.chunks(89, "e");
+    void shouldUseThePreferredChunkUpToTheHighWaterMark() {
+        fleet.addChunks(80, "a", "b", "c");
+        fleet.addChunks(10, "d");
+        fleet.addChunks(89, "e");
         fleet.report();
 
         assertThat(preferring(5).destination()).isEqualTo(5);
         assertThat(preferring(5).destination()).isEqualTo(4);
     }
 
-    private Answer preferring(final int chunk) {
-        return fleet.ask(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.prefer(chunk), 1, 2, 3);
+    private MoveReply preferring(final int chunk) {
+        return fleet.requestReposition(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.prefer(chunk), 1, 2, 3);
     }
 
     @Test
-    void shouldLowerTheSpreadOnlyOffAChunkThatLeaves() {
-        fleet.chunks(50, "a", "b", "c");
-        fleet.chunks(0, "b");
+    void shouldReduceSpreadOnlyForADrain() {
+        fleet.addChunks(50, "a", "b", "c");
+        fleet.addChunks(0, "b");
         fleet.report();
 
-        assertThat(fleet.move(1, 2, 3)).isEqualTo(new Answer(ResultCode.NO_DOMAIN, Reason.MOVE_LOWERS_SPREAD, 0));
+        assertThat(fleet.move(1, 2, 3)).isEqualTo(new MoveReply(ResultCode.NO_DOMAIN, Reason.MOVE_LOWERS_SPREAD, 0));
         assertThat(preferring(4).reason()).isEqualTo(Reason.MOVE_LOWERS_SPREAD);
-        fleet.remove(1);
+        fleet.startDrain(1);
         assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(4);
     }
 
@@ -102,19 +102,19 @@ class MoveTest {
         fleet.chunk("third", "e", 100, 0);
         fleet.report();
 
-        assertThat(fleet.ask(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.preferZone(1), 1, 2, 3)
+        assertThat(fleet.requestReposition(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.preferZone(1), 1, 2, 3)
                         .destination())
                 .isEqualTo(4);
         assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(5);
     }
 
     @Test
-    void shouldEmptyAChunkIntoTheRoomThatItsRebuildWouldGet() {
-        fleet.chunks(95, "a", "b", "c", "d");
+    void shouldLetADrainUseRebuildHeadroom() {
+        fleet.addChunks(95, "a", "b", "c", "d");
         fleet.report();
 
         assertThat(fleet.move(1, 2, 3).result()).isEqualTo(ResultCode.NO_SPACE);
-        fleet.remove(1);
+        fleet.startDrain(1);
         for (int i = 0; i < 4; i++) {
             assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(4);
         }
@@ -122,47 +122,47 @@ class MoveTest {
     }
 
     @Test
-    void shouldTellOfAFreeSlotWhoRebuildsThenWhoDrainsThenWhoMoves() {
+    void shouldOfferAFreedSlotToRebuildsThenDrainsThenMoves() {
         fleet.setConfig(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 1);
-        fleet.chunks(50, "a", "b", "c", "d");
-        fleet.chunks(0, "e");
+        fleet.addChunks(50, "a", "b", "c", "d");
+        fleet.addChunks(0, "e");
         fleet.report();
         IntStream.of(2, 3, 4).forEach(em -> fleet.connectEm(em, 1));
-        fleet.remove(3);
+        fleet.startDrain(3);
         fleet.maintenance(1, true);
         fleet.maintenance(4, true);
         assertThat(fleet.move(1, 2).destination()).isEqualTo(5);
         fleet.maintenance(1, false);
 
-        assertThat(fleet.ask(2, RepositionKind.MIGRATE, item -> {}, 2, 1).result())
+        assertThat(fleet.requestReposition(2, RepositionKind.MIGRATE, item -> {}, 2, 1).result())
                 .isEqualTo(ResultCode.NO_SLOT);
-        assertThat(fleet.ask(3, RepositionKind.MIGRATE, item -> {}, 3, 1, 2).result())
+        assertThat(fleet.requestReposition(3, RepositionKind.MIGRATE, item -> {}, 3, 1, 2).result())
                 .isEqualTo(ResultCode.NO_SLOT);
-        assertThat(fleet.ask(4, RepositionKind.RECOVER, item -> item.redundancyLeft((short) 254), 0, 3, 1, 2)
+        assertThat(fleet.requestReposition(4, RepositionKind.RECOVER, item -> item.redundancyLeft((short) 254), 0, 3, 1, 2)
                         .result())
                 .isEqualTo(ResultCode.NO_SLOT);
         fleet.endAll(MoveFixture.EM);
-        assertThat(fleet.told).containsOnly(4);
+        assertThat(fleet.notifiedOfSlots).containsOnly(4);
 
-        fleet.told.clear();
-        assertThat(fleet.ask(4, RepositionKind.RECOVER, item -> {}, 0, 3, 1, 2).destination())
+        fleet.notifiedOfSlots.clear();
+        assertThat(fleet.requestReposition(4, RepositionKind.RECOVER, item -> {}, 0, 3, 1, 2).destination())
                 .isEqualTo(5);
         fleet.endAll(4);
-        assertThat(fleet.told).contains(3).doesNotContain(2);
+        assertThat(fleet.notifiedOfSlots).contains(3).doesNotContain(2);
     }
 
     @Test
-    void shouldKeepAwayFromAChunkAtWhichARebuildWaits() {
+    void shouldNotTakeSlotsOnAChunkWithAWaitingRebuild() {
         fleet.setConfig(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 2);
-        fleet.chunks(50, "a", "b");
-        fleet.chunks(0, "c");
+        fleet.addChunks(50, "a", "b");
+        fleet.addChunks(0, "c");
         fleet.report();
-        fleet.ask(MoveFixture.EM, RepositionKind.RECOVER, item -> {}, 0, 1, 2);
-        fleet.ask(MoveFixture.EM, RepositionKind.RECOVER, item -> {}, 0, 1, 2);
-        assertThat(fleet.ask(MoveFixture.EM, RepositionKind.RECOVER, item -> {}, 0, 1, 2)
+        fleet.requestReposition(MoveFixture.EM, RepositionKind.RECOVER, item -> {}, 0, 1, 2);
+        fleet.requestReposition(MoveFixture.EM, RepositionKind.RECOVER, item -> {}, 0, 1, 2);
+        assertThat(fleet.requestReposition(MoveFixture.EM, RepositionKind.RECOVER, item -> {}, 0, 1, 2)
                         .result())
                 .isEqualTo(ResultCode.NO_SLOT);
-        fleet.chunks(0, "d");
+        fleet.addChunks(0, "d");
 
         // Both sources have a free slot, and so has the new chunk.
         assertThat(fleet.move(1, 2).result()).isEqualTo(ResultCode.NO_SLOT);
@@ -172,11 +172,11 @@ class MoveTest {
 
     @ParameterizedTest
     @CsvSource({"3, 90, MOVE_UPHILL", "4, 90, NONE", "4, 91, MOVE_UPHILL"})
-    void shouldGoExactlyFivePointsUphill(final int level, final int fuller, final Reason reason) {
+    void shouldAllowADestinationExactlyFivePointsFullerFromLevel4(final int level, final int fuller, final Reason reason) {
         try (MoveFixture three = new MoveFixture(level)) {
-            three.chunks(85, "a");
-            three.chunks(10, "b");
-            three.chunks(fuller, "c");
+            three.addChunks(85, "a");
+            three.addChunks(10, "b");
+            three.addChunks(fuller, "c");
             three.report();
 
             assertThat(three.move(1, 2).reason()).isEqualTo(reason);

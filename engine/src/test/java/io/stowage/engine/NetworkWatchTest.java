@@ -35,7 +35,7 @@ class NetworkWatchTest {
     private final KeepAliveWriter alive = new KeepAliveWriter();
     private final EngineFixture fixture = new EngineFixture(new Limits(NODES, NODES, 4, NODES, 4, NODES, NODES, NODES));
     private final Map<Integer, List<Integer>> peers = new HashMap<>();
-    private final Set<Integer> complained = new TreeSet<>();
+    private final Set<Integer> reportedLoss = new TreeSet<>();
     private final Set<Integer> isolated = new TreeSet<>();
     private int periods;
 
@@ -80,21 +80,21 @@ class NetworkWatchTest {
     }
 
     /**
-     * Runs one probe period in which each node reports loss on the (node, peer) paths that match {@code isPoor}. A node
+     * Runs one probe period in which each node reports loss on the (node, peer) paths that match {@code isLossy}. A node
      * sends a keepalive only if it has loss to report or to clear.
      */
-    private void period(final BiPredicate<Integer, Integer> isPoor) {
+    private void period(final BiPredicate<Integer, Integer> isLossy) {
         periods++;
         for (int node = 1; node <= NODES; node++) {
             final int from = node;
-            final List<Integer> poor = peers.getOrDefault(node, List.of()).stream()
-                    .filter(peer -> isPoor.test(from, peer))
+            final List<Integer> lossy = peers.getOrDefault(node, List.of()).stream()
+                    .filter(peer -> isLossy.test(from, peer))
                     .toList();
-            if (!poor.isEmpty() || complained.remove(node)) {
-                keepAlive(node, poor);
+            if (!lossy.isEmpty() || reportedLoss.remove(node)) {
+                keepAlive(node, lossy);
             }
-            if (!poor.isEmpty()) {
-                complained.add(node);
+            if (!lossy.isEmpty()) {
+                reportedLoss.add(node);
             }
         }
         for (int i = 0; i < SECONDS; i++) {
@@ -103,11 +103,11 @@ class NetworkWatchTest {
         isolated.addAll(isolated());
     }
 
-    private void keepAlive(final int chunk, final List<Integer> poor) {
+    private void keepAlive(final int chunk, final List<Integer> lossy) {
         fixture.send(buffer -> {
             fixture.header(alive.wrap(buffer, chunk, -1).header(), Role.CHUNK, chunk, 1);
             alive.tier(Tier.CAPACITY, 100 * GIB);
-            poor.forEach(peer -> alive.peer(peer).lossPerMille(300));
+            lossy.forEach(peer -> alive.peer(peer).lossPerMille(300));
             return alive.encodedLength();
         });
     }
@@ -150,7 +150,7 @@ class NetworkWatchTest {
     }
 
     @Test
-    void shouldIsolateNobodyInQuiet() {
+    void shouldIsolateNoNodeForBackgroundNoise() {
         while (periods < PERIODS) {
             period((node, peer) -> chance(0.005));
         }
@@ -158,12 +158,12 @@ class NetworkWatchTest {
     }
 
     @Test
-    void shouldFindThePoorNodesAndNoOther() {
-        final Set<Integer> poor = Set.of(7, 70, 170, 270, 333, 390);
+    void shouldIsolateExactlyTheDegradedNodes() {
+        final Set<Integer> lossy = Set.of(7, 70, 170, 270, 333, 390);
         while (periods < 10) {
-            period((node, peer) -> chance(0.005) || ((poor.contains(node) || poor.contains(peer)) && chance(0.7)));
+            period((node, peer) -> chance(0.005) || ((lossy.contains(node) || lossy.contains(peer)) && chance(0.7)));
         }
-        assertThat(isolated).isEqualTo(poor);
+        assertThat(isolated).isEqualTo(lossy);
 
         // Isolation ends automatically once the paths recover.
         while (!isolated().isEmpty() && periods < 100) {
@@ -175,7 +175,7 @@ class NetworkWatchTest {
 
     /** This happens after an agent is downgraded to version 0.1. */
     @Test
-    void shouldNotIsolateANodeWhoseNewProgramAnswersNoProbes() {
+    void shouldNotIsolateANodeRestartedWithoutProbeSupport() {
         fixture.keepAlive(7, 2, -1, 100 * GIB, 0);
         peers.remove(7);
         while (periods < 10) {
@@ -185,7 +185,7 @@ class NetworkWatchTest {
     }
 
     @Test
-    void shouldGoOnWatchingANodeWhoseNewProgramProbes() {
+    void shouldKeepWatchingANodeRestartedWithProbeSupport() {
         findPeers(7, 2);
         fixture.keepAlive(7, 2, -1, 100 * GIB, 0);
         peers.remove(7);
@@ -196,7 +196,7 @@ class NetworkWatchTest {
     }
 
     @Test
-    void shouldIsolateNobodyWhileManyNodesAreStarved() {
+    void shouldIsolateNoNodeWhileManyAreOverloaded() {
         while (periods < PERIODS) {
             final Set<Integer> starved = new TreeSet<>();
             for (int node = 1; node <= NODES; node++) {
@@ -212,7 +212,7 @@ class NetworkWatchTest {
     }
 
     @Test
-    void shouldIsolateNobodyWhereTheNetworkIsCut() {
+    void shouldIsolateNoNodeDuringAPartition() {
         while (periods < PERIODS) {
             period((node, peer) -> (node <= 0.3 * NODES) != (peer <= 0.3 * NODES));
         }
@@ -220,7 +220,7 @@ class NetworkWatchTest {
     }
 
     @Test
-    void shouldTakeARackThatIsFineInsideForOneUplink() {
+    void shouldIsolateNoNodeForAFaultyRackUplink() {
         while (periods < PERIODS) {
             period((node, peer) -> (node % RACKS == 3) != (peer % RACKS == 3) && chance(0.8));
         }
@@ -228,7 +228,7 @@ class NetworkWatchTest {
     }
 
     @Test
-    void shouldIsolateHalfOfARackAtMostWhereItsNodesGoBadOneAfterTheOther() {
+    void shouldIsolateAtMostHalfOfARack() {
         fixture.setConfig(io.stowage.codecs.ConfigKey.SUBHEALTH_SHARE_PPM, 500_000);
         for (int last = RACKS; last <= NODES; last += 4 * RACKS) {
             for (int i = 0; i < 3; i++) {
@@ -242,7 +242,7 @@ class NetworkWatchTest {
     }
 
     @Test
-    void shouldIsolateANodeThatKnowsItsLinkToBePoor() {
+    void shouldIsolateANodeThatReportsItsOwnLinkDegraded() {
         for (int i = 0; i < 4; i++) {
             period((node, peer) -> false);
             keepAlive(12, List.of(12));

@@ -32,7 +32,7 @@ class PackagesTest {
             Map.entry("MemberListTable", List.of("cluster")),
             Map.entry("DomainTable", List.of("topology")),
             Map.entry("NodeTable", List.of("topology", "chunk")),
-            Map.entry("PoolTable", List.of("topology", "chunk", "space", "former", "balance")),
+            Map.entry("PoolTable", List.of("topology", "chunk", "space", "legacy", "balance")),
             Map.entry("ChunkTable", List.of("chunk", "space", "cluster")),
             Map.entry(
                     "ExtentManagerTable",
@@ -46,7 +46,7 @@ class PackagesTest {
             Map.entry("SpaceRowTable", List.of("space")),
             Map.entry("StagedRowTable", List.of("space")),
             Map.entry("OpenReportTable", List.of("space")),
-            Map.entry("TakenChangeTable", List.of("space")),
+            Map.entry("AppliedChangeTable", List.of("space")),
             Map.entry("RepositionTable", List.of("slots")),
             Map.entry("SlotWaiterTable", List.of("slots")),
             Map.entry("ExtentWidthTable", List.of("space")),
@@ -58,7 +58,7 @@ class PackagesTest {
             Map.entry("LinkedRowTable", List.of("space", "slots")));
 
     @Test
-    void shouldHaveNoCircle() {
+    void shouldHaveNoPackageCycles() {
         slices().matching(ENGINE + ".(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
@@ -69,7 +69,7 @@ class PackagesTest {
     }
 
     @Test
-    void shouldLetFewPackagesChangeATable() {
+    void shouldLetOnlyListedPackagesChangeATable() {
         classes()
                 .that()
                 .resideInAPackage(ENGINE + ".state")
@@ -78,7 +78,7 @@ class PackagesTest {
                     public void check(final JavaClass table, final ConditionEvents events) {
                         if (isTable(table)) {
                             table.getMethods().stream()
-                                    .filter(PackagesTest::changes)
+                                    .filter(PackagesTest::isMutator)
                                     .flatMap(method -> method.getCallsOfSelf().stream())
                                     .filter(call -> !mayChange(call.getOriginOwner(), table))
                                     .forEach(call ->
@@ -97,7 +97,7 @@ class PackagesTest {
     /**
      * Returns whether a method counts as a mutator: it returns {@code void} and its name does not start with "copy".
      */
-    private static boolean changes(final JavaMethod method) {
+    private static boolean isMutator(final JavaMethod method) {
         return method.getRawReturnType().isEquivalentTo(void.class)
                 && !method.getName().startsWith("copy");
     }

@@ -62,7 +62,7 @@ class PlacementRulesTest {
     }
 
     @Test
-    void shouldSayHowManyChunksWereLeftAfterEachFilter() {
+    void shouldReportTheChunksLeftAfterEachFilter() {
         fixture.healthyChunk(1, 10 * GIB);
         fixture.healthyChunk(2, EXTENT);
         fixture.registerChunk("10.9.9.9", 1);
@@ -82,7 +82,7 @@ class PlacementRulesTest {
     }
 
     @Test
-    void shouldTellMissingNodesFromMissingSpace() {
+    void shouldDistinguishNoDomainFromNoSpace() {
         fixture.registerChunk("10.0.0.1", 1);
         fixture.keepAlive(fixture.chunk(), 1, -1, 10 * GIB, 0);
         fixture.registerChunk("10.0.0.1", 2);
@@ -127,7 +127,7 @@ class PlacementRulesTest {
     }
 
     @Test
-    void shouldRefuseWhatCannotBeMeant() {
+    void shouldRefuseInvalidRequestsAndSettings() {
         fixture.healthyChunk(1, 10 * GIB);
         final long hash = fixture.engine.stateHash();
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.balance.BalanceTargets;
 import io.stowage.engine.candidate.CandidateIndex;
-import io.stowage.engine.former.FormerHeadroom;
+import io.stowage.engine.legacy.LegacyHeadroom;
 import io.stowage.engine.snapshot.SnapshotLoader;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
@@ -24,12 +24,12 @@ class PlanningWorkTest {
             // given: consecutive chunks are in different zones
             IntStream.rangeClosed(1, CHUNKS).forEach(number -> fixture.healthyChunk(number, 1L << 40));
             final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
-            new SnapshotLoader(snapshot, 0, DeterminismTest.take(fixture.engine, snapshot)).load(tables);
-            final BalanceTargets targets = new BalanceTargets(tables, new CandidateIndex(tables, FormerHeadroom::new));
+            new SnapshotLoader(snapshot, 0, DeterminismTest.takeSnapshot(fixture.engine, snapshot)).load(tables);
+            final BalanceTargets targets = new BalanceTargets(tables, new CandidateIndex(tables, LegacyHeadroom::new));
             final List<Integer> rowsRead = new ArrayList<>();
 
             // when
-            targets.find(tables.chunks.pool(0), SpaceClass.CAPACITY, row -> !rowsRead.add(row));
+            targets.compute(tables.chunks.pool(0), SpaceClass.CAPACITY, row -> !rowsRead.add(row));
 
             // then
             assertThat(targets.chunk(1)).isNotEqualTo(1);

@@ -14,7 +14,7 @@ import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.local.Sender;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,7 +72,7 @@ class PrefetchTest {
         "4, 2,   0, true,  MALFORMED",
         "4, 2,  -1, true,  MALFORMED"
     })
-    void shouldCountAStockWholeOrRefuseTheReport(
+    void shouldCountAllPrefetchedSpaceOrRefuseTheReport(
             final int level,
             final long segments,
             final long bytes,
@@ -89,7 +89,7 @@ class PrefetchTest {
     /** One thin segment is deleted and a thick one becomes thin, so the thin row keeps its size. */
     @Test
     void shouldCountASegmentMadeThinAlthoughTheStockGrowsWithoutAReservation() {
-        try (EngineFixture fixture = fixture(RulesLevel.NEWEST, 100)) {
+        try (EngineFixture fixture = fixture(FeatureLevel.NEWEST, 100)) {
             fixture.report(1, 1, new Row(1, Provision.THICK, 1, EXTENT), new Row(1, Provision.THIN, 1, EXTENT));
             final long unmeasured = fixture.space(1).allocated() - EXTENT;
 
@@ -108,7 +108,7 @@ class PrefetchTest {
 
     @Test
     void shouldAllowAnEighthOfWhatFitsBeyondTheReserve() {
-        try (EngineFixture fixture = fixture(RulesLevel.NEWEST, 1_000, 1_000, 1_000)) {
+        try (EngineFixture fixture = fixture(FeatureLevel.NEWEST, 1_000, 1_000, 1_000)) {
             assertThat(allowance(fixture, 0, 3, EXTENT)).isEqualTo((950 - 50) / 8);
             assertThat(allowance(fixture, 0, 4, EXTENT)).isZero();
             assertThat(allowance(fixture, 0, 0, EXTENT)).isZero();
@@ -119,7 +119,7 @@ class PrefetchTest {
 
     @Test
     void shouldRecallAStockThatBlocksARebuild() {
-        try (EngineFixture fixture = fixture(RulesLevel.NEWEST, 1_000, 1_000, 1_000, 10)) {
+        try (EngineFixture fixture = fixture(FeatureLevel.NEWEST, 1_000, 1_000, 1_000, 10)) {
             fixture.local.isolate(new Sender(Role.OPERATOR, 0, 1, 1), 3, true);
             reportStock(fixture, 4, 9, 9 * EXTENT, true);
             assertThat(allowance(fixture, 0, 2, EXTENT)).isPositive();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.RepositionKind;
-import io.stowage.engine.MoveFixture.Answer;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.MoveFixture.MoveReply;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,11 +20,11 @@ class ReachableTargetsTest {
     @CsvSource({"3, 24.4", "4, 20.4"})
     void shouldNotLetOneWideExtentSetTheTargets(final int level, final double target) {
         try (MoveFixture fleet = new MoveFixture(level)) {
-            fleet.chunks(26, "c", "c");
-            fleet.chunks(25, "c", "c");
-            fleet.chunks(51, "a", "b", "b");
-            fleet.chunks(50, "a");
-            fleet.chunks(0, "c");
+            fleet.addChunks(26, "c", "c");
+            fleet.addChunks(25, "c", "c");
+            fleet.addChunks(51, "a", "b", "b");
+            fleet.addChunks(50, "a");
+            fleet.addChunks(0, "c");
             fleet.widths = 1L << 3 | 1L << 5;
             fleet.report();
 
@@ -42,18 +42,18 @@ class ReachableTargetsTest {
             fleet.report();
 
             for (int period = 0; period < 20; period++) {
-                fleet.period().forEach((source, segments) -> move(fleet, source, segments));
+                fleet.nextPlan().forEach((source, segments) -> move(fleet, source, segments));
                 fleet.report();
             }
 
-            assertThat(fleet.pool().state()).isEqualTo(end);
-            if (level >= RulesLevel.V0_4) {
+            assertThat(fleet.balanceStatus().state()).isEqualTo(end);
+            if (level >= FeatureLevel.V0_4) {
                 assertThat(List.copyOf(fleet.held.values()).subList(4, 9)).allMatch(held -> held >= 30 && held <= 34);
                 assertThat(fleet.targets().getFirst()).isEqualTo(80);
-                assertThat(fleet.period()).isEmpty();
+                assertThat(fleet.nextPlan()).isEmpty();
 
                 fleet.chunk("a", "r", 100, 0);
-                assertThat(fleet.period()).containsKeys(1, 2, 3, 4);
+                assertThat(fleet.nextPlan()).containsKeys(1, 2, 3, 4);
             }
         }
     }
@@ -62,14 +62,14 @@ class ReachableTargetsTest {
     private static void move(final MoveFixture fleet, final int source, final long segments) {
         final int[] siblings = source <= 4 ? new int[] {source % 4 + 1, 5} : new int[] {1, 2};
         for (int i = 0; i < segments; i++) {
-            final Answer answer = fleet.ask(
+            final MoveReply answer = fleet.requestReposition(
                     MoveFixture.EM,
                     RepositionKind.MIGRATE,
                     item -> item.forBalance(BooleanType.TRUE).preferZone(1),
                     source,
                     siblings);
             if (answer.destination() != 0) {
-                fleet.moved(source, answer.destination());
+                fleet.completeMove(source, answer.destination());
             }
         }
     }

@@ -9,7 +9,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.EngineFixture.Row;
-import io.stowage.engine.SpaceWire.Item;
+import io.stowage.engine.SpaceCommandSender.Item;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +33,7 @@ class RefusalReasonTest {
     private static final long SEGMENT = 10 * GIB;
 
     private final EngineFixture fixture = new EngineFixture();
-    private final SpaceWire wire = new SpaceWire(fixture);
+    private final SpaceCommandSender commands = new SpaceCommandSender(fixture);
     private long version = 1;
 
     @BeforeEach
@@ -50,42 +50,42 @@ class RefusalReasonTest {
     }
 
     @Test
-    void shouldWaitWhileAllChunksAreSilentAndNoLongerOnceTheyAreLost() {
-        pass(20);
-        assertThat(ask(item(THICK))).isEqualTo(Reason.CHUNKS_SILENT);
+    void shouldAdviseWaitingForUnresponsiveChunksUntilLost() {
+        advanceSeconds(20);
+        assertThat(reserve(item(THICK))).isEqualTo(Reason.CHUNKS_SILENT);
         assertThat(reply().header().reason()).isEqualTo(Reason.CHUNKS_SILENT);
 
-        pass(400, 1, 2);
-        assertThat(ask(item(THICK))).isEqualTo(Reason.CHUNKS_UNUSABLE);
+        advanceSeconds(400, 1, 2);
+        assertThat(reserve(item(THICK))).isEqualTo(Reason.CHUNKS_UNUSABLE);
 
-        pass(1, 1, 2, 3);
-        assertThat(ask(item(THICK))).isEqualTo(Reason.NONE);
+        advanceSeconds(1, 1, 2, 3);
+        assertThat(reserve(item(THICK))).isEqualTo(Reason.NONE);
     }
 
     @Test
-    void shouldWaitForAChunkThatStartsUntilItFallsSilent() {
+    void shouldAdviseWaitingForAnInitializingChunkUntilItTimesOut() {
         final Item five = item(THICK);
         five.replicas = 5;
-        assertThat(ask(five)).isEqualTo(Reason.TOO_FEW_DOMAINS);
+        assertThat(reserve(five)).isEqualTo(Reason.TOO_FEW_DOMAINS);
 
         fixture.registerNode("10.0.9.9", "n9", "z9", "r9");
         fixture.registerChunk("10.0.9.9", 10_000);
-        assertThat(ask(five)).isEqualTo(Reason.CHUNKS_SILENT);
+        assertThat(reserve(five)).isEqualTo(Reason.CHUNKS_SILENT);
 
-        pass(20, 1, 2, 3, 4);
-        assertThat(ask(five)).isEqualTo(Reason.TOO_FEW_DOMAINS);
+        advanceSeconds(20, 1, 2, 3, 4);
+        assertThat(reserve(five)).isEqualTo(Reason.TOO_FEW_DOMAINS);
     }
 
     @Test
-    void shouldNotWaitForASilentChunkThatCouldNotTakeIt() {
-        pass(20, 1, 2);
+    void shouldNotAdviseWaitingForAnIneligibleChunk() {
+        advanceSeconds(20, 1, 2);
         fixture.maintenance(3, true);
         final Item excluding = item(THICK);
         excluding.exclude = new int[] {4};
-        final Item beside = item(THICK);
-        beside.existing = new int[] {4};
+        final Item withSibling = item(THICK);
+        withSibling.existing = new int[] {4};
 
-        wire.reserve(EM, 1, version, item(THICK), item(THICK), excluding, beside, item(THICK));
+        commands.reserve(EM, 1, version, item(THICK), item(THICK), excluding, withSibling, item(THICK));
 
         assertThat(reasons())
                 .containsExactly(
@@ -97,62 +97,62 @@ class RefusalReasonTest {
     }
 
     @Test
-    void shouldWaitForTheZoneThatStrictSpreadNeeds() {
+    void shouldAdviseWaitingForAZoneThatStrictSpreadNeeds() {
         fixture.healthyChunk(5, CAPACITY);
         final Item strict = item(THICK);
         strict.replicas = 4;
         strict.strict = true;
 
-        pass(20, 1, 2, 3, 5);
-        assertThat(ask(strict)).isEqualTo(Reason.CHUNKS_SILENT);
+        advanceSeconds(20, 1, 2, 3, 5);
+        assertThat(reserve(strict)).isEqualTo(Reason.CHUNKS_SILENT);
         fixture.maintenance(4, true);
-        assertThat(ask(strict)).isEqualTo(Reason.CHUNKS_UNUSABLE);
+        assertThat(reserve(strict)).isEqualTo(Reason.CHUNKS_UNUSABLE);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    void shouldWaitUntilABurstOfThinExtentsIsMeasured(final int headroom) {
+    void shouldAdviseWaitingUntilThinExtentsAreMeasured(final int headroom) {
         fixture.setConfig(ConfigKey.REBUILD_HEADROOM, headroom);
         final List<Integer> granted = fill(THIN, Reason.SPACE_UNSETTLED);
 
         report(Provision.THIN, granted);
-        assertThat(ask(item(THIN))).isEqualTo(Reason.SPACE_UNSETTLED);
-        assertThat(ask(item(THICK))).isEqualTo(Reason.SPACE_UNSETTLED);
+        assertThat(reserve(item(THIN))).isEqualTo(Reason.SPACE_UNSETTLED);
+        assertThat(reserve(item(THICK))).isEqualTo(Reason.SPACE_UNSETTLED);
 
         measure(GIB);
-        assertThat(ask(item(THIN))).isEqualTo(Reason.NONE);
+        assertThat(reserve(item(THIN))).isEqualTo(Reason.NONE);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    void shouldSayFullThoughAChunkIsSilentAndALittleIsPending(final int headroom) {
+    void shouldReportFullDespiteAnUnresponsiveChunkAndPendingSpace(final int headroom) {
         fixture.setConfig(ConfigKey.REBUILD_HEADROOM, headroom);
         final Reason full = headroom == 0 ? Reason.CHUNKS_FULL : Reason.REBUILD_HEADROOM;
         final Item little = item(THIN);
         little.bytes = 1 << 20;
-        assertThat(ask(little)).isEqualTo(Reason.NONE);
+        assertThat(reserve(little)).isEqualTo(Reason.NONE);
         fill(THICK, full);
 
-        pass(20, 1, 2, 3);
+        advanceSeconds(20, 1, 2, 3);
 
-        assertThat(ask(item(THICK))).isEqualTo(full);
-        assertThat(ask(item(THIN))).isEqualTo(full);
+        assertThat(reserve(item(THICK))).isEqualTo(full);
+        assertThat(reserve(item(THIN))).isEqualTo(full);
     }
 
     @Test
-    void shouldNotCountWhatARefusedItemTookForAMoment() {
+    void shouldNotCountRolledBackSpaceAsUnsettled() {
         fixture.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
         final Item many = item(THIN);
         many.extents = 13;
-        assertThat(ask(many)).isEqualTo(Reason.CHUNKS_FULL);
+        assertThat(reserve(many)).isEqualTo(Reason.CHUNKS_FULL);
 
         many.partial = true;
-        assertThat(ask(many)).isEqualTo(Reason.SPACE_UNSETTLED);
+        assertThat(reserve(many)).isEqualTo(Reason.SPACE_UNSETTLED);
         assertThat(fixture.grantedItem().result()).isEqualTo(ResultCode.PARTIAL);
     }
 
     @Test
-    void shouldNotWaitWhereAllIsPromised() {
+    void shouldNotAdviseWaitingAtTheOversubscriptionLimit() {
         fixture.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
         fixture.setConfig(ConfigKey.OVERSUBSCRIPTION_PPM, 1_000_000);
         report(Provision.THIN, fill(THIN, Reason.SPACE_UNSETTLED));
@@ -162,25 +162,25 @@ class RefusalReasonTest {
     }
 
     @Test
-    void shouldNotWaitForEverForTheReportOfAnother() {
+    void shouldStopAdvisingToWaitForAnotherManagersOverdueReport() {
         fill(THIN, Reason.SPACE_UNSETTLED);
-        wire.reserve(OTHER, 1, 1, item(THIN));
+        commands.reserve(OTHER, 1, 1, item(THIN));
         assertThat(reasons()).containsExactly(Reason.SPACE_UNSETTLED);
 
-        pass(130, 1, 2, 3, 4);
+        advanceSeconds(130, 1, 2, 3, 4);
 
-        wire.reserve(OTHER, 1, 1, item(THIN));
+        commands.reserve(OTHER, 1, 1, item(THIN));
         assertThat(reasons()).containsExactly(Reason.CHUNKS_FULL);
-        assertThat(ask(item(THIN))).as("its own it can report").isEqualTo(Reason.SPACE_UNSETTLED);
+        assertThat(reserve(item(THIN))).as("its own it can report").isEqualTo(Reason.SPACE_UNSETTLED);
     }
 
     @Test
-    void shouldWaitForTheReportThatFreesWhatWasReservedBeforeARestart() {
+    void shouldAdviseWaitingForTheFirstReportAfterARestart() {
         fill(THICK, Reason.CHUNKS_FULL);
 
         fixture.connectEm(EM, 2);
 
-        wire.reserve(EM, 2, 1, item(THICK));
+        commands.reserve(EM, 2, 1, item(THICK));
         assertThat(reasons()).containsExactly(Reason.SPACE_UNSETTLED);
     }
 
@@ -191,8 +191,8 @@ class RefusalReasonTest {
         return item;
     }
 
-    private Reason ask(final Item item) {
-        final ResultCode result = wire.reserve(EM, 1, version, item);
+    private Reason reserve(final Item item) {
+        final ResultCode result = commands.reserve(EM, 1, version, item);
         final Reason reason = reasons().getFirst();
         assertThat(reason == Reason.NONE).as("%s, %s", result, reason).isEqualTo(result == ResultCode.OK);
         return reason;
@@ -215,7 +215,7 @@ class RefusalReasonTest {
     private List<Integer> fill(final int spaceClass, final Reason expected) {
         final List<Integer> granted = new ArrayList<>();
         Reason reason;
-        while ((reason = ask(item(spaceClass))) == Reason.NONE) {
+        while ((reason = reserve(item(spaceClass))) == Reason.NONE) {
             granted.addAll(fixture.grantedChunks());
         }
         assertThat(reason).isEqualTo(expected);
@@ -235,11 +235,11 @@ class RefusalReasonTest {
     private void measure(final long usedBytes) {
         for (int chunk = 1; chunk <= 4; chunk++) {
             fixture.keepAlive(chunk, 1, -1, CAPACITY, usedBytes);
-            fixture.keepAlive(chunk, 1, wire.fence(), CAPACITY, usedBytes);
+            fixture.keepAlive(chunk, 1, commands.fence(), CAPACITY, usedBytes);
         }
     }
 
-    private void pass(final int seconds, final int... alive) {
+    private void advanceSeconds(final int seconds, final int... alive) {
         for (int second = 0; second < seconds; second++) {
             fixture.local.tick(1_000);
             for (final int chunk : alive) {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.SpaceWire.Item;
+import io.stowage.engine.SpaceCommandSender.Item;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -23,13 +23,13 @@ class RefusedItemsTest {
     private static final int CHUNKS = 40;
 
     private final EngineFixture fixture = new EngineFixture();
-    private final SpaceWire wire = new SpaceWire(fixture);
+    private final SpaceCommandSender commands = new SpaceCommandSender(fixture);
 
     /** An item's result, the numbers of chunks that passed the space and spread filters, and the granted chunks. */
-    private record Told(ResultCode result, long space, long spread, List<Integer> chunks) {}
+    private record ItemReply(ResultCode result, long space, long spread, List<Integer> chunks) {}
 
     @BeforeEach
-    void chunksOfOneExtentAndThreeOfFour() {
+    void addSmallChunksAndThreeLargerOnes() {
         fixture.setConfig(ConfigKey.REBUILD_HEADROOM, 0);
         fixture.setConfig(ConfigKey.HEADROOM_NEW_PPM, 0);
         for (int i = 1; i <= CHUNKS; i++) {
@@ -44,8 +44,8 @@ class RefusedItemsTest {
     }
 
     @Test
-    void shouldCountWhatTheItemsBeforeHaveLeft() {
-        final List<Told> told = reserve(
+    void shouldAccountForEarlierItemsOfTheCommand() {
+        final List<ItemReply> replies = reserve(
                 item(4, 2 * EXTENT),
                 item(3, 2 * EXTENT),
                 item(4, 2 * EXTENT),
@@ -55,15 +55,15 @@ class RefusedItemsTest {
                 item(38, EXTENT),
                 item(1, EXTENT));
 
-        assertThat(told.get(0)).isEqualTo(new Told(ResultCode.NO_SPACE, 3, 0, List.of()));
-        assertThat(told.get(1).result()).isEqualTo(ResultCode.OK);
-        assertThat(told.get(1).chunks()).containsExactlyInAnyOrder(13, 26, 39);
-        assertThat(told.get(2)).isEqualTo(new Told(ResultCode.NO_SPACE, 3, 0, List.of()));
-        assertThat(told.get(3)).isEqualTo(new Told(ResultCode.NO_SPACE, 0, 0, List.of()));
-        assertThat(told.get(4).chunks()).containsExactlyInAnyOrder(13, 26, 39);
-        assertThat(told.get(5)).isEqualTo(new Told(ResultCode.NO_SPACE, 0, 0, List.of()));
-        assertThat(told.get(6)).isEqualTo(new Told(ResultCode.MALFORMED, 0, 0, List.of()));
-        assertThat(told.get(7).result()).isEqualTo(ResultCode.OK);
+        assertThat(replies.get(0)).isEqualTo(new ItemReply(ResultCode.NO_SPACE, 3, 0, List.of()));
+        assertThat(replies.get(1).result()).isEqualTo(ResultCode.OK);
+        assertThat(replies.get(1).chunks()).containsExactlyInAnyOrder(13, 26, 39);
+        assertThat(replies.get(2)).isEqualTo(new ItemReply(ResultCode.NO_SPACE, 3, 0, List.of()));
+        assertThat(replies.get(3)).isEqualTo(new ItemReply(ResultCode.NO_SPACE, 0, 0, List.of()));
+        assertThat(replies.get(4).chunks()).containsExactlyInAnyOrder(13, 26, 39);
+        assertThat(replies.get(5)).isEqualTo(new ItemReply(ResultCode.NO_SPACE, 0, 0, List.of()));
+        assertThat(replies.get(6)).isEqualTo(new ItemReply(ResultCode.MALFORMED, 0, 0, List.of()));
+        assertThat(replies.get(7).result()).isEqualTo(ResultCode.OK);
     }
 
     /** Segments larger than the default extent size must be able to fill the few chunks that can hold them. */
@@ -73,14 +73,14 @@ class RefusedItemsTest {
         six.extents = 6;
         final Item another = item(1, 2 * EXTENT);
 
-        final List<Told> told = reserve(six, another);
+        final List<ItemReply> replies = reserve(six, another);
 
-        assertThat(told.get(0).chunks()).containsExactlyInAnyOrder(13, 13, 26, 26, 39, 39);
-        assertThat(told.get(1)).isEqualTo(new Told(ResultCode.NO_SPACE, 0, 0, List.of()));
+        assertThat(replies.get(0).chunks()).containsExactlyInAnyOrder(13, 13, 26, 26, 39, 39);
+        assertThat(replies.get(1)).isEqualTo(new ItemReply(ResultCode.NO_SPACE, 0, 0, List.of()));
     }
 
     @Test
-    void shouldLookAnewInTheNextCommand() {
+    void shouldNotReuseCachedResultsInTheNextCommand() {
         assertThat(reserve(item(4, 2 * EXTENT)).getFirst().space()).isEqualTo(3);
         fixture.keepAlive(1, 1, -1, 4 * GIB, 0);
 
@@ -95,9 +95,9 @@ class RefusedItemsTest {
         return item;
     }
 
-    private List<Told> reserve(final Item... items) {
-        wire.reserve(EM, 1, 1, items);
-        final List<Told> told = new ArrayList<>();
+    private List<ItemReply> reserve(final Item... items) {
+        commands.reserve(EM, 1, 1, items);
+        final List<ItemReply> replies = new ArrayList<>();
         for (final ReserveForAllocationReplyDecoder.ItemsDecoder item : new ReserveForAllocationReplyDecoder()
                 .wrapAndApplyHeader(fixture.reply, 0, fixture.headerDecoder)
                 .items()) {
@@ -106,8 +106,8 @@ class RefusedItemsTest {
             final ResultCode result = item.result();
             final List<Integer> chunks = new ArrayList<>();
             item.chunks().forEach(each -> chunks.add((int) each.chunk()));
-            told.add(new Told(result, space, spread, List.copyOf(chunks)));
+            replies.add(new ItemReply(result, space, spread, List.copyOf(chunks)));
         }
-        return told;
+        return replies;
     }
 }

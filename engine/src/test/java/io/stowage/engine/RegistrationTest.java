@@ -60,7 +60,7 @@ class RegistrationTest {
     }
 
     @Test
-    void shouldTellSeveralChunksOfOneNodeApartByTheirPorts() {
+    void shouldDistinguishChunksOfANodeByPort() {
         fixture.registerChunk("10.0.0.1", 1);
         final int first = fixture.chunk();
         fixture.registerChunk("10.0.0.1", 2);
@@ -92,7 +92,7 @@ class RegistrationTest {
     }
 
     @Test
-    void shouldRefuseAMeasurementThatCannotBe() {
+    void shouldRefuseAnInvalidMeasurement() {
         final int chunk = fixture.healthyChunk(1, EngineFixture.GIB);
         final long hash = fixture.engine.stateHash();
 
@@ -127,30 +127,30 @@ class RegistrationTest {
     }
 
     @Test
-    void shouldDisconnectASilentChunkAndLoseItAfterTheRecoverDelay() {
-        final int silent = fixture.healthyChunk(1, EngineFixture.GIB);
+    void shouldMarkAnUnresponsiveChunkDisconnectedAndThenLost() {
+        final int unresponsive = fixture.healthyChunk(1, EngineFixture.GIB);
         for (int i = 2; i <= 10; i++) {
             fixture.healthyChunk(i, EngineFixture.GIB);
         }
         fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 40_000);
-        passTime(20_000, silent);
+        passTime(20_000, unresponsive);
         assertThat(fixture.status().disconnected()).isEqualTo(1);
         assertThat(fixture.status().lost()).isZero();
 
-        passTime(30_000, silent);
+        passTime(30_000, unresponsive);
         assertThat(fixture.status().lost()).isEqualTo(1);
 
-        fixture.keepAlive(silent, 1, -1, EngineFixture.GIB, 0);
+        fixture.keepAlive(unresponsive, 1, -1, EngineFixture.GIB, 0);
         assertThat(fixture.status().lost()).isZero();
         assertThat(fixture.status().eligible()).isEqualTo(10);
     }
 
-    /** Advances time in ticks of one second while every chunk except {@code silent} sends keepalives. */
-    private void passTime(final int ms, final int silent) {
+    /** Advances time in ticks of one second while every chunk except {@code unresponsive} sends keepalives. */
+    private void passTime(final int ms, final int unresponsive) {
         for (int passed = 0; passed < ms; passed += 1_000) {
             fixture.tick(1_000);
             for (int chunk = 1; chunk <= 10; chunk++) {
-                if (chunk != silent) {
+                if (chunk != unresponsive) {
                     fixture.keepAlive(chunk, 1, -1, EngineFixture.GIB, 0);
                 }
             }
@@ -158,7 +158,7 @@ class RegistrationTest {
     }
 
     @Test
-    void shouldBlameNobodyForItsOwnPause() {
+    void shouldDisconnectNoChunkAfterAServerPause() {
         fixture.healthyChunk(1, EngineFixture.GIB);
         fixture.tick(1_000);
 
@@ -168,7 +168,7 @@ class RegistrationTest {
     }
 
     @Test
-    void shouldNotLoseMoreThanItsShareOfTheClusterAtOnce() {
+    void shouldDelayDeclaringChunksLostInAMassFailure() {
         for (int i = 1; i <= 4; i++) {
             fixture.healthyChunk(i, EngineFixture.GIB);
         }
@@ -181,8 +181,8 @@ class RegistrationTest {
     }
 
     @Test
-    void shouldLoseASingleSilentChunkOfASmallCluster() {
-        final int silent = fixture.healthyChunk(1, EngineFixture.GIB);
+    void shouldDeclareOneUnresponsiveChunkLostInASmallCluster() {
+        final int unresponsive = fixture.healthyChunk(1, EngineFixture.GIB);
         final int alive = fixture.healthyChunk(2, EngineFixture.GIB);
         fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 20_000);
         for (int i = 0; i < 25; i++) {
@@ -191,7 +191,7 @@ class RegistrationTest {
         }
 
         assertThat(fixture.status().lost()).isEqualTo(1);
-        assertThat(fixture.keepAlive(silent, 1, -1, EngineFixture.GIB, 0)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.keepAlive(unresponsive, 1, -1, EngineFixture.GIB, 0)).isEqualTo(ResultCode.OK);
         assertThat(fixture.status().healthy()).isEqualTo(2);
     }
 
@@ -202,18 +202,18 @@ class RegistrationTest {
         fixture.reserve(1, 1, Provision.THICK, 1, 2);
         fixture.report(1, 2, new Row(chunk, Provision.THICK, 2, 2 * EngineFixture.EXTENT));
 
-        assertThat(fixture.onChunk(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.CONFLICT);
+        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(Reason.NOT_REMOVING);
-        assertThat(fixture.onChunk(RemoveChunkEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
-        assertThat(fixture.onChunk(CancelRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
-        assertThat(fixture.onChunk(RemoveChunkEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(CancelRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
         assertThat(fixture.status().eligible()).isZero();
-        assertThat(fixture.onChunk(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.CONFLICT);
+        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(Reason.SEGMENTS_LEFT);
         assertThat(fixture.commandReply().found()).isEqualTo(2);
 
         fixture.report(1, 3);
-        assertThat(fixture.onChunk(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
         assertThat(fixture.status().chunks()).isZero();
         assertThat(fixture.status().capacityBytes()).isZero();
         assertThat(fixture.status().nodes()).isEqualTo(1);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,10 +32,10 @@ class RenumberingTest {
     }
 
     @Test
-    void shouldKeepTheNodeOnceItsOldAddressIsSilent() {
+    void shouldAcceptANewAddressOnceTheOldOneIsUnresponsive() {
         assertThat(registerNode(2, "10.0.9.2", 2)).isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(Reason.CHUNK_ELSEWHERE);
-        onlyHeard(1, 3);
+        disconnectAllExcept(1, 3);
 
         assertThat(registerNode(2, "10.0.9.2", 2)).isEqualTo(ResultCode.OK);
 
@@ -46,7 +46,7 @@ class RenumberingTest {
 
     @Test
     void shouldLetNodesTakeEachOthersAddresses() {
-        onlyHeard(3);
+        disconnectAllExcept(3);
 
         assertThat(registerNode(1, "10.0.0.4", 1)).as("of one that speaks").isEqualTo(ResultCode.CONFLICT);
         assertThat(registerNode(1, "10.0.0.3", 1)).isEqualTo(ResultCode.OK);
@@ -60,7 +60,7 @@ class RenumberingTest {
 
     @Test
     void shouldRemoveTheNodeWhoseLastDiskHasGoneToAnother() {
-        onlyHeard(1, 3);
+        disconnectAllExcept(1, 3);
 
         assertThat(registerNode(2, "10.0.9.7", 7)).isEqualTo(ResultCode.OK);
         assertThat(fixture.node()).isEqualTo(4);
@@ -70,9 +70,9 @@ class RenumberingTest {
     }
 
     @Test
-    void shouldLeaveANodeThatGoesOnWithoutTheDisk() {
+    void shouldNotRenumberANodeThatStillHasALiveDisk() {
         fixture.registerChunk("10.0.0.3", 10_001);
-        onlyHeard(1, 3, 4);
+        disconnectAllExcept(1, 3, 4);
 
         assertThat(registerNode(2, "10.0.9.2", 2)).isEqualTo(ResultCode.OK);
 
@@ -80,11 +80,11 @@ class RenumberingTest {
     }
 
     @Test
-    void shouldGoByTheAddressAloneUpToTheSecondLevel() {
+    void shouldIdentifyNodesByAddressUpToLevel2() {
         fixture.close();
-        fixture = new EngineFixture(RulesLevel.V0_2);
+        fixture = new EngineFixture(FeatureLevel.V0_2);
         threeNodes();
-        onlyHeard(1, 3);
+        disconnectAllExcept(1, 3);
 
         assertThat(registerNode(2, "10.0.9.2", 2)).isEqualTo(ResultCode.OK);
 
@@ -100,7 +100,7 @@ class RenumberingTest {
         return fixture.chunk();
     }
 
-    private void onlyHeard(final int... chunks) {
+    private void disconnectAllExcept(final int... chunks) {
         for (int second = 0; second < 20; second++) {
             for (final int chunk : chunks) {
                 fixture.keepAlive(chunk, 1, -1, CAPACITY_BYTES, 0);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.SpaceWire.Item;
+import io.stowage.engine.SpaceCommandSender.Item;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -23,10 +23,10 @@ class RepositionRankingTest {
     private static final int SAME_RACK = 3;
     private static final int SAME_ZONE = 4;
     private static final int FAR = 5;
-    private static final int SILENT = 6;
+    private static final int UNRESPONSIVE = 6;
 
     private final EngineFixture fixture = new EngineFixture();
-    private final SpaceWire wire = new SpaceWire(fixture);
+    private final SpaceCommandSender commands = new SpaceCommandSender(fixture);
 
     @BeforeEach
     void aDestinationWithSourcesNearAndFar() {
@@ -53,17 +53,17 @@ class RepositionRankingTest {
     }
 
     private void keepAlive(final int chunk, final int running) {
-        wire.keepAlive(chunk, -1, running, Map.of(0, new long[] {100 * GIB, 0, 0, 0}));
+        commands.keepAlive(chunk, -1, running, Map.of(0, new long[] {100 * GIB, 0, 0, 0}));
     }
 
     private List<Integer> ranked(final RepositionKind kind, final int replace, final int... sources) {
         final Item item = new Item(0);
         item.prefer = DESTINATION;
-        item.exclude = new int[] {SAME_NODE, SAME_RACK, SAME_ZONE, FAR, SILENT};
+        item.exclude = new int[] {SAME_NODE, SAME_RACK, SAME_ZONE, FAR, UNRESPONSIVE};
         item.replace = replace;
         item.existing = sources;
-        assertThat(wire.reposition(EM, 1, 1, kind, item)).isEqualTo(ResultCode.OK);
-        final SpaceWire.Moved moved = wire.moved().getFirst();
+        assertThat(commands.reposition(EM, 1, 1, kind, item)).isEqualTo(ResultCode.OK);
+        final SpaceCommandSender.Moved moved = commands.moved().getFirst();
         assertThat(moved.destination()).isEqualTo(DESTINATION);
         assertThat(moved.source()).isEqualTo(moved.ranked().getFirst());
         assertThat(moved.bytes()).isEqualTo(EXTENT);
@@ -84,7 +84,7 @@ class RepositionRankingTest {
     }
 
     @Test
-    void shouldPreferTheLeastBusyWhereverItStands() {
+    void shouldPreferTheLeastBusyRegardlessOfDistance() {
         keepAlive(SAME_NODE, 2);
         keepAlive(SAME_RACK, 1);
         assertThat(ranked(RepositionKind.RECOVER, 99, SAME_NODE, SAME_RACK, SAME_ZONE, FAR))
@@ -92,7 +92,7 @@ class RepositionRankingTest {
     }
 
     @Test
-    void shouldCountWhatWasGivenSinceTheLastKeepalive() {
+    void shouldCountCopiesAssignedSinceTheLastKeepalive() {
         keepAlive(FAR, 2);
         assertThat(firstSources(3)).containsExactly(SAME_RACK, SAME_ZONE, SAME_RACK);
         assertThat(firstSources(3)).containsExactly(SAME_ZONE, SAME_RACK, SAME_ZONE);
@@ -117,7 +117,7 @@ class RepositionRankingTest {
     }
 
     @Test
-    void shouldReadWhatMovesFromWhereItStandsToo() {
+    void shouldUseTheReplacedChunkAsASourceOnlyForMoves() {
         assertThat(ranked(RepositionKind.MIGRATE, SAME_RACK, FAR, SAME_ZONE, SAME_RACK))
                 .containsExactly(SAME_RACK, SAME_ZONE, FAR);
         assertThat(ranked(RepositionKind.MIGRATE, SAME_RACK)).containsExactly(SAME_RACK);
@@ -126,17 +126,17 @@ class RepositionRankingTest {
 
     @Test
     void shouldKeepTheOrderOfTheRequestAmongEquals() {
-        keepAlive(SILENT, 0);
-        assertThat(ranked(RepositionKind.RECOVER, 99, FAR, SILENT)).containsExactly(FAR, SILENT);
-        assertThat(ranked(RepositionKind.RECOVER, 99, SILENT, FAR)).containsExactly(SILENT, FAR);
+        keepAlive(UNRESPONSIVE, 0);
+        assertThat(ranked(RepositionKind.RECOVER, 99, FAR, UNRESPONSIVE)).containsExactly(FAR, UNRESPONSIVE);
+        assertThat(ranked(RepositionKind.RECOVER, 99, UNRESPONSIVE, FAR)).containsExactly(UNRESPONSIVE, FAR);
     }
 
     @Test
-    void shouldNotReadFromAChunkThatDoesNotKeepAlive() {
-        assertThat(ranked(RepositionKind.RECOVER, 99, SILENT, FAR)).containsExactly(FAR);
+    void shouldNotReadFromAnUnresponsiveChunk() {
+        assertThat(ranked(RepositionKind.RECOVER, 99, UNRESPONSIVE, FAR)).containsExactly(FAR);
         final Item item = new Item(0);
-        item.existing = new int[] {SILENT};
-        assertThat(wire.reposition(EM, 1, 1, RepositionKind.RECOVER, item)).isEqualTo(ResultCode.NO_SOURCE);
+        item.existing = new int[] {UNRESPONSIVE};
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, item)).isEqualTo(ResultCode.NO_SOURCE);
     }
 
     @Test
@@ -161,22 +161,22 @@ class RepositionRankingTest {
         }
         final Item migrated = new Item(0);
         migrated.replace = FAR;
-        assertThat(wire.reposition(EM, 1, 1, RepositionKind.MIGRATE, migrated)).isEqualTo(ResultCode.OK);
-        assertThat(wire.moved().getFirst().destination()).isEqualTo(SAME_ZONE);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, migrated)).isEqualTo(ResultCode.OK);
+        assertThat(commands.moved().getFirst().destination()).isEqualTo(SAME_ZONE);
         final Item recovered = new Item(0);
         recovered.existing = new int[] {SAME_ZONE};
-        assertThat(wire.reposition(EM, 1, 1, RepositionKind.RECOVER, recovered)).isEqualTo(ResultCode.OK);
-        assertThat(wire.moved().getFirst().destination()).isEqualTo(FAR);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, recovered)).isEqualTo(ResultCode.OK);
+        assertThat(commands.moved().getFirst().destination()).isEqualTo(FAR);
         final Item known = new Item(0);
         known.replace = SAME_RACK;
         known.existing = new int[] {SAME_ZONE};
         known.exclude = new int[] {SAME_NODE};
-        assertThat(wire.reposition(EM, 1, 1, RepositionKind.RECOVER, known)).isEqualTo(ResultCode.OK);
-        assertThat(wire.moved().getFirst().destination()).isEqualTo(DESTINATION);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, known)).isEqualTo(ResultCode.OK);
+        assertThat(commands.moved().getFirst().destination()).isEqualTo(DESTINATION);
         final Item reserved = new Item(0);
         reserved.pool = pool;
         reserved.replicas = 2;
-        assertThat(wire.reserve(EM, 1, 1, reserved)).isEqualTo(ResultCode.OK);
-        assertThat(wire.granted().getFirst().chunks()).containsExactlyInAnyOrder(SAME_ZONE, FAR);
+        assertThat(commands.reserve(EM, 1, 1, reserved)).isEqualTo(ResultCode.OK);
+        assertThat(commands.granted().getFirst().chunks()).containsExactlyInAnyOrder(SAME_ZONE, FAR);
     }
 }

@@ -37,7 +37,7 @@ class RepositionTest {
     }
 
     @Test
-    void shouldHoldSpaceOnlyAtADestinationThatHoldsNoOtherSegment() {
+    void shouldReserveSpaceOnADestinationWithoutASibling() {
         assertThat(fixture.reposition(EM, 1, RepositionKind.RECOVER, Provision.THICK, 3, 1, 2))
                 .isEqualTo(ResultCode.OK);
 
@@ -49,7 +49,7 @@ class RepositionTest {
     }
 
     @Test
-    void shouldGiveRxBack() {
+    void shouldFreeRxSpace() {
         fixture.reposition(EM, 1, RepositionKind.RECOVER, Provision.THICK, 3, 1, 2);
 
         assertThat(fixture.freeReposition(EM, 1, 2 * EXTENT, 4)).isEqualTo(ResultCode.CONFLICT);
@@ -59,7 +59,7 @@ class RepositionTest {
     }
 
     @Test
-    void shouldKeepRxUntilTheReportKnowsIt() {
+    void shouldKeepRxUntilAReportCoversIt() {
         fixture.reposition(EM, 1, RepositionKind.RECOVER, Provision.THICK, 3, 1, 2);
 
         fixture.report(EM, 2, new Row(4, Provision.THICK, 1, EXTENT));
@@ -70,7 +70,7 @@ class RepositionTest {
     }
 
     @Test
-    void shouldTurnThinRxThatEndedIntoWhatIsNotYetMeasured() {
+    void shouldCountEndedThinRxAsUnmeasured() {
         fixture.reposition(EM, 1, RepositionKind.RECOVER, Provision.THIN, 3, 1, 2);
         assertThat(fixture.space(4).thinRx()).isEqualTo(EXTENT);
 
@@ -82,7 +82,7 @@ class RepositionTest {
     }
 
     @Test
-    void shouldRebuildWhereTheSegmentStoodIfItCanStandNowhereElse() {
+    void shouldRebuildInPlaceAsALastResort() {
         assertThat(fixture.reposition(EM, 1, RepositionKind.RECOVER, Provision.THICK, 4, 1, 2, 3))
                 .isEqualTo(ResultCode.OK);
         assertThat(fixture.repositioned().destination()).isEqualTo(4);
@@ -110,7 +110,7 @@ class RepositionTest {
     }
 
     @Test
-    void shouldRefuseADeltaOfAnRxThatNoReportKnows() {
+    void shouldRefuseADeltaForUnreportedRx() {
         fixture.reposition(EM, 1, RepositionKind.RECOVER, Provision.THICK, 3, 1, 2);
 
         assertThat(fixture.delta(EM, 1, new Change(4, Provision.THICK, 1, EXTENT, -1, -EXTENT)))

@@ -11,14 +11,14 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.EngineFixture.Row;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** After a restore, reservations wait for the space reports, for a bounded time. */
 class RestoreWaitTest {
-    private EngineFixture fixture = restored(RulesLevel.NEWEST);
+    private EngineFixture fixture = restored(FeatureLevel.NEWEST);
 
     /** Returns a restored engine in which extent managers 1 and 2 reported before the backup, and 3 only connected. */
     private static EngineFixture restored(final int level) {
@@ -52,7 +52,7 @@ class RestoreWaitTest {
         return fixture.reserve(1, 5, Provision.THICK, 1, 1);
     }
 
-    private void pass(final int seconds) {
+    private void advanceSeconds(final int seconds) {
         for (int i = 0; i < seconds; i++) {
             fixture.local.tick(1_000);
         }
@@ -75,20 +75,20 @@ class RestoreWaitTest {
 
     @Test
     void shouldCountTheWaitFromTheFirstConnectionWithoutDowntime() {
-        pass(100);
+        advanceSeconds(100);
         fixture.connectEm(1, 1);
-        pass(30);
+        advanceSeconds(30);
         fixture.local.tick(600_000);
         fixture.connectEm(1, 1);
-        pass(29);
+        advanceSeconds(29);
         assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
 
-        pass(1);
+        advanceSeconds(1);
         assertThat(reserve()).isEqualTo(ResultCode.OK);
 
         restore(fixture);
         assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
-        pass(60);
+        advanceSeconds(60);
         assertThat(reserve()).isEqualTo(ResultCode.OK);
     }
 
@@ -98,7 +98,7 @@ class RestoreWaitTest {
         fixture.setConfig(ConfigKey.RESTORE_WAIT_MS, 0);
         assertThat(reserve()).isEqualTo(ResultCode.OK);
 
-        pass(100);
+        advanceSeconds(100);
         fixture.setConfig(ConfigKey.RESTORE_WAIT_MS, 200_000);
         assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
 
@@ -121,7 +121,7 @@ class RestoreWaitTest {
     @Test
     void shouldNotWaitBelowLevel5() {
         fixture.close();
-        fixture = restored(RulesLevel.V0_4);
+        fixture = restored(FeatureLevel.V0_4);
 
         assertThat(reserve()).isEqualTo(ResultCode.OK);
     }

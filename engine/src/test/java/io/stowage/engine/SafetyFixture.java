@@ -11,7 +11,7 @@ import io.stowage.codecs.ReportSpreadEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SpreadQueryEncoder;
 import io.stowage.codecs.SpreadReplyDecoder;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -23,7 +23,7 @@ final class SafetyFixture extends EngineFixture {
     static final int EM = 1;
 
     SafetyFixture() {
-        this(RulesLevel.NEWEST);
+        this(FeatureLevel.NEWEST);
     }
 
     SafetyFixture(final int level) {
@@ -35,7 +35,7 @@ final class SafetyFixture extends EngineFixture {
             addChunk(node, "r" + (node + 1) / 2);
         }
         connectEm(EM, 1);
-        hold(1, 10, 10, 10, 10, 10, 10);
+        reportSegments(1, 10, 10, 10, 10, 10, 10);
     }
 
     void addChunk(final int node, final String rack) {
@@ -45,7 +45,7 @@ final class SafetyFixture extends EngineFixture {
     }
 
     /** Sends a space report with the given segment counts for chunks 1, 2 and so on. */
-    void hold(final long version, final int... segments) {
+    void reportSegments(final long version, final int... segments) {
         final Row[] rows = IntStream.range(0, segments.length)
                 .filter(i -> segments[i] > 0)
                 .mapToObj(i -> new Row(i + 1, Provision.THICK, segments[i], segments[i] * EXTENT))

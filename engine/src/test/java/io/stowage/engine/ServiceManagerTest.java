@@ -11,7 +11,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.TopologyStableDecoder;
 import io.stowage.codecs.wire.IpAddresses;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -49,7 +49,7 @@ class ServiceManagerTest {
             }
         }
 
-        void maintain(final int node, final long untilMs) {
+        void startMaintenance(final int node, final long untilMs) {
             local.require(local.submit(local.begin(new MaintenanceEncoder(), sender(Role.SERVICE_MANAGER, 0, 0))
                     .node(node)
                     .on(BooleanType.TRUE)
@@ -61,7 +61,7 @@ class ServiceManagerTest {
             local.require(local.registerChunk(operator(), IpAddresses.parse("10.0.0.1"), 1, "", 0, capabilities));
         }
 
-        void pass(final int seconds) {
+        void advanceSeconds(final int seconds) {
             for (int i = 0; i < seconds; i++) {
                 tick(1_000);
             }
@@ -70,46 +70,46 @@ class ServiceManagerTest {
 
     @Test
     void shouldAnnounceEachStableTopologyOnce() {
-        try (Fixture fixture = new Fixture(RulesLevel.V0_4)) {
-            fixture.pass(4);
+        try (Fixture fixture = new Fixture(FeatureLevel.V0_4)) {
+            fixture.advanceSeconds(4);
             fixture.registerNode("10.0.0.2", "n2", "z1", "r1");
-            fixture.pass(4);
+            fixture.advanceSeconds(4);
             assertThat(fixture.received).isEmpty();
 
-            fixture.pass(10);
+            fixture.advanceSeconds(10);
             assertThat(fixture.received).containsExactly("stable 2");
 
             fixture.registerNode("10.0.0.3", "n3", "z1", "r1");
-            fixture.pass(10);
+            fixture.advanceSeconds(10);
             assertThat(fixture.received).containsExactly("stable 2", "stable 3");
         }
     }
 
     @Test
     void shouldFollowTheStatusWhenTheServerPausesOrTheDelayChanges() {
-        try (Fixture fixture = new Fixture(RulesLevel.V0_4)) {
-            fixture.pass(1);
+        try (Fixture fixture = new Fixture(FeatureLevel.V0_4)) {
+            fixture.advanceSeconds(1);
             fixture.tick(600_000);
             assertThat(fixture.received).containsExactly("stable 1");
 
             fixture.setConfig(ConfigKey.TOPOLOGY_STABLE_MS, 3_600_000);
-            fixture.pass(2);
+            fixture.advanceSeconds(2);
             assertThat(fixture.status().topologyStable()).isEqualTo(BooleanType.FALSE);
             fixture.setConfig(ConfigKey.TOPOLOGY_STABLE_MS, STABLE_MS);
-            fixture.pass(2);
+            fixture.advanceSeconds(2);
             assertThat(fixture.received).containsExactly("stable 1", "stable 1");
         }
     }
 
     @Test
     void shouldAnnounceEveryChangeOfMaintenanceAndNoRepetition() {
-        try (Fixture fixture = new Fixture(RulesLevel.V0_4)) {
+        try (Fixture fixture = new Fixture(FeatureLevel.V0_4)) {
             final long untilMs = fixture.local.nowMs() + 2_000;
             fixture.maintenance(1, false);
-            fixture.maintain(1, 0);
-            fixture.maintain(1, 0);
-            fixture.maintain(1, untilMs);
-            fixture.pass(3);
+            fixture.startMaintenance(1, 0);
+            fixture.startMaintenance(1, 0);
+            fixture.startMaintenance(1, untilMs);
+            fixture.advanceSeconds(3);
 
             assertThat(fixture.received).containsExactly("node 1 TRUE 0", "node 1 TRUE " + untilMs, "node 1 FALSE 0");
         }
@@ -117,10 +117,10 @@ class ServiceManagerTest {
 
     @Test
     void shouldSendNoNewEventsBelowFeatureLevel4() {
-        try (Fixture fixture = new Fixture(RulesLevel.V0_3)) {
+        try (Fixture fixture = new Fixture(FeatureLevel.V0_3)) {
             fixture.maintenance(1, true);
             fixture.addChunk(5);
-            fixture.pass(10);
+            fixture.advanceSeconds(10);
 
             assertThat(fixture.status().enabledCapabilities()).isEqualTo(5);
             assertThat(fixture.events).doesNotContain(ChunkCapabilitiesEnabledDecoder.TEMPLATE_ID);
@@ -130,9 +130,9 @@ class ServiceManagerTest {
 
     @Test
     void shouldAnnounceChunkCapabilitiesToExtentManagers() {
-        try (Fixture fixture = new Fixture(RulesLevel.V0_4)) {
+        try (Fixture fixture = new Fixture(FeatureLevel.V0_4)) {
             fixture.addChunk(5);
-            fixture.pass(10);
+            fixture.advanceSeconds(10);
 
             assertThat(fixture.events).containsOnlyOnce(ChunkCapabilitiesEnabledDecoder.TEMPLATE_ID);
         }

@@ -36,7 +36,7 @@ class SessionFenceTest {
     }
 
     @Test
-    void shouldLetTheNewerOfTwoSessionsOfOneExtentManagerSpeak() {
+    void shouldFenceTheOlderSessionOfAnExtentManager() {
         assertThat(fixture.reserve(EM, 1, Provision.THICK, 1, 1)).isEqualTo(ResultCode.OK);
         fixture.sessionId = OLDER;
         final long hash = fixture.engine.stateHash();
@@ -52,7 +52,7 @@ class SessionFenceTest {
     }
 
     @Test
-    void shouldIgnoreAMeasurementThatWasOvertakenByOneOfANewerSession() {
+    void shouldFenceAKeepAliveFromAnOlderSession() {
         fixture.sessionId = OLDER;
         final long hash = fixture.engine.stateHash();
 
@@ -64,7 +64,7 @@ class SessionFenceTest {
     }
 
     @Test
-    void shouldMakeEachSessionConnectSoThatItLearnsThatItsExtentManagerWasRemoved() {
+    void shouldRequireEverySessionToReconnectAfterRemoval() {
         fixture.reserve(EM, 1, Provision.THICK, 1, 1);
         fixture.removeEm(EM);
         fixture.sessionId = OLDER;
@@ -80,7 +80,7 @@ class SessionFenceTest {
     }
 
     @Test
-    void shouldMakeANewerIncarnationConnectAgainWhereAnOlderOneMadeItsExtentManagerKnownAnew() {
+    void shouldRequireANewerIncarnationToReconnectAfterRemoval() {
         fixture.connectEm(EM, 2);
         fixture.removeEm(EM);
         fixture.sessionId = OLDER;
@@ -98,7 +98,7 @@ class SessionFenceTest {
     }
 
     @Test
-    void shouldBelieveANewerIncarnationOverWhicheverSessionItComes() {
+    void shouldAcceptANewerIncarnationOnAnySession() {
         fixture.sessionId = OLDER;
 
         assertThat(fixture.connectEm(EM, 2)).isEqualTo(ResultCode.OK);
@@ -110,7 +110,7 @@ class SessionFenceTest {
     }
 
     @Test
-    void shouldCountSessionsAnewOnceTheHostStartedAgain() {
+    void shouldAcceptLowerSessionIdsAfterAServerRestart() {
         fixture.sessionClosed(0);
         fixture.sessionId = 1;
 

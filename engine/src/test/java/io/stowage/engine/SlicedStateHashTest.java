@@ -3,9 +3,9 @@ package io.stowage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.snapshot.SnapshotLoader;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
-import io.stowage.engine.table.Damage;
+import io.stowage.engine.table.TableCorruption;
 import io.stowage.engine.table.RowTable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.ExpandableArrayBuffer;
@@ -20,8 +20,8 @@ class SlicedStateHashTest {
     private final AtomicLong nowMs = new AtomicLong();
 
     @ParameterizedTest
-    @ValueSource(ints = {RulesLevel.V0_1, RulesLevel.V0_2, RulesLevel.V0_3})
-    void shouldBeTheReleasedHashWhileOlderMembersMayRun(final int level) {
+    @ValueSource(ints = {FeatureLevel.V0_1, FeatureLevel.V0_2, FeatureLevel.V0_3})
+    void shouldEqualTheFullStateHashUpToLevel3(final int level) {
         try (EngineFixture fixture = new EngineFixture(level)) {
             fixture.healthyChunk(1, GIB);
             final SlicedStateHash hash = fixture.engine.slicedStateHash(SLICE_BYTES);
@@ -35,8 +35,8 @@ class SlicedStateHashTest {
     void shouldReadOneSliceAtATimeWithAPauseInLogTime() {
         try (Tables tables = tables()) {
             final SlicedStateHash hash = new SlicedStateHash(tables, nowMs::get, SLICE_BYTES);
-            final int bytes = tables.facts.stream()
-                    .mapToInt(table -> table.usedLength(RulesLevel.NEWEST))
+            final int bytes = tables.hashed.stream()
+                    .mapToInt(table -> table.usedLength(FeatureLevel.NEWEST))
                     .sum();
             int slices = 1;
             for (boolean isComplete = hash.begin(); !isComplete; slices++) {
@@ -55,18 +55,18 @@ class SlicedStateHashTest {
     @Test
     void shouldNoticeADifferenceInAnyByte() {
         try (Tables tables = tables()) {
-            final long sound = complete(tables);
-            for (final RowTable table : tables.facts.subList(1, tables.facts.size())) {
-                final int rowBytes = table.usedLength(RulesLevel.NEWEST) - 64;
+            final long intact = complete(tables);
+            for (final RowTable table : tables.hashed.subList(1, tables.hashed.size())) {
+                final int rowBytes = table.usedLength(FeatureLevel.NEWEST) - 64;
                 for (int offset = 0; offset < rowBytes; offset += Long.BYTES) {
-                    Damage.addLong(table, 0, offset, 1);
+                    TableCorruption.addLong(table, 0, offset, 1);
                     assertThat(complete(tables))
                             .as("%s at %d", table.name(), offset)
-                            .isNotEqualTo(sound);
-                    Damage.addLong(table, 0, offset, -1);
+                            .isNotEqualTo(intact);
+                    TableCorruption.addLong(table, 0, offset, -1);
                 }
             }
-            assertThat(complete(tables)).isEqualTo(sound);
+            assertThat(complete(tables)).isEqualTo(intact);
         }
     }
 
@@ -76,7 +76,7 @@ class SlicedStateHashTest {
                 Engine restarted = new Engine(Limits.small())) {
             fixture.healthyChunk(1, GIB);
             final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
-            restarted.load(snapshot, 0, DeterminismTest.take(fixture.engine, snapshot));
+            restarted.load(snapshot, 0, DeterminismTest.takeSnapshot(fixture.engine, snapshot));
             final SlicedStateHash original = fixture.engine.slicedStateHash(SLICE_BYTES);
             final SlicedStateHash replayed = restarted.slicedStateHash(SLICE_BYTES);
             assertThat(replayed.begin()).isEqualTo(original.begin()).isFalse();
@@ -114,7 +114,7 @@ class SlicedStateHashTest {
             }
             fixture.connectEm(1, 1);
             final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
-            final int length = DeterminismTest.take(fixture.engine, snapshot);
+            final int length = DeterminismTest.takeSnapshot(fixture.engine, snapshot);
             final Tables tables = new Tables(Limits.small());
             new SnapshotLoader(snapshot, 0, length).load(tables);
             return tables;

@@ -33,15 +33,15 @@ class SlotsTest {
     private static final int MISSING = 999;
 
     /** The number of the first reposition, which is derived from the log time. */
-    private static final long FIRST = 1_000_000;
+    private static final long FIRST_NUMBER = 1_000_000;
 
     /** A {@code SlotsFreed} event: its recipient and the chunk with the free slot. */
-    private record Told(int em, int chunk) {}
+    private record SlotEvent(int em, int chunk) {}
 
     /** The reply to one reposition item. */
-    private record Moved(ResultCode result, int source, int destination, long number) {}
+    private record ItemReply(ResultCode result, int source, int destination, long number) {}
 
-    private final List<Told> told = new ArrayList<>();
+    private final List<SlotEvent> slotEvents = new ArrayList<>();
     private final ReserveForRepositionWriter request = new ReserveForRepositionWriter();
     private final EngineFixture fixture = new EngineFixture() {
         @Override
@@ -51,7 +51,7 @@ class SlotsTest {
             if (events.getLast() == SlotsFreedDecoder.TEMPLATE_ID) {
                 final SlotsFreedDecoder freed =
                         new SlotsFreedDecoder().wrapAndApplyHeader(buffer, offset, headerDecoder);
-                told.add(new Told(id, (int) freed.chunk()));
+                slotEvents.add(new SlotEvent(id, (int) freed.chunk()));
             }
         }
     };
@@ -72,7 +72,7 @@ class SlotsTest {
     }
 
     /** Requests the rebuild of a missing replica from a single source. */
-    private Moved recover(final int em, final int redundancyLeft, final int source, final int... exclude) {
+    private ItemReply recover(final int em, final int redundancyLeft, final int source, final int... exclude) {
         return reserve(em, 1, MISSING, item -> item.replicas((short) 2).redundancyLeft((short) redundancyLeft), () -> {
             request.source(source);
             for (final int chunk : exclude) {
@@ -81,7 +81,7 @@ class SlotsTest {
         });
     }
 
-    private Moved reserve(
+    private ItemReply reserve(
             final int em,
             final long version,
             final int replace,
@@ -98,7 +98,7 @@ class SlotsTest {
                 .wrapAndApplyHeader(fixture.reply, 0, fixture.headerDecoder)
                 .items()
                 .next();
-        return new Moved(item.result(), (int) item.source(), (int) item.destination(), item.reposition());
+        return new ItemReply(item.result(), (int) item.source(), (int) item.destination(), item.reposition());
     }
 
     /** Ends the repositions in the given inclusive ranges, passed as pairs of first and last number. */
@@ -116,16 +116,16 @@ class SlotsTest {
     }
 
     @Test
-    void shouldTakeASlotAtEitherEndOrNothing() {
-        assertThat(recover(EM, 0, 1, 3, 4)).isEqualTo(new Moved(ResultCode.OK, 1, 2, FIRST));
-        assertThat(recover(EM, 0, 1, 3, 4)).isEqualTo(new Moved(ResultCode.OK, 1, 2, FIRST + 1));
+    void shouldTakeSourceAndDestinationSlotsAtomically() {
+        assertThat(recover(EM, 0, 1, 3, 4)).isEqualTo(new ItemReply(ResultCode.OK, 1, 2, FIRST_NUMBER));
+        assertThat(recover(EM, 0, 1, 3, 4)).isEqualTo(new ItemReply(ResultCode.OK, 1, 2, FIRST_NUMBER + 1));
 
         // both slots of the source are taken
-        assertThat(recover(EM, 0, 1, 2, 3)).isEqualTo(new Moved(ResultCode.NO_SLOT, 0, 0, 0));
+        assertThat(recover(EM, 0, 1, 2, 3)).isEqualTo(new ItemReply(ResultCode.NO_SLOT, 0, 0, 0));
         assertThat(fixture.space(4).allocated()).isZero();
 
         // both slots of the only destination are taken
-        assertThat(recover(EM, 0, 3, 1, 4)).isEqualTo(new Moved(ResultCode.NO_SLOT, 0, 0, 0));
+        assertThat(recover(EM, 0, 3, 1, 4)).isEqualTo(new ItemReply(ResultCode.NO_SLOT, 0, 0, 0));
         assertThat(fixture.space(2).allocated()).isEqualTo(2 * EXTENT);
         assertThat(recover(EM, 0, 3, 1, 2).result()).isEqualTo(ResultCode.OK);
     }
@@ -135,22 +135,22 @@ class SlotsTest {
         final int large = addOneLargeChunkAmongMany();
         recover(EM, 0, large);
 
-        final Moved moved = recoverLargeSegment();
+        final ItemReply granted = recoverLargeSegment();
 
-        assertThat(moved.result()).isEqualTo(ResultCode.OK);
-        assertThat(moved.destination()).isEqualTo(large);
+        assertThat(granted.result()).isEqualTo(ResultCode.OK);
+        assertThat(granted.destination()).isEqualTo(large);
     }
 
     @Test
     void shouldWaitForASlotOfTheOnlyChunkForALargeSegment() {
         final int large = addOneLargeChunkAmongMany();
-        final Moved first = recover(EM, 0, large);
+        final ItemReply first = recover(EM, 0, large);
         recover(EM, 0, large);
 
         assertThat(recoverLargeSegment().result()).isEqualTo(ResultCode.NO_SLOT);
 
         end(EM, 0, first.number(), first.number());
-        assertThat(told).contains(new Told(OTHER_EM, large));
+        assertThat(slotEvents).contains(new SlotEvent(OTHER_EM, large));
         assertThat(recoverLargeSegment().destination()).isEqualTo(large);
     }
 
@@ -162,7 +162,7 @@ class SlotsTest {
         return fixture.healthyChunk(MISSING - 1, 200 * GIB);
     }
 
-    private Moved recoverLargeSegment() {
+    private ItemReply recoverLargeSegment() {
         return reserve(
                 OTHER_EM,
                 1,
@@ -174,7 +174,7 @@ class SlotsTest {
     @Test
     void shouldHoldTheSlotsUntilTheRepositionHasEnded() {
         recover(EM, 0, 1, 3, 4);
-        final Moved second = recover(EM, 0, 1, 3, 4);
+        final ItemReply second = recover(EM, 0, 1, 3, 4);
         fixture.report(EM, 2);
         assertThat(reserve(EM, 2, MISSING, item -> item.replicas((short) 2), () -> request.source(1))
                         .result())
@@ -198,33 +198,33 @@ class SlotsTest {
     }
 
     @Test
-    void shouldTellWhoMayLoseLeastFirst() {
-        final Moved first = recover(EM, 1, 1, 3, 4);
-        final Moved second = recover(EM, 1, 1, 3, 4);
+    void shouldNotifyTheWaiterWithLeastRedundancyFirst() {
+        final ItemReply first = recover(EM, 1, 1, 3, 4);
+        final ItemReply second = recover(EM, 1, 1, 3, 4);
         fixture.connectEm(3, 1);
         fixture.connectEm(4, 1);
         assertThat(recover(OTHER_EM, 1, 1, 2).result()).isEqualTo(ResultCode.NO_SLOT);
         assertThat(recover(3, 0, 1, 2).result()).isEqualTo(ResultCode.NO_SLOT);
         assertThat(recover(4, 1, 1, 2).result()).isEqualTo(ResultCode.NO_SLOT);
-        assertThat(told).isEmpty();
+        assertThat(slotEvents).isEmpty();
 
         end(EM, 0, first.number(), first.number());
-        assertThat(told).containsExactly(new Told(3, 1));
+        assertThat(slotEvents).containsExactly(new SlotEvent(3, 1));
 
         // Two slots are free now, because the first freed slot was not taken.
         end(EM, 0, second.number(), second.number());
-        assertThat(told).containsExactly(new Told(3, 1), new Told(OTHER_EM, 1), new Told(4, 1));
+        assertThat(slotEvents).containsExactly(new SlotEvent(3, 1), new SlotEvent(OTHER_EM, 1), new SlotEvent(4, 1));
     }
 
     @Test
-    void shouldTellWhoWaitsForADestination() {
-        final Moved moved = recover(EM, 1, 1, 3, 4);
+    void shouldNotifyAWaiterOfAFreedDestinationSlot() {
+        final ItemReply granted = recover(EM, 1, 1, 3, 4);
         recover(EM, 1, 1, 3, 4);
         assertThat(recover(OTHER_EM, 0, 3, 1, 4).result()).isEqualTo(ResultCode.NO_SLOT);
 
-        end(EM, 0, moved.number(), moved.number());
+        end(EM, 0, granted.number(), granted.number());
 
-        assertThat(told).containsExactly(new Told(OTHER_EM, 2));
+        assertThat(slotEvents).containsExactly(new SlotEvent(OTHER_EM, 2));
     }
 
     @Test
@@ -256,7 +256,7 @@ class SlotsTest {
         final IntConsumer isRefused = chunk ->
                 assertThat(recover(EM, 0, chunk).result()).as("chunk %d", chunk).isEqualTo(ResultCode.NO_SLOT);
         for (int i = 0; i < 2; i++) {
-            final Moved moved =
+            final ItemReply granted =
                     reserve(EM, 1, MISSING, item -> item.ecData((short) 3).ecParity((short) 2), () -> {
                         for (int chunk = 1; chunk <= 3; chunk++) {
                             request.source(chunk);
@@ -264,7 +264,7 @@ class SlotsTest {
                         request.exclude(4);
                         request.exclude(5);
                     });
-            assertThat(moved.destination()).isEqualTo(6);
+            assertThat(granted.destination()).isEqualTo(6);
         }
 
         isRefused.accept(1);
@@ -274,16 +274,16 @@ class SlotsTest {
     }
 
     @Test
-    void shouldFreeWhatAnExtentManagerNoLongerKnowsOf() {
+    void shouldEndRangesOnlyBelowTheGivenVersion() {
         fixture.setConfig(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 4);
         for (int i = 0; i < 4; i++) {
-            assertThat(recover(EM, 0, 1, 3, 4).number()).isEqualTo(FIRST + i);
+            assertThat(recover(EM, 0, 1, 3, 4).number()).isEqualTo(FIRST_NUMBER + i);
         }
         assertThat(recover(EM, 0, 1, 2).result()).isEqualTo(ResultCode.NO_SLOT);
 
         // After report version 2, the extent manager ends all earlier repositions except the second.
         fixture.report(EM, 2);
-        end(EM, 2, FIRST + 2, Long.MAX_VALUE, FIRST, FIRST);
+        end(EM, 2, FIRST_NUMBER + 2, Long.MAX_VALUE, FIRST_NUMBER, FIRST_NUMBER);
 
         for (int i = 0; i < 3; i++) {
             assertThat(reserve(EM, 2, MISSING, item -> item.replicas((short) 2), () -> request.source(1))
@@ -291,32 +291,32 @@ class SlotsTest {
                     .isEqualTo(ResultCode.OK);
         }
         // Repeating the command does not end repositions reserved with version 2.
-        end(EM, 2, FIRST + 2, Long.MAX_VALUE, FIRST, FIRST);
+        end(EM, 2, FIRST_NUMBER + 2, Long.MAX_VALUE, FIRST_NUMBER, FIRST_NUMBER);
         assertThat(reserve(EM, 2, MISSING, item -> item.replicas((short) 2), () -> request.source(1))
                         .result())
                 .isEqualTo(ResultCode.NO_SLOT);
     }
 
     @Test
-    void shouldFreeTheSlotsOfAnExtentManagerThatGoes() {
+    void shouldFreeTheSlotsOfARemovedExtentManager() {
         recover(EM, 0, 1, 3, 4);
         recover(EM, 0, 1, 3, 4);
         assertThat(recover(OTHER_EM, 0, 1, 2).result()).isEqualTo(ResultCode.NO_SLOT);
 
         fixture.removeEm(EM);
 
-        assertThat(told).containsExactly(new Told(OTHER_EM, 1));
+        assertThat(slotEvents).containsExactly(new SlotEvent(OTHER_EM, 1));
         assertThat(recover(OTHER_EM, 0, 1, 2).result()).isEqualTo(ResultCode.OK);
     }
 
     @Test
-    void shouldKnowTheSlotsAfterARestart() {
-        final Moved moved = recover(EM, 0, 1, 3, 4);
+    void shouldRestoreSlotsFromASnapshot() {
+        final ItemReply granted = recover(EM, 0, 1, 3, 4);
         recover(EM, 0, 1, 3, 4);
         recover(OTHER_EM, 0, 1, 2);
         final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
-        final int length = DeterminismTest.take(fixture.engine, snapshot);
-        end(EM, 0, moved.number(), moved.number());
+        final int length = DeterminismTest.takeSnapshot(fixture.engine, snapshot);
+        end(EM, 0, granted.number(), granted.number());
         recover(OTHER_EM, 0, 1, 2);
 
         try (Engine restarted = new Engine(Limits.small())) {
@@ -329,7 +329,7 @@ class SlotsTest {
     }
 
     @Test
-    void shouldKeepAChunkThatIsReadFromGoing() {
+    void shouldRefuseToRemoveTheSourceOfARunningCopy() {
         recover(EM, 0, 1, 3, 4);
         fixture.send(buffer -> {
             final var encoder =
@@ -340,7 +340,7 @@ class SlotsTest {
         assertThat(completeRemoval(1)).isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(io.stowage.codecs.Reason.REPOSITIONS_LEFT);
 
-        end(EM, 0, FIRST, FIRST);
+        end(EM, 0, FIRST_NUMBER, FIRST_NUMBER);
         assertThat(completeRemoval(1)).isEqualTo(ResultCode.OK);
     }
 

@@ -29,7 +29,7 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.snapshot.SnapshotLayout;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,40 +50,40 @@ import org.junit.jupiter.params.provider.MethodSource;
  * change: a difference means that its data directories become unreadable, or that members of different versions
  * diverge.
  *
- * <p>New decisions and row fields belong to the newest level; see {@link RulesLevel}. Until that level is released,
+ * <p>New decisions and row fields belong to the newest level; see {@link FeatureLevel}. Until that level is released,
  * regenerate its files by setting the environment variable {@code WRITE_GOLDEN=yes}.
  */
 class SnapshotFormatTest {
-    private static final int BYTES_A_LINE = 32;
+    private static final int BYTES_PER_LINE = 32;
 
     /** A sequence of commands that builds the state for a snapshot. */
     enum History {
-        SPACE(RulesLevel.V0_1) {
+        SPACE(FeatureLevel.V0_1) {
             @Override
-            void happenTo(final EngineFixture fixture) {
-                someSpace(fixture);
+            void applyTo(final EngineFixture fixture) {
+                buildSpaceState(fixture);
             }
         },
-        RECOVERY(RulesLevel.V0_2) {
+        RECOVERY(FeatureLevel.V0_2) {
             @Override
-            void happenTo(final EngineFixture fixture) {
-                someRecovery(fixture);
+            void applyTo(final EngineFixture fixture) {
+                buildRecoveryState(fixture);
             }
         },
-        MOVES(RulesLevel.V0_3) {
+        MOVES(FeatureLevel.V0_3) {
             @Override
-            void happenTo(final EngineFixture fixture) {
-                someMoves(fixture);
+            void applyTo(final EngineFixture fixture) {
+                buildMoveState(fixture);
             }
         };
 
-        private final int since;
+        private final int minLevel;
 
-        History(final int since) {
-            this.since = since;
+        History(final int minLevel) {
+            this.minLevel = minLevel;
         }
 
-        abstract void happenTo(EngineFixture fixture);
+        abstract void applyTo(EngineFixture fixture);
 
         /** Returns the golden file for the snapshot format of the given feature level. */
         Path golden(final int level) {
@@ -95,33 +95,33 @@ class SnapshotFormatTest {
 
     private static List<Arguments> histories() {
         return Stream.of(History.values())
-                .flatMap(history -> IntStream.rangeClosed(history.since, RulesLevel.NEWEST)
+                .flatMap(history -> IntStream.rangeClosed(history.minLevel, FeatureLevel.NEWEST)
                         .mapToObj(level -> Arguments.of(history, level)))
                 .toList();
     }
 
     @ParameterizedTest(name = "{0}, level {1}")
     @MethodSource("histories")
-    void shouldWriteTheSameBytesAsEver(final History history, final int level) throws IOException {
+    void shouldWriteTheGoldenSnapshots(final History history, final int level) throws IOException {
         try (EngineFixture fixture = fixture(level)) {
-            history.happenTo(fixture);
-            final byte[] taken = taken(fixture.engine);
-            if (level == RulesLevel.NEWEST && "yes".equals(System.getenv("WRITE_GOLDEN"))) {
-                Files.writeString(history.golden(level), lines(taken));
+            history.applyTo(fixture);
+            final byte[] snapshot = takeSnapshot(fixture.engine);
+            if (level == FeatureLevel.NEWEST && "yes".equals(System.getenv("WRITE_GOLDEN"))) {
+                Files.writeString(history.golden(level), lines(snapshot));
             }
 
-            assertThat(lines(taken)).isEqualTo(Files.readString(history.golden(level)));
+            assertThat(lines(snapshot)).isEqualTo(Files.readString(history.golden(level)));
         }
     }
 
     @ParameterizedTest(name = "{0}, level {1}")
     @MethodSource("histories")
-    void shouldReadThem(final History history, final int level) throws IOException {
+    void shouldLoadTheGoldenSnapshots(final History history, final int level) throws IOException {
         final byte[] golden =
                 HexFormat.of().parseHex(Files.readString(history.golden(level)).replace("\n", ""));
         try (EngineFixture fixture = fixture(level);
                 Engine engine = new Engine(Limits.small())) {
-            history.happenTo(fixture);
+            history.applyTo(fixture);
 
             engine.load(new UnsafeBuffer(golden), 0, golden.length);
 
@@ -130,12 +130,12 @@ class SnapshotFormatTest {
             assertThat(engine.stateHash()).isEqualTo(fixture.engine.stateHash());
             assertThat(engine.position()).isEqualTo(fixture.engine.position());
             assertThat(engine.commands()).isEqualTo(fixture.engine.commands());
-            assertThat(taken(engine)).isEqualTo(golden);
+            assertThat(takeSnapshot(engine)).isEqualTo(golden);
         }
     }
 
     /** Creates rows in most tables, including freed rows. */
-    private static void someSpace(final EngineFixture fixture) {
+    private static void buildSpaceState(final EngineFixture fixture) {
         for (int number = 1; number <= 4; number++) {
             fixture.healthyChunk(number, 20 * GIB);
         }
@@ -151,7 +151,7 @@ class SnapshotFormatTest {
     }
 
     /** Creates held slots, slot waiters, quotas, and a node that is isolated for a degraded link. */
-    private static void someRecovery(final EngineFixture fixture) {
+    private static void buildRecoveryState(final EngineFixture fixture) {
         fixture.setConfig(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 1);
         fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
         final int[] chunks = IntStream.rangeClosed(1, 4)
@@ -166,8 +166,8 @@ class SnapshotFormatTest {
         for (final int chunk : chunks) {
             assertThat(findPeers(fixture, chunk)).isEqualTo(ResultCode.OK);
         }
-        complain(fixture, chunks[0], chunks[1]);
-        complain(fixture, chunks[3], chunks[3]);
+        reportPacketLoss(fixture, chunks[0], chunks[1]);
+        reportPacketLoss(fixture, chunks[3], chunks[3]);
         for (int second = 0; second < 40; second++) {
             fixture.tick(1_000);
         }
@@ -175,7 +175,7 @@ class SnapshotFormatTest {
     }
 
     /** Creates extent widths, a balance plan and window, a running drain, and a failing disk. */
-    private static void someMoves(final EngineFixture fixture) {
+    private static void buildMoveState(final EngineFixture fixture) {
         fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
         fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 500_000);
         IntStream.rangeClosed(1, 6).forEach(number -> fixture.healthyChunk(number, 20 * GIB));
@@ -207,7 +207,7 @@ class SnapshotFormatTest {
             request.takeSlots();
             request.item(0, 99).replicas((short) 2);
             request.source(source);
-            return fixture.sent(buffer, request.encodedLength());
+            return fixture.adaptFrame(buffer, request.encodedLength());
         });
         return fixture.repositioned().result();
     }
@@ -272,7 +272,7 @@ class SnapshotFormatTest {
         });
     }
 
-    private static void complain(final EngineFixture fixture, final int chunk, final int peer) {
+    private static void reportPacketLoss(final EngineFixture fixture, final int chunk, final int peer) {
         final KeepAliveWriter alive = new KeepAliveWriter();
         fixture.send(buffer -> {
             fixture.header(alive.wrap(buffer, chunk, -1).header(), Role.CHUNK, chunk, 1);
@@ -289,7 +289,7 @@ class SnapshotFormatTest {
     private static EngineFixture fixture(final int level) {
         return new EngineFixture(level) {
             @Override
-            int sent(final UnsafeBuffer buffer, final int length) {
+            int adaptFrame(final UnsafeBuffer buffer, final int length) {
                 return switch (new MessageHeaderDecoder().wrap(buffer, 0).templateId()) {
                     case ReserveForAllocationEncoder.TEMPLATE_ID ->
                         asOfVersion03(
@@ -312,7 +312,7 @@ class SnapshotFormatTest {
         };
     }
 
-    private static byte[] taken(final Engine engine) {
+    private static byte[] takeSnapshot(final Engine engine) {
         final ExpandableArrayBuffer target = new ExpandableArrayBuffer();
         final int[] length = {0};
         engine.snapshot((buffer, offset, count) -> {
@@ -325,8 +325,8 @@ class SnapshotFormatTest {
     }
 
     private static String lines(final byte[] bytes) {
-        return IntStream.iterate(0, at -> at < bytes.length, at -> at + BYTES_A_LINE)
-                .mapToObj(at -> HexFormat.of().formatHex(bytes, at, Math.min(bytes.length, at + BYTES_A_LINE)))
+        return IntStream.iterate(0, at -> at < bytes.length, at -> at + BYTES_PER_LINE)
+                .mapToObj(at -> HexFormat.of().formatHex(bytes, at, Math.min(bytes.length, at + BYTES_PER_LINE)))
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 }

@@ -10,7 +10,7 @@ import io.stowage.codecs.Purpose;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
-import io.stowage.engine.SpaceWire.Place;
+import io.stowage.engine.SpaceCommandSender.SpaceKey;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.model.space.Amount;
 import io.stowage.model.space.KeepAlive;
@@ -51,19 +51,19 @@ class SpacePropertyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void shouldAgreeWithTheTwinAfterEveryCommand(final long seed) {
+    void shouldMatchTheModelAfterEveryCommand(final long seed) {
         try (EngineFixture fixture = new EngineFixture()) {
-            final SpaceWire wire = new SpaceWire(fixture);
+            final SpaceCommandSender commands = new SpaceCommandSender(fixture);
             final SplittableRandom random = new SplittableRandom(seed);
             final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
             int snapshotLength = 0;
-            start(wire);
+            start(commands);
             for (int step = 0; step < STEPS; step++) {
                 fixture.local.pass(random.nextInt(3));
-                step(wire, random);
-                compare(wire, "seed " + seed + ", step " + step);
+                step(commands, random);
+                compare(commands, "seed " + seed + ", step " + step);
                 if (step == STEPS / 2) {
-                    snapshotLength = take(fixture.engine, snapshot);
+                    snapshotLength = takeSnapshot(fixture.engine, snapshot);
                 }
                 if (step % 16 == 0) {
                     fixture.engine.verify();
@@ -79,91 +79,91 @@ class SpacePropertyTest {
         }
     }
 
-    private void start(final SpaceWire wire) {
-        set(wire, ConfigKey.REBUILD_HEADROOM, 0);
-        set(wire, ConfigKey.HEADROOM_NEW_PPM, 100_000);
-        set(wire, ConfigKey.HEADROOM_PROTECT_PPM, 30_000);
-        set(wire, ConfigKey.THIN_WATERMARK_PPM, 850_000);
-        set(wire, ConfigKey.OVERSUBSCRIPTION_PPM, 1_200_000);
-        set(wire, ConfigKey.PRIORITIZED_SHARE_PPM, 400_000);
+    private void start(final SpaceCommandSender commands) {
+        set(commands, ConfigKey.REBUILD_HEADROOM, 0);
+        set(commands, ConfigKey.HEADROOM_NEW_PPM, 100_000);
+        set(commands, ConfigKey.HEADROOM_PROTECT_PPM, 30_000);
+        set(commands, ConfigKey.THIN_WATERMARK_PPM, 850_000);
+        set(commands, ConfigKey.OVERSUBSCRIPTION_PPM, 1_200_000);
+        set(commands, ConfigKey.PRIORITIZED_SHARE_PPM, 400_000);
         for (int i = 1; i <= CHUNKS; i++) {
-            assertThat(wire.fixture.healthyChunk(i, 1)).isEqualTo(i);
+            assertThat(commands.fixture.healthyChunk(i, 1)).isEqualTo(i);
             fences.add(new ArrayList<>(List.of(-1L)));
-            keepAlive(wire, i, -1, Map.of(0, new long[] {6_000 * MIB, 0, 0, 0}, 1, new long[] {4_000 * MIB, 0, 0, 0}));
+            keepAlive(commands, i, -1, Map.of(0, new long[] {6_000 * MIB, 0, 0, 0}, 1, new long[] {4_000 * MIB, 0, 0, 0}));
         }
         for (int em = 1; em <= EMS; em++) {
-            connect(wire, em);
+            connect(commands, em);
         }
     }
 
-    private void set(final SpaceWire wire, final ConfigKey key, final long value) {
-        assertThat(wire.fixture.setConfig(key, value)).isEqualTo(ResultCode.OK);
+    private void set(final SpaceCommandSender commands, final ConfigKey key, final long value) {
+        assertThat(commands.fixture.setConfig(key, value)).isEqualTo(ResultCode.OK);
         model.configure(key, value);
     }
 
-    private void connect(final SpaceWire wire, final int em) {
-        assertThat(wire.fixture.connectEm(em, incarnation[em])).isEqualTo(ResultCode.OK);
+    private void connect(final SpaceCommandSender commands, final int em) {
+        assertThat(commands.fixture.connectEm(em, incarnation[em])).isEqualTo(ResultCode.OK);
         model.connected(em, incarnation[em]);
-        seen(wire, em);
+        recordLastSeen(commands, em);
     }
 
-    private void seen(final SpaceWire wire, final int em) {
-        lastSeen[em] = wire.fixture.local.nowMs();
+    private void recordLastSeen(final SpaceCommandSender commands, final int em) {
+        lastSeen[em] = commands.fixture.local.nowMs();
     }
 
-    private void step(final SpaceWire wire, final SplittableRandom random) {
+    private void step(final SpaceCommandSender commands, final SplittableRandom random) {
         final int em = random.nextInt(1, EMS + 1);
         final int roll = random.nextInt(100);
         if (roll < 30) {
-            reserve(wire, random, em);
+            reserve(commands, random, em);
         } else if (roll < 42) {
-            free(wire, random, em);
+            free(commands, random, em);
         } else if (roll < 52) {
-            reposition(wire, random, em);
+            reposition(commands, random, em);
         } else if (roll < 64) {
-            report(wire, random, em);
+            report(commands, random, em);
         } else if (roll < 80) {
-            delta(wire, random, em);
+            delta(commands, random, em);
         } else if (roll < 97) {
-            keepAlive(wire, random);
+            keepAlive(commands, random);
         } else if (roll < 99) {
             incarnation[em]++;
-            connect(wire, em);
+            connect(commands, em);
         } else {
-            remove(wire, em);
+            remove(commands, em);
         }
     }
 
-    private Place place(final SplittableRandom random) {
-        return new Place(random.nextInt(1, CHUNKS + 1), random.nextInt(8));
+    private SpaceKey place(final SplittableRandom random) {
+        return new SpaceKey(random.nextInt(1, CHUNKS + 1), random.nextInt(8));
     }
 
     private static long size(final SplittableRandom random) {
         return random.nextInt(4) == 0 ? random.nextInt(1, 700) * MIB + random.nextInt(3) - 1 : 256 * MIB;
     }
 
-    private void reserve(final SpaceWire wire, final SplittableRandom random, final int em) {
-        final Place wish = place(random);
-        final SpaceWire.Item item = new SpaceWire.Item(wish.spaceClass());
+    private void reserve(final SpaceCommandSender commands, final SplittableRandom random, final int em) {
+        final SpaceKey preferred = place(random);
+        final SpaceCommandSender.Item item = new SpaceCommandSender.Item(preferred.spaceClass());
         item.bytes = size(random);
-        item.prefer = random.nextBoolean() ? wish.chunk() : 0;
+        item.prefer = random.nextBoolean() ? preferred.chunk() : 0;
         item.purpose = random.nextInt(3) == 0 ? Purpose.TEMPORARY : Purpose.NEW;
         item.exclude = random.nextInt(3) == 0 ? new int[] {random.nextInt(1, CHUNKS + 1)} : item.exclude;
         final boolean protects = item.purpose == Purpose.TEMPORARY;
         final List<Integer> fitting = new ArrayList<>();
         for (int chunk = 1; chunk <= CHUNKS; chunk++) {
             final boolean excluded = item.exclude.length > 0 && item.exclude[0] == chunk;
-            if (!excluded && fits(new Place(chunk, wish.spaceClass()), item.bytes, protects, false)) {
+            if (!excluded && fits(new SpaceKey(chunk, preferred.spaceClass()), item.bytes, protects, false)) {
                 fitting.add(chunk);
             }
         }
 
         item.prefer = fitting.contains(item.prefer) ? item.prefer : 0;
-        final ResultCode result = wire.reserve(em, incarnation[em], version[em], item);
+        final ResultCode result = commands.reserve(em, incarnation[em], version[em], item);
 
-        final SpaceWire.Granted granted = wire.granted().getFirst();
+        final SpaceCommandSender.Granted granted = commands.granted().getFirst();
         assertThat(result).isEqualTo(granted.result());
-        seen(wire, em);
+        recordLastSeen(commands, em);
         if (fitting.isEmpty()) {
             assertThat(result).isIn(ResultCode.NO_SPACE, ResultCode.NO_DOMAIN);
             assertThat(granted.chunks()).isEmpty();
@@ -172,28 +172,28 @@ class SpacePropertyTest {
             assertThat(granted.bytes()).isEqualTo(item.bytes);
             final int chunk = granted.chunks().getFirst();
             assertThat(fitting).contains(chunk);
-            model.reserve(em, version[em], key(new Place(chunk, wish.spaceClass())), new Amount(1, item.bytes, 0, 0));
+            model.reserve(em, version[em], key(new SpaceKey(chunk, preferred.spaceClass())), new Amount(1, item.bytes, 0, 0));
         }
     }
 
-    private void reposition(final SpaceWire wire, final SplittableRandom random, final int em) {
-        final Place wish = place(random);
-        final SpaceWire.Item item = new SpaceWire.Item(wish.spaceClass());
+    private void reposition(final SpaceCommandSender commands, final SplittableRandom random, final int em) {
+        final SpaceKey preferred = place(random);
+        final SpaceCommandSender.Item item = new SpaceCommandSender.Item(preferred.spaceClass());
         item.bytes = size(random);
-        item.prefer = wish.chunk();
-        item.replace = wish.chunk() % CHUNKS + 1;
+        item.prefer = preferred.chunk();
+        item.replace = preferred.chunk() % CHUNKS + 1;
         final boolean recover = random.nextBoolean();
         item.existing = new int[] {item.replace % CHUNKS + 1};
-        final boolean fits = fits(wish, item.bytes, recover, true);
+        final boolean fits = fits(preferred, item.bytes, recover, true);
 
-        final ResultCode result = wire.reposition(
+        final ResultCode result = commands.reposition(
                 em, incarnation[em], version[em], recover ? RepositionKind.RECOVER : RepositionKind.MIGRATE, item);
 
-        seen(wire, em);
-        final SpaceWire.Moved moved = wire.moved().getFirst();
+        recordLastSeen(commands, em);
+        final SpaceCommandSender.Moved moved = commands.moved().getFirst();
         assertThat(moved.result()).isEqualTo(result);
         if (result == ResultCode.OK) {
-            final Place chosen = new Place(moved.destination(), wish.spaceClass());
+            final SpaceKey chosen = new SpaceKey(moved.destination(), preferred.spaceClass());
             assertThat(chosen.chunk()).isNotIn(item.replace, item.existing[0]);
             assertThat(fits(chosen, item.bytes, recover, true)).isTrue();
             model.reserve(em, version[em], key(chosen), new Amount(0, 0, 1, item.bytes));
@@ -202,9 +202,9 @@ class SpacePropertyTest {
         }
     }
 
-    private void free(final SpaceWire wire, final SplittableRandom random, final int em) {
-        final Map<Place, Amount> rows = byPlace(model.pending(em).getOrDefault(version[em], Map.of()));
-        final Place place = rows.isEmpty() || random.nextInt(8) == 0
+    private void free(final SpaceCommandSender commands, final SplittableRandom random, final int em) {
+        final Map<SpaceKey, Amount> rows = byPlace(model.pending(em).getOrDefault(version[em], Map.of()));
+        final SpaceKey place = rows.isEmpty() || random.nextInt(8) == 0
                 ? place(random)
                 : List.copyOf(rows.keySet()).get(random.nextInt(rows.size()));
         final Amount reserved = rows.getOrDefault(place, Amount.NONE);
@@ -213,29 +213,29 @@ class SpacePropertyTest {
         final int count = random.nextInt(4) == 0 ? random.nextInt(1, 4) : (int) segments;
         final long all = rx ? reserved.rxBytes() : reserved.bytes();
         final long bytes = random.nextInt(5) == 0 || all == 0 ? size(random) : Math.max(1, all / segments);
-        final Amount given = rx ? new Amount(0, 0, count, count * bytes) : new Amount(count, count * bytes, 0, 0);
-        final boolean fits = reserved.minus(given).isWhole();
+        final Amount freed = rx ? new Amount(0, 0, count, count * bytes) : new Amount(count, count * bytes, 0, 0);
+        final boolean fits = reserved.minus(freed).isValid();
         final List<Integer> chunks = java.util.Collections.nCopies(count, place.chunk());
-        final long hash = wire.fixture.engine.stateHash();
+        final long hash = commands.fixture.engine.stateHash();
 
         final ResultCode result = rx
-                ? wire.freeRx(em, incarnation[em], version[em], place.spaceClass(), bytes, chunks)
-                : wire.free(em, incarnation[em], version[em], place.spaceClass(), bytes, chunks);
+                ? commands.freeRx(em, incarnation[em], version[em], place.spaceClass(), bytes, chunks)
+                : commands.free(em, incarnation[em], version[em], place.spaceClass(), bytes, chunks);
 
         if (fits) {
             assertThat(result).isEqualTo(ResultCode.OK);
-            model.free(em, version[em], key(place), given);
-            seen(wire, em);
+            model.free(em, version[em], key(place), freed);
+            recordLastSeen(commands, em);
         } else {
             assertThat(result).isEqualTo(ResultCode.CONFLICT);
-            assertThat(wire.fixture.commandReply().expected()).isEqualTo(all);
-            assertThat(wire.fixture.engine.stateHash()).isEqualTo(hash);
+            assertThat(commands.fixture.commandReply().expected()).isEqualTo(all);
+            assertThat(commands.fixture.engine.stateHash()).isEqualTo(hash);
         }
     }
 
-    private void report(final SpaceWire wire, final SplittableRandom random, final int em) {
+    private void report(final SpaceCommandSender commands, final SplittableRandom random, final int em) {
         final long reported = version[em] + 1;
-        final Map<Place, Amount> rows = byPlace(model.reported(em));
+        final Map<SpaceKey, Amount> rows = byPlace(model.reported(em));
         rows.keySet().removeIf(place -> random.nextInt(5) == 0);
         for (final Map<RowKey, Amount> open : model.pending(em).values()) {
             byPlace(open).forEach((place, amount) -> rows.merge(place, amount, Amount::plus));
@@ -249,68 +249,68 @@ class SpacePropertyTest {
         rows.replaceAll((place, amount) -> amount.rxSegments() > 0 && random.nextBoolean()
                 ? new Amount(amount.segments() + 1, amount.bytes() + 256 * MIB, 0, 0)
                 : amount);
-        final List<Map.Entry<Place, Amount>> all = List.copyOf(rows.entrySet());
-        assertThat(wire.begin(em, incarnation[em], reported)).isEqualTo(ResultCode.OK);
+        final List<Map.Entry<SpaceKey, Amount>> all = List.copyOf(rows.entrySet());
+        assertThat(commands.begin(em, incarnation[em], reported)).isEqualTo(ResultCode.OK);
         for (int from = 0; from < all.size(); from += 3) {
             final int to = Math.min(all.size(), from + 3);
-            assertThat(wire.rows(em, incarnation[em], reported, all.subList(from, to), -1))
+            assertThat(commands.rows(em, incarnation[em], reported, all.subList(from, to), -1))
                     .isEqualTo(ResultCode.OK);
-            assertThat(wire.reportReply().rows()).isEqualTo(to);
+            assertThat(commands.reportReply().rows()).isEqualTo(to);
         }
-        seen(wire, em);
+        recordLastSeen(commands, em);
         if (random.nextInt(6) == 0) {
             return;
         }
-        assertThat(wire.end(em, incarnation[em], reported, all.size(), SpaceWire.checksum(all)))
+        assertThat(commands.end(em, incarnation[em], reported, all.size(), SpaceCommandSender.checksum(all)))
                 .isEqualTo(ResultCode.OK);
         model.report(
                 em, reported, all.stream().collect(Collectors.toMap(row -> key(row.getKey()), Map.Entry::getValue)));
         lastVersion[em] = reported;
         version[em] = random.nextInt(4) == 0 ? reported + 1 : reported;
         if (version[em] > reported) {
-            reserve(wire, random, em);
+            reserve(commands, random, em);
         }
     }
 
-    private void delta(final SpaceWire wire, final SplittableRandom random, final int em) {
-        final Map<Place, Amount> reported = byPlace(model.reported(em));
-        final List<Place> places = List.copyOf(reported.keySet());
-        final List<Map.Entry<Place, Amount>> rows = new ArrayList<>();
+    private void delta(final SpaceCommandSender commands, final SplittableRandom random, final int em) {
+        final Map<SpaceKey, Amount> reported = byPlace(model.reported(em));
+        final List<SpaceKey> places = List.copyOf(reported.keySet());
+        final List<Map.Entry<SpaceKey, Amount>> rows = new ArrayList<>();
         for (int i = random.nextInt(1, 4); i > 0; i--) {
-            final Place place = places.isEmpty() || random.nextInt(10) == 0
+            final SpaceKey place = places.isEmpty() || random.nextInt(10) == 0
                     ? place(random)
                     : places.get(random.nextInt(places.size()));
             rows.add(Map.entry(place, change(random, reported.getOrDefault(place, Amount.NONE))));
         }
-        final long hash = wire.fixture.engine.stateHash();
-        final List<Map.Entry<Place, Amount>> meant = new ArrayList<>();
+        final long hash = commands.fixture.engine.stateHash();
+        final List<Map.Entry<SpaceKey, Amount>> signedRows = new ArrayList<>();
         final ResultCode result;
         switch (random.nextInt(3)) {
             case 0 -> {
                 rows.replaceAll(row -> Map.entry(thick(row.getKey()), positive(row.getValue())));
-                for (final Map.Entry<Place, Amount> row : rows) {
-                    meant.add(Map.entry(row.getKey(), Amount.NONE.minus(row.getValue())));
-                    meant.add(Map.entry(thin(row.getKey()), row.getValue()));
+                for (final Map.Entry<SpaceKey, Amount> row : rows) {
+                    signedRows.add(Map.entry(row.getKey(), Amount.NONE.minus(row.getValue())));
+                    signedRows.add(Map.entry(thin(row.getKey()), row.getValue()));
                 }
-                result = wire.becomeThin(em, incarnation[em], version[em], rows, -1);
+                result = commands.becomeThin(em, incarnation[em], version[em], rows, -1);
             }
             case 1 -> {
                 rows.replaceAll(row -> Map.entry(row.getKey(), positive(row.getValue())));
-                rows.forEach(row -> meant.add(Map.entry(row.getKey(), Amount.NONE.minus(row.getValue()))));
-                result = wire.removeExtents(em, incarnation[em], version[em], rows, -1);
+                rows.forEach(row -> signedRows.add(Map.entry(row.getKey(), Amount.NONE.minus(row.getValue()))));
+                result = commands.removeExtents(em, incarnation[em], version[em], rows, -1);
             }
             default -> {
-                meant.addAll(rows);
-                result = wire.delta(em, incarnation[em], version[em], rows, -1);
+                signedRows.addAll(rows);
+                result = commands.delta(em, incarnation[em], version[em], rows, -1);
             }
         }
-        if (canBear(reported, meant)) {
-            assertThat(result).as("%s", meant).isEqualTo(ResultCode.OK);
-            meant.forEach(row -> model.delta(em, key(row.getKey()), row.getValue()));
-            seen(wire, em);
+        if (isValidDelta(reported, signedRows)) {
+            assertThat(result).as("%s", signedRows).isEqualTo(ResultCode.OK);
+            signedRows.forEach(row -> model.delta(em, key(row.getKey()), row.getValue()));
+            recordLastSeen(commands, em);
         } else {
-            assertThat(result).as("%s", meant).isEqualTo(ResultCode.LEDGER_MISMATCH);
-            assertThat(wire.fixture.engine.stateHash()).isEqualTo(hash);
+            assertThat(result).as("%s", signedRows).isEqualTo(ResultCode.LEDGER_MISMATCH);
+            assertThat(commands.fixture.engine.stateHash()).isEqualTo(hash);
         }
     }
 
@@ -318,11 +318,11 @@ class SpacePropertyTest {
      * Returns whether a delta is valid: each change, applied in order, leaves its row consistent, and thick plus thin
      * bytes do not grow.
      */
-    private static boolean canBear(final Map<Place, Amount> reported, final List<Map.Entry<Place, Amount>> changes) {
-        final Map<Place, Amount> rows = new HashMap<>(reported);
-        final Map<Place, Long> growth = new HashMap<>();
-        for (final Map.Entry<Place, Amount> change : changes) {
-            if (!rows.merge(change.getKey(), change.getValue(), Amount::plus).isWhole()) {
+    private static boolean isValidDelta(final Map<SpaceKey, Amount> reported, final List<Map.Entry<SpaceKey, Amount>> changes) {
+        final Map<SpaceKey, Amount> rows = new HashMap<>(reported);
+        final Map<SpaceKey, Long> growth = new HashMap<>();
+        for (final Map.Entry<SpaceKey, Amount> change : changes) {
+            if (!rows.merge(change.getKey(), change.getValue(), Amount::plus).isValid()) {
                 return false;
             }
             growth.merge(thick(change.getKey()), change.getValue().allBytes(), Long::sum);
@@ -346,15 +346,15 @@ class SpacePropertyTest {
         return new Amount(Math.abs(amount.segments()), Math.abs(amount.bytes()), 0, 0);
     }
 
-    private static Place thick(final Place place) {
-        return new Place(place.chunk(), place.spaceClass() & 5);
+    private static SpaceKey thick(final SpaceKey place) {
+        return new SpaceKey(place.chunk(), place.spaceClass() & 5);
     }
 
-    private static Place thin(final Place place) {
-        return new Place(place.chunk(), place.spaceClass() | 2);
+    private static SpaceKey thin(final SpaceKey place) {
+        return new SpaceKey(place.chunk(), place.spaceClass() | 2);
     }
 
-    private void keepAlive(final SpaceWire wire, final SplittableRandom random) {
+    private void keepAlive(final SpaceCommandSender commands, final SplittableRandom random) {
         final int chunk = random.nextInt(1, CHUNKS + 1);
         final List<Long> known = fences.get(chunk);
         final long fence = known.get(Math.max(0, known.size() - 1 - random.nextInt(3)));
@@ -370,30 +370,30 @@ class SpacePropertyTest {
                 });
             }
         }
-        keepAlive(wire, chunk, fence, tiers);
+        keepAlive(commands, chunk, fence, tiers);
     }
 
-    private void keepAlive(final SpaceWire wire, final int chunk, final long fence, final Map<Integer, long[]> tiers) {
-        assertThat(wire.keepAlive(chunk, fence, 0, tiers)).isEqualTo(ResultCode.OK);
-        final long position = wire.fixture.engine.position();
-        assertThat(wire.fence()).isEqualTo(position);
-        final Map<Tier, KeepAlive.TierReading> told = new EnumMap<>(Tier.class);
-        tiers.forEach((tier, bytes) -> told.put(
+    private void keepAlive(final SpaceCommandSender commands, final int chunk, final long fence, final Map<Integer, long[]> tiers) {
+        assertThat(commands.keepAlive(chunk, fence, 0, tiers)).isEqualTo(ResultCode.OK);
+        final long position = commands.fixture.engine.position();
+        assertThat(commands.fence()).isEqualTo(position);
+        final Map<Tier, KeepAlive.TierReading> readings = new EnumMap<>(Tier.class);
+        tiers.forEach((tier, bytes) -> readings.put(
                 Tier.get(tier.shortValue()), new KeepAlive.TierReading(bytes[0], bytes[1], bytes[2], bytes[3])));
-        model.keepAlive(new KeepAlive(chunk, position, fence, told));
+        model.keepAlive(new KeepAlive(chunk, position, fence, readings));
         fences.get(chunk).add(position);
     }
 
-    private void remove(final SpaceWire wire, final int em) {
-        assertThat(wire.fixture.removeEm(em)).isEqualTo(ResultCode.OK);
+    private void remove(final SpaceCommandSender commands, final int em) {
+        assertThat(commands.fixture.removeEm(em)).isEqualTo(ResultCode.OK);
         model.removeExtentManager(em);
         lastVersion[em] = 0;
-        connect(wire, em);
+        connect(commands, em);
     }
 
-    private void compare(final SpaceWire wire, final String where) {
+    private void compare(final SpaceCommandSender commands, final String where) {
         model.verify();
-        final Map<List<Integer>, List<Long>> views = new SpaceViews(wire.fixture).views();
+        final Map<List<Integer>, List<Long>> views = new SpaceViews(commands.fixture).views();
         final long[] capacity = new long[2];
         final long[] allocated = new long[2];
         for (int chunk = 1; chunk <= CHUNKS; chunk++) {
@@ -401,19 +401,19 @@ class SpacePropertyTest {
                 final List<Long> expected = view(chunk, Tier.get((short) tier));
                 capacity[tier] += expected.getFirst();
                 allocated[tier] += expected.get(3);
-                final List<Long> seen = views.get(List.of(chunk, tier));
-                if (seen == null) {
+                final List<Long> actual = views.get(List.of(chunk, tier));
+                if (actual == null) {
                     final Space space = model.space(chunk, Tier.get((short) tier));
                     assertThat(space.offered()).as(where).isFalse();
                     assertThat(space.allocated()).as(where).isZero();
-                } else if (!seen.equals(expected)) {
-                    assertThat(seen)
+                } else if (!actual.equals(expected)) {
+                    assertThat(actual)
                             .as("%s, chunk %d, tier %d", where, chunk, tier)
                             .isEqualTo(expected);
                 }
             }
         }
-        final var status = wire.fixture.status();
+        final var status = commands.fixture.status();
         assertThat(List.of(
                         status.capacityBytes(),
                         status.capacityAllocated(),
@@ -421,7 +421,7 @@ class SpacePropertyTest {
                         status.performanceAllocated()))
                 .as(where)
                 .isEqualTo(List.of(capacity[0], allocated[0], capacity[1], allocated[1]));
-        final Map<Integer, List<Long>> ems = new SpaceViews(wire.fixture).extentManagers();
+        final Map<Integer, List<Long>> ems = new SpaceViews(commands.fixture).extentManagers();
         for (int em = 1; em <= EMS; em++) {
             final List<Long> expected = List.of(
                     lastVersion[em],
@@ -460,13 +460,13 @@ class SpacePropertyTest {
         return view;
     }
 
-    private boolean fits(final Place place, final long bytes, final boolean protects, final boolean isReposition) {
+    private boolean fits(final SpaceKey place, final long bytes, final boolean protects, final boolean isReposition) {
         final SegmentKind kind = key(place).kind();
         return new LimitRules(model.settings(), kind, protects, isReposition)
                 .fits(model.space(place.chunk(), kind.tier()), bytes);
     }
 
-    private static RowKey key(final Place place) {
+    private static RowKey key(final SpaceKey place) {
         return new RowKey(
                 place.chunk(),
                 Tier.get((short) SpaceClass.tier(place.spaceClass())),
@@ -474,10 +474,10 @@ class SpacePropertyTest {
                 Priority.get((short) SpaceClass.priority(place.spaceClass())));
     }
 
-    private static Map<Place, Amount> byPlace(final Map<RowKey, Amount> rows) {
-        final Map<Place, Amount> byPlace = new HashMap<>();
+    private static Map<SpaceKey, Amount> byPlace(final Map<RowKey, Amount> rows) {
+        final Map<SpaceKey, Amount> byPlace = new HashMap<>();
         rows.forEach((key, amount) -> byPlace.put(
-                new Place(
+                new SpaceKey(
                         key.chunk(),
                         SpaceClass.of(
                                 key.tier().value(),
@@ -487,7 +487,7 @@ class SpacePropertyTest {
         return byPlace;
     }
 
-    private static int take(final Engine engine, final ExpandableArrayBuffer target) {
+    private static int takeSnapshot(final Engine engine, final ExpandableArrayBuffer target) {
         final int[] length = {0};
         engine.snapshot((buffer, offset, count) -> {
             target.putBytes(length[0], buffer, offset, count);

@@ -69,7 +69,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldGiveBackWhatWasReservedAndNoMore() {
+    void shouldFreeNoMoreThanWasReserved() {
         fixture.reserve(EM, 1, Provision.THICK, 1, 2);
         fixture.free(EM, 1, Provision.THICK, EXTENT, chunk);
         assertThat(fixture.space(chunk).allocated()).isEqualTo(EXTENT);
@@ -85,7 +85,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldGiveBackThinReservationsToNothingForNothingWasWritten() {
+    void shouldFreeAThinReservationCompletely() {
         fixture.reserve(EM, 1, Provision.THIN, 1, 1);
         fixture.free(EM, 1, Provision.THIN, EXTENT, chunk);
 
@@ -93,7 +93,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldHoldAThinSegmentUntilAMeasurementThatCameAfterIt() {
+    void shouldCountAThinSegmentInFullUntilALaterMeasurement() {
         fixture.reserve(EM, 1, Provision.THIN, 1, 1);
         fixture.report(EM, 2, new Row(chunk, Provision.THIN, 1, EXTENT));
         assertThat(fixture.space(chunk).thinNewFresh()).isEqualTo(EXTENT);
@@ -110,7 +110,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldDrainWhatAgesThoughTheFenceAlwaysLagsByOneKeepAlive() {
+    void shouldReleaseAgingSpaceEvenIfTheFenceAlwaysLags() {
         fixture.reserve(EM, 1, Provision.THIN, 1, 1);
         fixture.report(EM, 2, new Row(chunk, Provision.THIN, 1, EXTENT));
         long previousAck = -1;
@@ -124,7 +124,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldCoverASegmentThatBecameThinWithoutAReservation() {
+    void shouldCountASegmentMadeThinAsUnmeasured() {
         fixture.reserve(EM, 1, Provision.THICK, 1, 1);
         fixture.report(EM, 2, new Row(chunk, Provision.THICK, 1, EXTENT));
 
@@ -136,7 +136,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldCoverASegmentThatBecameThinWhileAnotherThinOneWasRemoved() {
+    void shouldCountASegmentMadeThinWhileAnotherThinOneWasRemoved() {
         // given: a thin segment in the report, measured and empty, and a thick one that is only reserved
         fixture.reserve(EM, 1, Provision.THIN, 1, 1);
         fixture.report(EM, 2, new Row(chunk, Provision.THIN, 1, EXTENT));
@@ -154,7 +154,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldCoverNoMoreThanIsThinWhenThickSegmentsAreGone() {
+    void shouldNotCountDeletedThickSegmentsAsThin() {
         fixture.reserve(EM, 1, Provision.THICK, 1, 4);
         fixture.report(EM, 2, new Row(chunk, Provision.THICK, 4, 4 * EXTENT));
 
@@ -165,7 +165,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldRefuseAReportWithAFaultWhole() {
+    void shouldRefuseAnInvalidReportAtomically() {
         fixture.reserve(EM, 1, Provision.THICK, 1, 1);
         final long hash = fixture.engine.stateHash();
         final Row good = new Row(chunk, Provision.THICK, 1, EXTENT);
@@ -201,7 +201,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldKeepReservationsWhenTheExtentManagerRestartsAndSettleThemWithItsFirstReport() {
+    void shouldKeepReservationsWhenTheExtentManagerRestarts() {
         fixture.reserve(EM, 1, Provision.THICK, 1, 3);
 
         fixture.connectEm(EM, 2);
@@ -210,7 +210,7 @@ class SpaceVersionsTest {
     }
 
     @Test
-    void shouldForgetAllOfAnExtentManagerThatIsRemoved() {
+    void shouldReleaseAllSpaceOfARemovedExtentManager() {
         fixture.reserve(EM, 1, Provision.THICK, 1, 3);
         fixture.report(EM, 2, new Row(chunk, Provision.THICK, 1, EXTENT));
         fixture.reserve(EM, 2, Provision.THICK, 1, 2);

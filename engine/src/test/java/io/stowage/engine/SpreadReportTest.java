@@ -14,7 +14,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SafetyChangedDecoder;
 import io.stowage.codecs.SpreadReportState;
 import io.stowage.codecs.Tier;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,17 +35,17 @@ class SpreadReportTest {
         return fixture.local.reply(new EmsReplyDecoder()).rows().next().spreadReport();
     }
 
-    private void assertNothingIsClaimed(final SpreadReportState why) {
+    private void assertSpreadUnknown(final SpreadReportState expectedState) {
         assertThat(fixture.spread().known()).isEqualTo(BooleanType.FALSE);
         assertThat(fixture.spread().nodes().two()).isZero();
-        assertThat(state()).isEqualTo(why);
+        assertThat(state()).isEqualTo(expectedState);
     }
 
     @Test
-    void shouldClaimWhatACurrentReportSaysAndNothingBefore() {
-        assertNothingIsClaimed(SpreadReportState.NOT_SUPPORTED);
-        fixture.heartbeat(EM, beat -> beat.reportsSpread(BooleanType.TRUE));
-        assertNothingIsClaimed(SpreadReportState.OUTDATED);
+    void shouldKnowTheSpreadOnlyFromACurrentReport() {
+        assertSpreadUnknown(SpreadReportState.NOT_SUPPORTED);
+        fixture.heartbeat(EM, heartbeat -> heartbeat.reportsSpread(BooleanType.TRUE));
+        assertSpreadUnknown(SpreadReportState.OUTDATED);
 
         fixture.reportSpread(_ -> {});
         fixture.tick(20_000);
@@ -57,7 +57,7 @@ class SpreadReportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"topology", "silence", "restart of the extent manager", "restart of the server", "age"})
-    void shouldDropTheClaimAfter(final String change) {
+    void shouldMarkTheReportOutdatedAfter(final String change) {
         fixture.reportSpread(_ -> {});
 
         switch (change) {
@@ -74,18 +74,18 @@ class SpreadReportTest {
             }
         }
 
-        assertNothingIsClaimed(SpreadReportState.OUTDATED);
+        assertSpreadUnknown(SpreadReportState.OUTDATED);
     }
 
     @Test
-    void shouldIgnoreAReportThatAChangeHasOvertaken() {
+    void shouldIgnoreAReportWithAnOldSafetyVersion() {
         final long version = fixture.safetyVersion();
         fixture.events.clear();
         fixture.moveNode(1, "z", "r2");
 
         assertThat(fixture.events).containsOnlyOnce(SafetyChangedDecoder.TEMPLATE_ID);
         assertThat(fixture.reportSpread(version, 0, _ -> {})).isEqualTo(ResultCode.OK);
-        assertNothingIsClaimed(SpreadReportState.OUTDATED);
+        assertSpreadUnknown(SpreadReportState.OUTDATED);
     }
 
     @Test
@@ -93,11 +93,11 @@ class SpreadReportTest {
         fixture.reportSpread(_ -> {});
         fixture.tick(31_000);
 
-        assertNothingIsClaimed(SpreadReportState.UNRESPONSIVE);
+        assertSpreadUnknown(SpreadReportState.UNRESPONSIVE);
     }
 
     @Test
-    void shouldShowBadNewsWhileAnotherExtentManagerHasNotReported() {
+    void shouldShowExtentsAtRiskEvenIfAReportIsMissing() {
         fixture.connectEm(2, 1);
         fixture.reportSpread(row -> row.racks().none(4));
         assertThat(fixture.spread().known()).as("the second one has no data").isEqualTo(BooleanType.TRUE);
@@ -129,7 +129,7 @@ class SpreadReportTest {
     }
 
     @Test
-    void shouldRefuseAReportThatCannotBeAndChangeNothing() {
+    void shouldRefuseAnInvalidReportAndChangeNothing() {
         final long version = fixture.safetyVersion();
         final long hash = fixture.engine.stateHash();
 
@@ -143,13 +143,13 @@ class SpreadReportTest {
     }
 
     @Test
-    void shouldTakeReportsOnlyOnceLevelFourIsInForce() {
-        try (SafetyFixture old = new SafetyFixture(RulesLevel.V0_3)) {
+    void shouldAcceptReportsOnlyFromLevel4() {
+        try (SafetyFixture old = new SafetyFixture(FeatureLevel.V0_3)) {
             assertThat(old.safetyVersion()).isZero();
             assertThat(old.reportSpread(1, 0, _ -> {})).isEqualTo(ResultCode.CONFLICT);
             assertThat(old.events).doesNotContain(SafetyChangedDecoder.TEMPLATE_ID);
 
-            old.raiseLevel(RulesLevel.V0_4);
+            old.raiseLevel(FeatureLevel.V0_4);
 
             assertThat(old.events).contains(SafetyChangedDecoder.TEMPLATE_ID);
             old.reportSpread(_ -> {});

@@ -29,7 +29,7 @@ class StartAfreshTest {
     }
 
     @Test
-    void shouldPromiseNothingUntilEachExtentManagerHasReported() {
+    void shouldGrantNothingUntilEachExtentManagerHasReported() {
         startAfresh(1, 2);
         final int chunk = fixture.healthyChunk(1, 100 * GIB);
 
@@ -55,7 +55,7 @@ class StartAfreshTest {
     }
 
     @Test
-    void shouldWaitForExtentManagersThatNobodyNamed() {
+    void shouldAlsoWaitForUnlistedExtentManagersThatConnect() {
         startAfresh(1);
         final int chunk = fixture.healthyChunk(1, 100 * GIB);
         fixture.connectEm(1, 1);
@@ -83,7 +83,7 @@ class StartAfreshTest {
     }
 
     @Test
-    void shouldForgetExtentManagersThatNeverCameBack() {
+    void shouldStopWaitingForRemovedExtentManagers() {
         startAfresh(1, 2, 3);
 
         fixture.removeEm(1);
@@ -110,8 +110,8 @@ class StartAfreshTest {
         assertThat(register("10.0.0.5", 0)).isEqualTo(1_001);
     }
 
-    private int register(final String ip, final int had) {
-        fixture.registerChunk(ip, 10_000, Role.CHUNK, had, 1);
+    private int register(final String ip, final int storedId) {
+        fixture.registerChunk(ip, 10_000, Role.CHUNK, storedId, 1);
         return fixture.chunk();
     }
 

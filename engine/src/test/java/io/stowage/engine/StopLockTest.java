@@ -54,7 +54,7 @@ class StopLockTest {
         return fixture.local.submit(command.encodedLength());
     }
 
-    private StopAnswer ask(final long owner, final StopMode mode, final int... nodes) {
+    private StopAnswer checkStop(final long owner, final StopMode mode, final int... nodes) {
         fixture.local.require(send(Role.OPERATOR, owner, mode, 0, nodes));
         return reply().answer();
     }
@@ -64,19 +64,19 @@ class StopLockTest {
     }
 
     private StopBasis basisFor(final int... nodes) {
-        ask(ALICE, StopMode.CHECK, nodes);
+        checkStop(ALICE, StopMode.CHECK, nodes);
         return reply().ems().next().basis();
     }
 
-    private void count(final int unreadable) {
+    private void reportUnreadable(final int unreadable) {
         fixture.local.require(fixture.reportSpread(fixture.safetyVersion(), unreadable, _ -> {}));
     }
 
     private void hold(final int... nodes) {
-        count(0);
-        assertThat(ask(ALICE, StopMode.HOLD, nodes)).isEqualTo(StopAnswer.PENDING);
-        count(0);
-        assertThat(ask(ALICE, StopMode.HOLD, nodes)).isEqualTo(StopAnswer.YES);
+        reportUnreadable(0);
+        assertThat(checkStop(ALICE, StopMode.HOLD, nodes)).isEqualTo(StopAnswer.PENDING);
+        reportUnreadable(0);
+        assertThat(checkStop(ALICE, StopMode.HOLD, nodes)).isEqualTo(StopAnswer.YES);
         assertThat(reply().held()).isEqualTo(BooleanType.TRUE);
     }
 
@@ -128,8 +128,8 @@ class StopLockTest {
         assertThat(fixture.commandReply().expected()).isEqualTo(ALICE);
         assertThat(lock().holder()).isEqualTo("alice");
         assertThat(lock().nodes()).isEqualTo(2);
-        assertThat(ask(BOB, StopMode.CHECK, 3)).as("asking needs no lock").isEqualTo(StopAnswer.PENDING);
-        assertThat(ask(ALICE, StopMode.HOLD, 1, 2)).as("and disturbs no hold").isEqualTo(StopAnswer.YES);
+        assertThat(checkStop(BOB, StopMode.CHECK, 3)).as("asking needs no lock").isEqualTo(StopAnswer.PENDING);
+        assertThat(checkStop(ALICE, StopMode.HOLD, 1, 2)).as("and disturbs no hold").isEqualTo(StopAnswer.YES);
 
         fixture.tick(10 * MINUTE_MS);
 
@@ -139,11 +139,11 @@ class StopLockTest {
 
     @Test
     void shouldUndoAHoldThatIsAnsweredNo() {
-        count(0);
-        ask(ALICE, StopMode.HOLD, 1, 3);
-        count(5);
+        reportUnreadable(0);
+        checkStop(ALICE, StopMode.HOLD, 1, 3);
+        reportUnreadable(5);
 
-        assertThat(ask(ALICE, StopMode.HOLD, 1, 3)).isEqualTo(StopAnswer.NO);
+        assertThat(checkStop(ALICE, StopMode.HOLD, 1, 3)).isEqualTo(StopAnswer.NO);
 
         assertThat(reply().held()).isEqualTo(BooleanType.FALSE);
         assertThat(inMaintenance()).isEmpty();
@@ -153,8 +153,8 @@ class StopLockTest {
 
     @Test
     void shouldUndoTheHoldOfACallerThatHasDied() {
-        count(0);
-        ask(ALICE, StopMode.HOLD, 1);
+        reportUnreadable(0);
+        checkStop(ALICE, StopMode.HOLD, 1);
 
         fixture.tick(35_000);
 
@@ -162,24 +162,24 @@ class StopLockTest {
     }
 
     @Test
-    void shouldSayNotKnownAfterThirtySecondsWithoutACount() {
-        count(0);
-        ask(ALICE, StopMode.CHECK, 1);
+    void shouldAnswerNotKnownAfterThirtySecondsWithoutAReport() {
+        reportUnreadable(0);
+        checkStop(ALICE, StopMode.CHECK, 1);
         fixture.tick(25_000);
         fixture.heartbeat(EM, _ -> {});
-        assertThat(ask(ALICE, StopMode.CHECK, 1)).isEqualTo(StopAnswer.PENDING);
+        assertThat(checkStop(ALICE, StopMode.CHECK, 1)).isEqualTo(StopAnswer.PENDING);
 
         fixture.tick(5_000);
 
-        assertThat(ask(ALICE, StopMode.CHECK, 1)).isEqualTo(StopAnswer.NOT_KNOWN);
+        assertThat(checkStop(ALICE, StopMode.CHECK, 1)).isEqualTo(StopAnswer.NOT_KNOWN);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"set", "topology", "maintenance", "restart"})
-    void shouldAskAgainAfterAChangeOf(final String what) {
-        ask(ALICE, StopMode.CHECK, 1);
-        count(0);
-        assertThat(ask(ALICE, StopMode.CHECK, 1)).isEqualTo(StopAnswer.YES);
+    void shouldRecheckAfterAChangeOf(final String what) {
+        checkStop(ALICE, StopMode.CHECK, 1);
+        reportUnreadable(0);
+        assertThat(checkStop(ALICE, StopMode.CHECK, 1)).isEqualTo(StopAnswer.YES);
 
         switch (what) {
             case "topology" -> fixture.moveNode(5, "z", "r1");
@@ -188,7 +188,7 @@ class StopLockTest {
             default -> {}
         }
 
-        assertThat(ask(ALICE, StopMode.CHECK, "set".equals(what) ? 2 : 1)).isEqualTo(StopAnswer.PENDING);
+        assertThat(checkStop(ALICE, StopMode.CHECK, "set".equals(what) ? 2 : 1)).isEqualTo(StopAnswer.PENDING);
     }
 
     @Test
@@ -224,15 +224,15 @@ class StopLockTest {
     void shouldKeepTheLockBetweenTwoSets() {
         hold(1, 2);
 
-        ask(ALICE, StopMode.LOCK, 3, 4);
+        checkStop(ALICE, StopMode.LOCK, 3, 4);
 
         assertThat(inMaintenance()).isEmpty();
         assertThat(lock().owner()).isEqualTo(ALICE);
     }
 
     @Test
-    void shouldTakeAllNodesOfADomain() {
-        count(0);
+    void shouldHoldAllNodesOfADomain() {
+        reportUnreadable(0);
         final int rack = (int) fixture.chunks().rows().next().rack();
 
         assertThat(send(Role.OPERATOR, ALICE, StopMode.HOLD, rack, 6)).isEqualTo(ResultCode.OK);
@@ -241,7 +241,7 @@ class StopLockTest {
     }
 
     @Test
-    void shouldRefuseWhatCannotBeAndChangeNothing() {
+    void shouldRefuseInvalidRequestsAndChangeNothing() {
         hold(1);
         for (int owner = 100; owner < 107; owner++) {
             assertThat(send(Role.SERVICE_MANAGER, owner, StopMode.CHECK, 0, 2)).isEqualTo(ResultCode.OK);
@@ -259,14 +259,14 @@ class StopLockTest {
     }
 
     @Test
-    void shouldInferFromSumsOnlyWhatTheyProve() {
+    void shouldInferSafetyFromTotalsOnlyIfTheyProveIt() {
         assertThat(basisFor(1)).isEqualTo(StopBasis.TOO_OLD);
         fixture.heartbeat(EM, _ -> {});
-        assertThat(ask(ALICE, StopMode.CHECK, 1)).isEqualTo(StopAnswer.YES);
+        assertThat(checkStop(ALICE, StopMode.CHECK, 1)).isEqualTo(StopAnswer.YES);
 
         assertThat(basisFor(1, 2)).isEqualTo(StopBasis.SEVERAL_SEGMENTS);
         assertThat(reply().answer()).isEqualTo(StopAnswer.NOT_KNOWN);
-        fixture.heartbeat(EM, beat -> beat.staleSegments(1));
+        fixture.heartbeat(EM, heartbeat -> heartbeat.staleSegments(1));
         assertThat(basisFor(1)).isEqualTo(StopBasis.DEGRADED);
         fixture.heartbeat(EM, _ -> {});
         fixture.maintenance(4, true);
@@ -279,7 +279,7 @@ class StopLockTest {
     @Test
     void shouldRememberThatReplicasWereAllowedToShareANode() {
         fixture.addChunk(1, "r1");
-        fixture.hold(2, 10, 10, 10, 10, 10, 5, 5);
+        fixture.reportSegments(2, 10, 10, 10, 10, 10, 5, 5);
         fixture.heartbeat(EM, _ -> {});
         assertThat(basisFor(1)).isEqualTo(StopBasis.INFERRED);
 
@@ -291,7 +291,7 @@ class StopLockTest {
 
     @Test
     void shouldRememberThatADiskWithReservationsHasJoinedAnotherNode() {
-        fixture.hold(2, 0, 0, 0, 0, 0, 0);
+        fixture.reportSegments(2, 0, 0, 0, 0, 0, 0);
         fixture.reserve(EM, 2, Provision.THICK, 6, 1);
         fixture.heartbeat(EM, _ -> {});
         assertThat(basisFor(1)).isEqualTo(StopBasis.INFERRED);

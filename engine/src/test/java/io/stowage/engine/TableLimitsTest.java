@@ -9,8 +9,8 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemoveChunkEncoder;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.SpaceWire.Item;
-import io.stowage.engine.SpaceWire.Place;
+import io.stowage.engine.SpaceCommandSender.Item;
+import io.stowage.engine.SpaceCommandSender.SpaceKey;
 import io.stowage.model.space.Amount;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ class TableLimitsTest {
 
     private final EngineFixture fixture =
             new EngineFixture(new Limits(4, 20, 2, 4, 2, SPACE_ROWS, STAGED_ROWS, RESERVATION_ROWS));
-    private final SpaceWire wire = new SpaceWire(fixture);
+    private final SpaceCommandSender commands = new SpaceCommandSender(fixture);
 
     @BeforeEach
     void fourChunks() {
@@ -46,18 +46,18 @@ class TableLimitsTest {
         fixture.close();
     }
 
-    private static List<Map.Entry<Place, Amount>> rows(final int count, final long segments) {
-        final List<Map.Entry<Place, Amount>> rows = new ArrayList<>();
+    private static List<Map.Entry<SpaceKey, Amount>> rows(final int count, final long segments) {
+        final List<Map.Entry<SpaceKey, Amount>> rows = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            rows.add(Map.entry(new Place(1 + i % 4, 2 * (i / 4)), new Amount(segments, segments * EXTENT, 0, 0)));
+            rows.add(Map.entry(new SpaceKey(1 + i % 4, 2 * (i / 4)), new Amount(segments, segments * EXTENT, 0, 0)));
         }
         return rows;
     }
 
-    private ResultCode report(final int em, final long version, final List<Map.Entry<Place, Amount>> rows) {
-        wire.begin(em, 1, version);
-        wire.rows(em, 1, version, rows, -1);
-        return wire.end(em, 1, version, rows.size(), SpaceWire.checksum(rows));
+    private ResultCode report(final int em, final long version, final List<Map.Entry<SpaceKey, Amount>> rows) {
+        commands.begin(em, 1, version);
+        commands.rows(em, 1, version, rows, -1);
+        return commands.end(em, 1, version, rows.size(), SpaceCommandSender.checksum(rows));
     }
 
     @Test
@@ -74,28 +74,28 @@ class TableLimitsTest {
     }
 
     @Test
-    void shouldRefuseReservationsThatFindNoRow() {
+    void shouldRefuseReservationsWhenTheTableIsFull() {
         final Item item = new Item(0);
         item.replace = 1;
         item.replicas = 3;
-        assertThat(wire.reserve(1, 1, 1, item)).isEqualTo(ResultCode.OK);
-        final List<Integer> chunks = wire.granted().getFirst().chunks();
+        assertThat(commands.reserve(1, 1, 1, item)).isEqualTo(ResultCode.OK);
+        final List<Integer> chunks = commands.granted().getFirst().chunks();
         item.replicas = 2;
-        assertThat(wire.reserve(1, 1, 1, item)).isEqualTo(ResultCode.BUSY);
+        assertThat(commands.reserve(1, 1, 1, item)).isEqualTo(ResultCode.BUSY);
         assertThat(fixture.reason()).isEqualTo(Reason.LIMIT_REACHED);
-        assertThat(wire.granted().getFirst().chunks()).isEmpty();
+        assertThat(commands.granted().getFirst().chunks()).isEmpty();
         item.replicas = 1;
         item.spaceClass = 2;
-        assertThat(wire.reserve(1, 1, 1, item)).isEqualTo(ResultCode.OK);
-        assertThat(wire.reserve(1, 1, 1, item)).isEqualTo(ResultCode.BUSY);
-        assertThat(wire.reposition(1, 1, 1, RepositionKind.MIGRATE, item)).isEqualTo(ResultCode.BUSY);
+        assertThat(commands.reserve(1, 1, 1, item)).isEqualTo(ResultCode.OK);
+        assertThat(commands.reserve(1, 1, 1, item)).isEqualTo(ResultCode.BUSY);
+        assertThat(commands.reposition(1, 1, 1, RepositionKind.MIGRATE, item)).isEqualTo(ResultCode.BUSY);
         assertThat(fixture.reason()).isEqualTo(Reason.LIMIT_REACHED);
-        assertThat(wire.free(1, 1, 1, 0, EXTENT, chunks)).isEqualTo(ResultCode.OK);
-        assertThat(wire.reposition(1, 1, 1, RepositionKind.MIGRATE, item)).isEqualTo(ResultCode.OK);
+        assertThat(commands.free(1, 1, 1, 0, EXTENT, chunks)).isEqualTo(ResultCode.OK);
+        assertThat(commands.reposition(1, 1, 1, RepositionKind.MIGRATE, item)).isEqualTo(ResultCode.OK);
     }
 
     @Test
-    void shouldRefuseReportsThatFindNoRow() {
+    void shouldRefuseReportsWhenTheTableIsFull() {
         assertThat(report(1, 1, rows(SPACE_ROWS, 1))).isEqualTo(ResultCode.OK);
         final long hash = fixture.engine.stateHash();
         assertThat(report(1, 2, rows(SPACE_ROWS + 1, 1))).isEqualTo(ResultCode.BUSY);
@@ -109,39 +109,39 @@ class TableLimitsTest {
     }
 
     @Test
-    void shouldRefuseDeltasThatFindNoRow() {
+    void shouldRefuseDeltasWhenTheTableIsFull() {
         assertThat(report(1, 1, rows(SPACE_ROWS, 1))).isEqualTo(ResultCode.OK);
-        final List<Map.Entry<Place, Amount>> one = rows(1, 1);
-        wire.refuses(
-                ResultCode.BUSY, Reason.LIMIT_REACHED, SPACE_ROWS, SPACE_ROWS, () -> wire.becomeThin(1, 1, 1, one, -1));
+        final List<Map.Entry<SpaceKey, Amount>> one = rows(1, 1);
+        commands.assertRefused(
+                ResultCode.BUSY, Reason.LIMIT_REACHED, SPACE_ROWS, SPACE_ROWS, () -> commands.becomeThin(1, 1, 1, one, -1));
         assertThat(report(1, 2, rows(SPACE_ROWS - 1, 1))).isEqualTo(ResultCode.OK);
-        assertThat(wire.becomeThin(1, 1, 2, one, -1)).isEqualTo(ResultCode.OK);
+        assertThat(commands.becomeThin(1, 1, 2, one, -1)).isEqualTo(ResultCode.OK);
         assertThat(fixture.space(1).thinNominal()).isEqualTo(EXTENT);
     }
 
     @Test
     void shouldRefuseAReportThatCannotBeStaged() {
-        wire.begin(1, 1, 1);
-        assertThat(wire.rows(1, 1, 1, rows(STAGED_ROWS, 1), -1)).isEqualTo(ResultCode.OK);
-        wire.begin(1, 1, 1);
-        assertThat(wire.rows(1, 1, 1, rows(STAGED_ROWS + 1, 1), -1)).isEqualTo(ResultCode.BUSY);
+        commands.begin(1, 1, 1);
+        assertThat(commands.rows(1, 1, 1, rows(STAGED_ROWS, 1), -1)).isEqualTo(ResultCode.OK);
+        commands.begin(1, 1, 1);
+        assertThat(commands.rows(1, 1, 1, rows(STAGED_ROWS + 1, 1), -1)).isEqualTo(ResultCode.BUSY);
         assertThat(fixture.reason()).isEqualTo(Reason.LIMIT_REACHED);
-        assertThat(wire.reportReply().expected()).isEqualTo(STAGED_ROWS);
-        assertThat(wire.reportReply().found()).isEqualTo(STAGED_ROWS);
-        assertThat(wire.end(1, 1, 1, STAGED_ROWS + 1, SpaceWire.checksum(rows(STAGED_ROWS + 1, 1))))
+        assertThat(commands.reportReply().expected()).isEqualTo(STAGED_ROWS);
+        assertThat(commands.reportReply().found()).isEqualTo(STAGED_ROWS);
+        assertThat(commands.end(1, 1, 1, STAGED_ROWS + 1, SpaceCommandSender.checksum(rows(STAGED_ROWS + 1, 1))))
                 .isEqualTo(ResultCode.BUSY);
         assertThat(report(2, 1, rows(SPACE_ROWS, 1))).isEqualTo(ResultCode.OK);
     }
 
     @Test
-    void shouldRefuseAReportOverWhichAChunkWent() {
-        wire.begin(1, 1, 1);
-        assertThat(wire.rows(1, 1, 1, rows(3, 1), -1)).isEqualTo(ResultCode.OK);
-        assertThat(fixture.onChunk(RemoveChunkEncoder.TEMPLATE_ID, 3)).isEqualTo(ResultCode.OK);
-        assertThat(fixture.onChunk(CompleteRemovalEncoder.TEMPLATE_ID, 3)).isEqualTo(ResultCode.OK);
-        assertThat(wire.end(1, 1, 1, 3, SpaceWire.checksum(rows(3, 1)))).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+    void shouldRefuseAReportIfAChunkWasRemovedMeanwhile() {
+        commands.begin(1, 1, 1);
+        assertThat(commands.rows(1, 1, 1, rows(3, 1), -1)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, 3)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, 3)).isEqualTo(ResultCode.OK);
+        assertThat(commands.end(1, 1, 1, 3, SpaceCommandSender.checksum(rows(3, 1)))).isEqualTo(ResultCode.UNKNOWN_CHUNK);
         assertThat(fixture.reason()).isEqualTo(Reason.UNKNOWN_CHUNK_IN_ROW);
-        assertThat(wire.reportReply().found()).isEqualTo(3);
+        assertThat(commands.reportReply().found()).isEqualTo(3);
         assertThat(report(2, 1, rows(2, 1))).isEqualTo(ResultCode.OK);
     }
 }

@@ -63,7 +63,7 @@ final class TierFixture extends EngineFixture {
      * Reports the given numbers of normal and pinned segments in the {@code PERFORMANCE} tier of each chunk of the
      * default pool, then advances one second.
      */
-    void hold(final int normal, final int pinned) {
+    void reportSegments(final int normal, final int pinned) {
         reportBegin(EM, ++version);
         final SpaceRowsWriter rows = local.reportRows(em(EM, 1), version);
         long checksum = 0;
@@ -76,23 +76,23 @@ final class TierFixture extends EngineFixture {
         tick(1_000);
     }
 
-    /** Requests one extent of three replicas in the default pool, unless {@code more} changes these fields. */
+    /** Requests one extent of three replicas in the default pool, unless {@code customizer} changes these fields. */
     ReserveForAllocationReplyDecoder.ItemsDecoder reserve(
             final int spaceClass,
             final Purpose purpose,
-            final Consumer<ReserveForAllocationEncoder.ItemsEncoder> more,
+            final Consumer<ReserveForAllocationEncoder.ItemsEncoder> customizer,
             final int... existing) {
         final ReserveForAllocationWriter request = local.allocation(em(EM, 1), version);
-        more.accept(request.item(spaceClass).purpose(purpose).extents(1).replicas((short) 3));
+        customizer.accept(request.item(spaceClass).purpose(purpose).extents(1).replicas((short) 3));
         Arrays.stream(existing).forEach(request::existing);
         local.submit(request.encodedLength());
         return grantedItem();
     }
 
     /** Sends a heartbeat with the running and waiting commands of one quota, and returns the reply. */
-    EmHeartbeatReplyDecoder beat(final CommandKind kind, final int chunk, final int running, final int waiting) {
-        final EmHeartbeatEncoder beat = local.begin(new EmHeartbeatEncoder(), em(EM, 1));
-        beat.quotasCount(1)
+    EmHeartbeatReplyDecoder heartbeat(final CommandKind kind, final int chunk, final int running, final int waiting) {
+        final EmHeartbeatEncoder heartbeat = local.begin(new EmHeartbeatEncoder(), em(EM, 1));
+        heartbeat.quotasCount(1)
                 .next()
                 .grantSeen(0)
                 .chunk(chunk)
@@ -100,13 +100,13 @@ final class TierFixture extends EngineFixture {
                 .executing(running)
                 .waiting(waiting)
                 .allowed(0);
-        beat.unusableCount(0);
-        local.require(local.submit(beat.encodedLength()));
+        heartbeat.unusableCount(0);
+        local.require(local.submit(heartbeat.encodedLength()));
         return local.reply(new EmHeartbeatReplyDecoder());
     }
 
-    EmHeartbeatReplyDecoder beat() {
-        return beat(CommandKind.ELEVATE, 0, 0, 0);
+    EmHeartbeatReplyDecoder heartbeat() {
+        return heartbeat(CommandKind.ELEVATE, 0, 0, 0);
     }
 
     /** Returns each pool's sink mode and elevate flag as text, such as {@code FAST FALSE}. */

@@ -19,7 +19,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SlotsFreedDecoder;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +32,7 @@ class TieringTest {
     private static final int FAST = TierFixture.FAST;
     private static final int PINNED = TierFixture.PINNED;
 
-    private final TierFixture fixture = new TierFixture(RulesLevel.NEWEST);
+    private final TierFixture fixture = new TierFixture(FeatureLevel.NEWEST);
 
     @AfterEach
     void verifyReplayAndClose() {
@@ -45,15 +45,15 @@ class TieringTest {
 
     @Test
     void shouldSinkOnlyTheFullPoolAndGiveOlderClientsItsModes() {
-        fixture.hold(0, 0);
-        final long version = fixture.beat().modesVersion();
+        fixture.reportSegments(0, 0);
+        final long version = fixture.heartbeat().modesVersion();
         fixture.events.clear();
 
-        fixture.hold(94, 0);
+        fixture.reportSegments(94, 0);
 
         assertThat(fixture.modes()).containsExactly("FAST FALSE", "OFF TRUE");
         assertThat(fixture.events).containsOnlyOnce(ModeChangedDecoder.TEMPLATE_ID);
-        final EmHeartbeatReplyDecoder reply = fixture.beat();
+        final EmHeartbeatReplyDecoder reply = fixture.heartbeat();
         assertThat(reply.drain() + " " + reply.elevate()).isEqualTo("FAST FALSE");
         assertThat(reply.modesVersion()).isGreaterThan(version);
     }
@@ -68,8 +68,8 @@ class TieringTest {
         "0, 85, OFF FALSE",
         "60, 0, NORMAL TRUE"
     })
-    void shouldNotCountPinnedDataAsSomethingToSink(final int normal, final int pinned, final String modes) {
-        fixture.hold(normal, pinned);
+    void shouldNotCountPinnedDataAsSinkable(final int normal, final int pinned, final String modes) {
+        fixture.reportSegments(normal, pinned);
 
         assertThat(fixture.modes().getFirst()).isEqualTo(modes);
     }
@@ -82,7 +82,7 @@ class TieringTest {
         fixture.setConfig(ConfigKey.ELEVATE_LOAD_PPM, 300_000);
         final List<String> modes = new ArrayList<>();
         for (final int percent : new int[] {9, 10, 20, 30, 40, 37, 36, 26}) {
-            fixture.hold(percent, 0);
+            fixture.reportSegments(percent, 0);
             modes.add(fixture.modes().getFirst());
         }
 
@@ -100,7 +100,7 @@ class TieringTest {
 
     @Test
     void shouldNotCountTheFreeSpaceOfAChunkThatIsBeingRemoved() {
-        fixture.hold(69, 0);
+        fixture.reportSegments(69, 0);
         for (int id = 7; id <= 8; id++) {
             fixture.registerNode("10.0.0." + id, "n" + id, "z", "r" + id);
             fixture.registerChunk("10.0.0." + id, 10_000);
@@ -121,7 +121,7 @@ class TieringTest {
 
     @Test
     void shouldElevateOnlyUpToItsLimitReservationsIncluded() {
-        fixture.hold(67, 0);
+        fixture.reportSegments(67, 0);
         final long allocated = allocated();
 
         assertThat(fixture.reserve(FAST, Purpose.ELEVATE, item -> item.extents(4))
@@ -143,7 +143,7 @@ class TieringTest {
 
     @Test
     void shouldAllowNoMoreElevatesThanFit() {
-        fixture.hold(65, 0);
+        fixture.reportSegments(65, 0);
         fixture.reserve(FAST, Purpose.NEW, item -> item.pool(2).extents(85));
         fixture.tick(1_000);
         assertThat(allowedElevates(fixture)).isEqualTo(5);
@@ -158,7 +158,7 @@ class TieringTest {
 
     @Test
     void shouldReclassifyOnTheExistingChunksInTheirOrder() {
-        fixture.hold(96, 0);
+        fixture.reportSegments(96, 0);
 
         assertThat(fixture.reserve(PINNED, Purpose.RECLASSIFY, _ -> {}, 3, 1, 2).result())
                 .isEqualTo(ResultCode.OK);
@@ -168,8 +168,8 @@ class TieringTest {
     }
 
     @Test
-    void shouldNotLetAChoiceMadeAheadIgnoreAReclassification() {
-        fixture.hold(93, 0);
+    void shouldNotLetSpeculationIgnoreAReclassification() {
+        fixture.reportSegments(93, 0);
         fixture.reserve(FAST, Purpose.NEW, _ -> {});
         final ReserveForAllocationWriter request = fixture.local.allocation(fixture.em(TierFixture.EM, 1), 2);
         request.item(PINNED).purpose(Purpose.RECLASSIFY).extents(1).replicas((short) 1);
@@ -183,7 +183,7 @@ class TieringTest {
 
     @Test
     void shouldReclassifyAllSegmentsOrNone() {
-        fixture.hold(10, 49);
+        fixture.reportSegments(10, 49);
         fixture.reserve(PINNED, Purpose.RECLASSIFY, item -> item.replicas((short) 1), 3);
         final long allocated = allocated();
 
@@ -208,7 +208,7 @@ class TieringTest {
     @Test
     void shouldRankLeaseOwnersByTheirSinks() {
         fixture.keepAlive(1, 8);
-        fixture.beat(CommandKind.SINK, 2, 2, 1);
+        fixture.heartbeat(CommandKind.SINK, 2, 2, 1);
 
         assertThat(owners(fixture)).containsExactly(3, 2, 1);
     }
@@ -222,16 +222,16 @@ class TieringTest {
     }
 
     @Test
-    void shouldRememberSinksThatRanBeforeAnAllowance() {
+    void shouldCountSinksStartedBeforeAQuotaWasGranted() {
         assertThat(sinksAfterALoweredLimit(fixture)).isEqualTo(5);
     }
 
     @Test
-    void shouldDecideAsVersionThreeDidAtItsLevel() {
-        try (TierFixture old = new TierFixture(RulesLevel.V0_3)) {
-            old.hold(94, 0);
+    void shouldKeepTheDecisionsOfVersion03AtLevel3() {
+        try (TierFixture old = new TierFixture(FeatureLevel.V0_3)) {
+            old.reportSegments(94, 0);
             assertThat(old.modes()).containsExactly("SLOW TRUE", "SLOW TRUE");
-            assertThat(old.beat().modesVersion()).isZero();
+            assertThat(old.heartbeat().modesVersion()).isZero();
             assertThat(allowedElevates(old)).isEqualTo(16);
             assertThat(old.reserve(FAST, Purpose.ELEVATE, _ -> {}).result()).isEqualTo(ResultCode.OK);
             assertThat(old.reserve(FAST, Purpose.RECLASSIFY, _ -> {}, 1, 2, 3).reason())
@@ -249,23 +249,23 @@ class TieringTest {
         return fixture.local.reply(new PoolsReplyDecoder()).rows().next().performanceAllocatedBytes();
     }
 
-    private static int allowedElevates(final TierFixture at) {
-        return at.beat(CommandKind.ELEVATE, 0, 0, 20).quotas().next().allowed();
+    private static int allowedElevates(final TierFixture cluster) {
+        return cluster.heartbeat(CommandKind.ELEVATE, 0, 0, 20).quotas().next().allowed();
     }
 
-    private static long sinksAfterALoweredLimit(final TierFixture at) {
-        at.beat(CommandKind.SINK, 1, 5, 1);
-        at.setConfig(ConfigKey.SINK_LIMIT_PER_CHUNK, 0);
-        at.local.submit(at.local.begin(new EmsQueryEncoder(), at.operator()).encodedLength());
-        return at.local.reply(new EmsReplyDecoder()).rows().next().sinks();
+    private static long sinksAfterALoweredLimit(final TierFixture cluster) {
+        cluster.heartbeat(CommandKind.SINK, 1, 5, 1);
+        cluster.setConfig(ConfigKey.SINK_LIMIT_PER_CHUNK, 0);
+        cluster.local.submit(cluster.local.begin(new EmsQueryEncoder(), cluster.operator()).encodedLength());
+        return cluster.local.reply(new EmsReplyDecoder()).rows().next().sinks();
     }
 
-    private static List<Integer> owners(final TierFixture at) {
-        final LeaseOwnerQueryEncoder query = at.local.begin(new LeaseOwnerQueryEncoder(), at.em(TierFixture.EM, 1));
+    private static List<Integer> owners(final TierFixture cluster) {
+        final LeaseOwnerQueryEncoder query = cluster.local.begin(new LeaseOwnerQueryEncoder(), cluster.em(TierFixture.EM, 1));
         query.segmentsCount(3).next().chunk(1).next().chunk(2).next().chunk(3);
-        at.local.submit(query.encodedLength());
+        cluster.local.submit(query.encodedLength());
         final List<Integer> ranked = new ArrayList<>();
-        at.local.reply(new LeaseOwnerReplyDecoder()).ranked().forEach(each -> ranked.add((int) each.chunk()));
+        cluster.local.reply(new LeaseOwnerReplyDecoder()).ranked().forEach(each -> ranked.add((int) each.chunk()));
         return ranked;
     }
 }

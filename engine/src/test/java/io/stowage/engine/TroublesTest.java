@@ -14,7 +14,7 @@ import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.EngineFixture.Row;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Troubles;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +45,14 @@ class TroublesTest {
     }
 
     @Test
-    void shouldTakeAChunkWithoutItsDiskForLostAtOnce() {
+    void shouldMarkAChunkLostAsSoonAsItsDiskIsGone() {
         assertThat(diskGone("10.0.0.3")).isEqualTo(ResultCode.OK);
         assertThat(fixture.status().lost()).isEqualTo(1);
-        assertThat(troubles()).containsExactly("DISK_GONE 2 NONE 0 no /disk");
+        assertThat(faults()).containsExactly("DISK_GONE 2 NONE 0 no /disk");
 
         fixture.keepAlive(2, 1, -1, 20 * GIB, 0);
         assertThat(fixture.status().lost()).isZero();
-        assertThat(troubles()).isEmpty();
+        assertThat(faults()).isEmpty();
     }
 
     @Test
@@ -75,38 +75,38 @@ class TroublesTest {
 
         assertThat(diskGone("10.0.0.3")).isEqualTo(ResultCode.UNKNOWN_CHUNK);
         assertThat(fixture.status().healthy()).isEqualTo(3);
-        assertThat(troubles()).isEmpty();
+        assertThat(faults()).isEmpty();
     }
 
     @Test
-    void shouldNameASecondDiskUntilItIsTakenOrGivesUp() {
+    void shouldListADuplicateDiskUntilItRegistersOrStopsTrying() {
         assertThat(fixture.registerChunk("10.0.9.2", PORT, Role.CHUNK, 2, 2)).isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.registerChunk("10.0.9.3", PORT, Role.CHUNK, 3, 2)).isEqualTo(ResultCode.CONFLICT);
-        assertThat(troubles())
+        assertThat(faults())
                 .containsExactly(
                         "REGISTRATION_REFUSED 2 CHUNK_ELSEWHERE 0", "REGISTRATION_REFUSED 3 CHUNK_ELSEWHERE 0");
 
         diskGone("10.0.0.3");
         assertThat(fixture.registerChunk("10.0.9.2", PORT, Role.CHUNK, 2, 2)).isEqualTo(ResultCode.OK);
-        assertThat(troubles())
+        assertThat(faults())
                 .filteredOn(row -> row.startsWith("REG"))
                 .containsExactly("REGISTRATION_REFUSED 3 CHUNK_ELSEWHERE 0");
 
-        pass(31);
-        assertThat(troubles()).isEmpty();
+        advanceSeconds(31);
+        assertThat(faults()).isEmpty();
     }
 
     @Test
-    void shouldNameARefusedReportUntilOneIsTaken() {
+    void shouldListARefusedReportUntilOneIsAccepted() {
         fixture.report(1, 1, new Row(9, Provision.THICK, 1, GIB));
-        assertThat(troubles()).containsExactly("REPORT_REFUSED 1 UNKNOWN_CHUNK_IN_ROW 9");
+        assertThat(faults()).containsExactly("REPORT_REFUSED 1 UNKNOWN_CHUNK_IN_ROW 9");
 
         assertThat(fixture.report(1, 2, new Row(1, Provision.THICK, 1, GIB))).isEqualTo(ResultCode.OK);
-        assertThat(troubles()).isEmpty();
+        assertThat(faults()).isEmpty();
     }
 
     @Test
-    void shouldKeepTheNewestWhereThereAreTooMany() {
+    void shouldEvictTheOldestFaultWhenFull() {
         final int last = Troubles.CAPACITY + 10;
         for (int number = 4; number <= last; number++) {
             fixture.healthyChunk(number, GIB);
@@ -114,40 +114,40 @@ class TroublesTest {
             diskGone("10.0.0." + (number + 1));
         }
 
-        assertThat(troubles())
+        assertThat(faults())
                 .hasSize(Troubles.CAPACITY)
                 .contains("DISK_GONE " + last + " NONE 0 no /disk")
                 .doesNotContain("DISK_GONE 4 NONE 0 no /disk");
     }
 
     @Test
-    void shouldFindAChunkThatWasNeverHeardFromSilentAndThenLost() {
+    void shouldTimeOutAChunkThatNeverSentAKeepAlive() {
         fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 40_000);
         fixture.registerChunk("10.0.9.9", PORT);
 
-        pass(5);
+        advanceSeconds(5);
         assertThat(fixture.status().disconnected()).isZero();
-        pass(20);
+        advanceSeconds(20);
         assertThat(fixture.status().disconnected()).isEqualTo(1);
-        pass(20);
+        advanceSeconds(20);
         assertThat(fixture.status().lost()).isEqualTo(1);
     }
 
     @Test
-    void shouldDoNeitherUpToTheSecondLevel() {
+    void shouldIgnoreGoneDisksAndInitializingChunksUpToLevel2() {
         fixture.close();
-        fixture = new EngineFixture(RulesLevel.V0_2);
+        fixture = new EngineFixture(FeatureLevel.V0_2);
         threeChunks();
         fixture.registerChunk("10.0.9.9", PORT);
 
         diskGone("10.0.0.3");
         assertThat(fixture.reason()).isEqualTo(Reason.NOT_AVAILABLE);
-        pass(25);
+        advanceSeconds(25);
         assertThat(fixture.status().disconnected() + fixture.status().lost()).isZero();
     }
 
     /** Advances time while chunks 1 to 3 send keepalives. */
-    private void pass(final int seconds) {
+    private void advanceSeconds(final int seconds) {
         for (int second = 0; second < seconds; second++) {
             for (int chunk = 1; chunk <= 3; chunk++) {
                 fixture.keepAlive(chunk, 1, -1, 20 * GIB, 0);
@@ -167,7 +167,7 @@ class TroublesTest {
         });
     }
 
-    private List<String> troubles() {
+    private List<String> faults() {
         fixture.query(buffer -> {
             final TroublesQueryEncoder query = Blank.message(new TroublesQueryEncoder(), buffer, fixture.headerEncoder);
             fixture.header(query.header(), Role.OPERATOR, 0, 0);

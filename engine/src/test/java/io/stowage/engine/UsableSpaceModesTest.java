@@ -13,7 +13,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +45,7 @@ class UsableSpaceModesTest {
 
     @Test
     void shouldSinkWhenTheRebuildHeadroomRefusesNewData() {
-        try (EngineFixture pool = pool(RulesLevel.NEWEST, 100, 100, 100, 100)) {
+        try (EngineFixture pool = pool(FeatureLevel.NEWEST, 100, 100, 100, 100)) {
             pool.setConfig(ConfigKey.REBUILD_HEADROOM, FailureDomain.NODE.value());
 
             assertThat(reserve(pool, TierFixture.FAST, Purpose.NEW, 120)).isEqualTo(99);
@@ -55,7 +55,7 @@ class UsableSpaceModesTest {
 
     @Test
     void shouldNotElevateUntilActiveDataSinks() {
-        try (EngineFixture pool = pool(RulesLevel.NEWEST, 400, 400, 80)) {
+        try (EngineFixture pool = pool(FeatureLevel.NEWEST, 400, 400, 80)) {
             reserve(pool, TierFixture.FAST, Purpose.NEW, 50);
             pool.tick(1_000);
 
@@ -65,7 +65,7 @@ class UsableSpaceModesTest {
 
     @Test
     void shouldNotSinkBecauseANodeIsInMaintenanceOrTooFewRemain() {
-        try (EngineFixture pool = pool(RulesLevel.NEWEST, 400, 400, 400, 20)) {
+        try (EngineFixture pool = pool(FeatureLevel.NEWEST, 400, 400, 400, 20)) {
             reserve(pool, TierFixture.FAST, Purpose.NEW, 80);
             pool.local.require(pool.maintenance(1, true));
             assertThat(modes(pool)).isEqualTo("LOW OFF TRUE");

@@ -34,15 +34,15 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
      * The reported capacity is rounded down to this step, so that it does not change whenever another program writes to
      * the disk.
      */
-    private static final long GRAIN_BYTES = 64L << 20;
+    private static final long CAPACITY_STEP_BYTES = 64L << 20;
 
     /** Thin segments count in blocks of the cluster's {@code THIN_BLOCK_BYTES}. */
     private static final long THIN_BLOCK_BYTES = 256L << 10;
 
     private final Path directory;
     private final ChunkClient client;
-    private long promisedBytes;
-    private boolean isDiskThere = true;
+    private long capacityBytes;
+    private boolean isDiskPresent = true;
     private Health health = Health.INITIALIZING;
 
     ChunkDaemon(final SessionContext session, final Path directory, final String ip, final int port) {
@@ -68,12 +68,12 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
             System.err.println("usage: ChunkDaemon datagram:HOST:5708 DIRECTORY IP PORT [SECRETS]");
             System.exit(2);
         }
-        final AtomicBoolean isWanted = new AtomicBoolean(true);
-        try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isWanted.set(false));
+        final AtomicBoolean isRunning = new AtomicBoolean(true);
+        try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isRunning.set(false));
                 ChunkDaemon daemon =
                         new ChunkDaemon(session(args), Path.of(args[1]), args[2], Integer.parseInt(args[3]))) {
             final SleepingMillisIdleStrategy idle = new SleepingMillisIdleStrategy(10);
-            while (isWanted.get() && daemon.isDiskThere && daemon.client.state() != ChunkState.STOPPED) {
+            while (isRunning.get() && daemon.isDiskPresent && daemon.client.state() != ChunkState.STOPPED) {
                 idle.idle(daemon.client.poll());
             }
         } catch (final StowageException failure) {
@@ -99,17 +99,17 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
             if (!Files.exists(directory.resolve(ChunkIdentity.FILE))) {
                 // The disk was replaced or removed, so exit. Without keepalives the chunk becomes LOST and its segments
                 // are rebuilt.
-                isDiskThere = false;
+                isDiskPresent = false;
                 throw new NoSuchFileException("the disk of chunk " + client.chunk() + " is gone");
             }
-            final long mostBytes = Files.getFileStore(directory).getUsableSpace() + usedBytes(directory, 1);
-            promisedBytes = mostBytes / GRAIN_BYTES * GRAIN_BYTES;
+            final long maxBytes = Files.getFileStore(directory).getUsableSpace() + usedBytes(directory, 1);
+            capacityBytes = maxBytes / CAPACITY_STEP_BYTES * CAPACITY_STEP_BYTES;
             final long thinBytes = usedBytes(directory.resolve("thin"), THIN_BLOCK_BYTES);
-            measurement.tier(Tier.CAPACITY, promisedBytes, 0, thinBytes, 0);
+            measurement.tier(Tier.CAPACITY, capacityBytes, 0, thinBytes, 0);
         } catch (final IOException | UncheckedIOException failure) {
             // Report all capacity as failed: the chunk gets no new segments, and its existing ones still count.
             System.err.println("cannot measure " + directory + ": " + failure.getMessage());
-            measurement.tier(Tier.CAPACITY, promisedBytes, promisedBytes, 0, 0).warning(true);
+            measurement.tier(Tier.CAPACITY, capacityBytes, capacityBytes, 0, 0).warning(true);
         }
     }
 
@@ -130,10 +130,10 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
     }
 
     @Override
-    public void onAck(final long fence, final Health seen, final AdminState adminState, final Isolation isolation) {
-        if (seen != health) {
-            health = seen;
-            System.out.println("chunk " + client.chunk() + " is " + seen);
+    public void onAck(final long fence, final Health newHealth, final AdminState adminState, final Isolation isolation) {
+        if (newHealth != health) {
+            health = newHealth;
+            System.out.println("chunk " + client.chunk() + " is " + newHealth);
         }
     }
 

@@ -44,14 +44,14 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
     private record Move(long id, ExtentTable.Extent extent, int chunk) {}
 
     private final ExtentTable table;
-    private final int wanted;
+    private final int targetExtents;
     private final ExtentManagerClient client;
-    private boolean isAsking;
+    private boolean isRequestInFlight;
     private long notBeforeNs = System.nanoTime();
 
-    ExtentManager(final SessionContext session, final Path file, final int wanted) throws IOException {
+    ExtentManager(final SessionContext session, final Path file, final int targetExtents) throws IOException {
         table = new ExtentTable(file);
-        this.wanted = wanted;
+        this.targetExtents = targetExtents;
         client = ExtentManagerClient.connect(new ExtentManagerClient.Context()
                 .session(session)
                 .ledger(table.ledger(THICK))
@@ -70,11 +70,11 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
             System.err.println("usage: ExtentManager aeron:udp?endpoint=HOST:5707 ID TABLE EXTENTS [SECRETS]");
             System.exit(2);
         }
-        final AtomicBoolean isWanted = new AtomicBoolean(true);
-        try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isWanted.set(false));
+        final AtomicBoolean isRunning = new AtomicBoolean(true);
+        try (ShutdownSignalBarrier _ = new ShutdownSignalBarrier(() -> isRunning.set(false));
                 ExtentManager manager = new ExtentManager(session(args), Path.of(args[2]), Integer.parseInt(args[3]))) {
             final IdleStrategy idle = new BackoffIdleStrategy();
-            while (isWanted.get() && manager.client.state() != ExtentState.STOPPED) {
+            while (isRunning.get() && manager.client.state() != ExtentState.STOPPED) {
                 idle.idle(manager.poll());
             }
         } catch (final StowageException | IOException failure) {
@@ -99,14 +99,14 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
      */
     int poll() throws IOException {
         final int work = client.poll();
-        if (!client.isReady() || isAsking) {
+        if (!client.isReady() || isRequestInFlight) {
             return work;
         }
-        final int missing = wanted - table.size();
+        final int missing = targetExtents - table.size();
         if (missing > 0 && System.nanoTime() - notBeforeNs > 0) {
             // A negative result means that nothing was sent, so the next poll retries. A size of 0 selects the
             // cluster's extent size.
-            isAsking = client.reserveForAllocation(THICK, Purpose.NEW, REPLICAS, missing, 0) > 0;
+            isRequestInFlight = client.reserveForAllocation(THICK, Purpose.NEW, REPLICAS, missing, 0) > 0;
         } else if (missing < 0) {
             final ExtentTable.Extent dropped = table.removeLast();
             for (final int chunk : dropped.chunks()) {
@@ -248,7 +248,7 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
     }
 
     private void pause() {
-        isAsking = false;
+        isRequestInFlight = false;
         notBeforeNs = System.nanoTime() + PAUSE_NS;
     }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the example programs as separate processes against a real server, the way a user would start them. */
 @Timeout(300)
 class ExamplesTest {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(90);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);
     private static final long EXTENT_BYTES = 1 << 20;
     private static final int REPLICAS = 3;
 
@@ -75,7 +75,7 @@ class ExamplesTest {
     }
 
     @Test
-    void shouldAnswerTheFirstPrograms() throws IOException, InterruptedException {
+    void shouldRunFirstProgramAndLowLevelProgram() throws IOException, InterruptedException {
         launchServer(Secrets.NONE);
         try (BlockingOperator operator = operator()) {
             assertThat(operator.configure(ConfigKey.EXTENT_BYTES, EXTENT_BYTES).isOk())
@@ -99,7 +99,7 @@ class ExamplesTest {
 
     @Test
     @Tag("slow")
-    void shouldKeepExtentsOnTheChunksOfTheDaemons() throws IOException, InterruptedException {
+    void shouldAllocateDropAndBalanceExtents() throws IOException, InterruptedException {
         // given
         launchServer(Secrets.generate(new SecureRandom()));
         try (BlockingOperator operator = operator()) {
@@ -137,12 +137,12 @@ class ExamplesTest {
             startDaemon(4, writeSecret(Role.CHUNK));
 
             // then: each chunk has about 30 segments, and the server agrees with the table
-            await("it is even", () -> isEven(operator.space()));
+            await("it is even", () -> isBalanced(operator.space()));
             assertThat(output("manager-40")).contains(" to 4\n").doesNotContain("Exception");
         }
     }
 
-    private boolean isEven(final List<SpaceRow> rows) {
+    private boolean isBalanced(final List<SpaceRow> rows) {
         final List<String> table;
         try {
             table = List.of(Files.readString(directory.resolve("extents")).split("\\s+"));
@@ -158,7 +158,7 @@ class ExamplesTest {
 
     @Test
     @Tag("slow")
-    void shouldKeepChunkAndNodeOfADaemonAtAnotherAddress() throws IOException, InterruptedException {
+    void shouldKeepChunkAndNodeIdsAfterAddressChange() throws IOException, InterruptedException {
         launchServer(Secrets.NONE);
         final String data = Files.createDirectory(directory.resolve("chunk")).toString();
         properties.add("-Dnode=store1");
@@ -190,15 +190,15 @@ class ExamplesTest {
     }
 
     @Test
-    void shouldSayInOneLineWhatIsWrong() throws IOException, InterruptedException {
+    void shouldPrintOneLineErrorForMissingSecret() throws IOException, InterruptedException {
         launchServer(Secrets.generate(new SecureRandom()));
-        final String ofAnother = writeSecret(Role.EXTENT_MANAGER);
+        final String wrongRoleFile = writeSecret(Role.EXTENT_MANAGER);
 
-        final Process daemon = startDaemon(1, ofAnother);
+        final Process daemon = startDaemon(1, wrongRoleFile);
 
         assertThat(daemon.waitFor()).isEqualTo(1);
         assertThat(output("daemon-1"))
-                .isEqualTo("the secrets file " + ofAnother
+                .isEqualTo("the secrets file " + wrongRoleFile
                         + " has no secret for CHUNK; 'stowage init' writes a file for each kind of machine\n");
     }
 
@@ -261,7 +261,7 @@ class ExamplesTest {
                 new SessionContext()
                         .aeronDirectoryName(server().aeronDirectoryName())
                         .secret(secret == null ? new byte[0] : secret),
-                PATIENCE_NS);
+                TIMEOUT_NS);
     }
 
     private void startDaemons(final BlockingOperator operator) throws IOException {
@@ -324,15 +324,15 @@ class ExamplesTest {
     }
 
     private void await(final String what, final BooleanSupplier condition) throws IOException {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                final StringBuilder said = new StringBuilder();
+                final StringBuilder outputs = new StringBuilder();
                 for (final String name :
                         new String[] {"daemon-1", "manager-5", "manager-2", "manager-40", "services"}) {
-                    said.append(Files.exists(directory.resolve(name)) ? name + ": " + output(name) : "");
+                    outputs.append(Files.exists(directory.resolve(name)) ? name + ": " + output(name) : "");
                 }
-                throw new AssertionError("waited in vain until " + what + "\n" + said);
+                throw new AssertionError("waited in vain until " + what + "\n" + outputs);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }

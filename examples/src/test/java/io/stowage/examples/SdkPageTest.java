@@ -12,7 +12,7 @@ class SdkPageTest {
     private static final Path PAGE = Path.of("..", "docs", "coding", "java.md");
 
     @Test
-    void shouldShowTheLowLevelProgramAsItIs() throws IOException {
+    void shouldQuoteLowLevelProgramVerbatim() throws IOException {
         final String program = Files.readString(Path.of("src/main/java/io/stowage/examples/LowLevelProgram.java"));
 
         assertThat(Files.readString(PAGE))

@@ -57,7 +57,7 @@ final class AtaHealth {
         if (registers(AtaCommand.CHECK_POWER_MODE)
                 .filter(mode -> SPUN_DOWN.contains(mode.count()))
                 .isPresent()) {
-            throw new IOException(asleep(name));
+            throw new IOException(asleepMessage(name));
         }
         final DrivePage identity = page(AtaCommand.IDENTIFY);
         if ((identity.u16(SUPPORTED_OFFSET) & SMART_BIT) == 0) {
@@ -67,10 +67,10 @@ final class AtaHealth {
             throw new IOException(name + " has SMART switched off; switch it on: smartctl --smart=on " + node);
         }
         // Status, attributes and thresholds are separate commands; if one fails, the others are still used.
-        final int verdict = verdict();
+        final int smartStatus = smartStatus();
         final Reading<Map<Integer, AtaAttribute>> read = ReadingSource.readingOf(this::attributes);
-        if (verdict != STATUS_GOOD
-                && verdict != STATUS_FAILING
+        if (smartStatus != STATUS_GOOD
+                && smartStatus != STATUS_FAILING
                 && read instanceof Reading.Unavailable<Map<Integer, AtaAttribute>>(String reason)) {
             throw new IOException(reason);
         }
@@ -91,15 +91,15 @@ final class AtaHealth {
                 read.flatMap(all -> known("media errors", mediaErrors(all))),
                 read.flatMap(all -> known("temperature", temperatureCelsius(all))),
                 Reading.unavailable("only NVMe drives have critical warnings"),
-                isFailing(verdict, attributes));
+                isFailing(smartStatus, attributes));
     }
 
-    static String asleep(final String name) {
+    static String asleepMessage(final String name) {
         return name + " sleeps, and is not woken for its SMART values";
     }
 
     /** Returns the signature from SMART RETURN STATUS, or 0 if the disk or its adapter provides none. */
-    private int verdict() {
+    private int smartStatus() {
         return ReadingSource.readingOf(() -> registers(AtaCommand.SMART_STATUS))
                 .orElse(Optional.empty())
                 .map(AtaRegisters::signature)
@@ -108,7 +108,7 @@ final class AtaHealth {
 
     private Map<Integer, AtaAttribute> attributes() throws IOException {
         final DrivePage data = page(AtaCommand.SMART_DATA);
-        if (!data.addsUp()) {
+        if (!data.hasValidChecksum()) {
             throw new IOException(name + ": its SMART data have a wrong checksum");
         }
         // The command is obsolete, and some disks refuse it.
@@ -118,9 +118,9 @@ final class AtaHealth {
     }
 
     // If an adapter drops the SMART status, derive it from the attributes, as the disk itself does.
-    private static boolean isFailing(final int verdict, final Map<Integer, AtaAttribute> attributes) {
-        return verdict == STATUS_FAILING
-                || (verdict != STATUS_GOOD && attributes.values().stream().anyMatch(AtaAttribute::fails));
+    private static boolean isFailing(final int smartStatus, final Map<Integer, AtaAttribute> attributes) {
+        return smartStatus == STATUS_FAILING
+                || (smartStatus != STATUS_GOOD && attributes.values().stream().anyMatch(AtaAttribute::fails));
     }
 
     // Wear attributes are vendor-specific, so use the standard Device Statistics log.

@@ -49,8 +49,8 @@ public final class BlockDeviceProbe {
     Reading<List<BlockDeviceReport>> list(final Deadline deadline) {
         return ReadingSource.readingOf(() -> {
             final List<BlockDeviceReport> reports = new ArrayList<>();
-            for (final Path folder : deviceFolders()) {
-                final SysfsBlockDevice device = new SysfsBlockDevice(roots, folder);
+            for (final Path directory : deviceDirectories()) {
+                final SysfsBlockDevice device = new SysfsBlockDevice(roots, directory);
                 if (!device.isEmpty() && !device.isHidden()) {
                     reports.add(report(device, deadline));
                 }
@@ -59,12 +59,12 @@ public final class BlockDeviceProbe {
         });
     }
 
-    private List<Path> deviceFolders() throws IOException {
-        final Path folder = roots.sys().resolve("block");
-        if (!Platform.current().isSupported() && !Files.isDirectory(folder)) {
+    private List<Path> deviceDirectories() throws IOException {
+        final Path directory = roots.sys().resolve("block");
+        if (!Platform.current().isSupported() && !Files.isDirectory(directory)) {
             throw UnsupportedSystemException.ofThisSystem();
         }
-        try (Stream<Path> devices = Files.list(folder)) {
+        try (Stream<Path> devices = Files.list(directory)) {
             return devices.sorted().toList();
         }
     }
@@ -81,10 +81,10 @@ public final class BlockDeviceProbe {
                     + fileSystem.type() + " (" + fileSystem.device() + ")");
         }
         return ReadingSource.readingOf(() -> {
-            final Path folder = roots.sys().resolve("dev/block").resolve(number).toRealPath();
-            final Path parent = folder.getParent();
-            final boolean partition = Files.exists(folder.resolve("partition"));
-            final Path disk = partition && parent != null ? parent : folder;
+            final Path directory = roots.sys().resolve("dev/block").resolve(number).toRealPath();
+            final Path parent = directory.getParent();
+            final boolean partition = Files.exists(directory.resolve("partition"));
+            final Path disk = partition && parent != null ? parent : directory;
             return report(new SysfsBlockDevice(roots, disk), new Deadline(Long.MAX_VALUE));
         });
     }

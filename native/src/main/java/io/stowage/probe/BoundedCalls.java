@@ -26,7 +26,7 @@ final class BoundedCalls {
             new SynchronousQueue<>(),
             Thread.ofPlatform().daemon().name("probe").factory());
 
-    private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+    private final Set<String> outstanding = ConcurrentHashMap.newKeySet();
     private final Executor threads;
 
     BoundedCalls() {
@@ -67,30 +67,30 @@ final class BoundedCalls {
         if (Thread.currentThread().isInterrupted()) {
             return () -> cancelled(subject);
         }
-        if (!unanswered.add(subject)) {
+        if (!outstanding.add(subject)) {
             return () -> Reading.unavailable(
                     subject + ": still no answer to an earlier question; it is still at work or hangs");
         }
-        final CompletableFuture<Reading<T>> answer = new CompletableFuture<>();
+        final CompletableFuture<Reading<T>> result = new CompletableFuture<>();
         try {
-            threads.execute(() -> ask(subject, source, answer));
+            threads.execute(() -> run(subject, source, result));
         } catch (final OutOfMemoryError e) {
             // Thread.start throws this when the system's thread limit is reached.
-            unanswered.remove(subject);
+            outstanding.remove(subject);
             return () ->
                     Reading.unavailable(subject + ": no thread to ask in; raise the limit of processes (ulimit -u)");
         }
         final Deadline deadline = new Deadline(limitNs);
-        return () -> await(subject, answer, limitNs, deadline);
+        return () -> await(subject, result, limitNs, deadline);
     }
 
     private static <T> Reading<T> await(
             final String subject,
-            final CompletableFuture<Reading<T>> answer,
+            final CompletableFuture<Reading<T>> result,
             final long limitNs,
             final Deadline deadline) {
         try {
-            return answer.get(deadline.limitNs(limitNs), TimeUnit.NANOSECONDS);
+            return result.get(deadline.limitNs(limitNs), TimeUnit.NANOSECONDS);
         } catch (final TimeoutException e) {
             return Reading.unavailable(subject + ": no answer within " + TimeUnit.NANOSECONDS.toMillis(limitNs)
                     + " ms; the device or server behind it may hang");
@@ -107,15 +107,15 @@ final class BoundedCalls {
     }
 
     // Passes any exception to the caller, where it becomes the reading's reason; it would otherwise be lost.
-    private <T> void ask(
-            final String subject, final ReadingSource<T> source, final CompletableFuture<Reading<T>> answer) {
+    private <T> void run(
+            final String subject, final ReadingSource<T> source, final CompletableFuture<Reading<T>> result) {
         try {
             final Reading<T> reading = ReadingSource.readingOf(source);
-            unanswered.remove(subject);
-            answer.complete(reading);
+            outstanding.remove(subject);
+            result.complete(reading);
         } catch (final RuntimeException | Error e) {
-            unanswered.remove(subject);
-            answer.completeExceptionally(e);
+            outstanding.remove(subject);
+            result.completeExceptionally(e);
         }
     }
 }

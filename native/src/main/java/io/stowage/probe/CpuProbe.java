@@ -38,12 +38,12 @@ public final class CpuProbe {
 
     /** Returns the online NUMA nodes, in ascending order. */
     public Reading<List<NumaNode>> numaNodes() {
-        final Path folder = roots.sys().resolve("devices/system/node");
+        final Path directory = roots.sys().resolve("devices/system/node");
         // The same list format as for CPUs.
-        return cpuList(folder.resolve("online")).flatMap(numbers -> {
+        return cpuList(directory.resolve("online")).flatMap(numbers -> {
             final List<NumaNode> nodes = new ArrayList<>();
             for (final int number : numbers.stream().toArray()) {
-                final Reading<CpuSet> cpus = cpuList(folder.resolve("node" + number + "/cpulist"));
+                final Reading<CpuSet> cpus = cpuList(directory.resolve("node" + number + "/cpulist"));
                 if (cpus instanceof Reading.Unavailable<CpuSet>(String reason)) {
                     return Reading.unavailable(reason);
                 }

@@ -18,7 +18,7 @@ final class Deadline {
         return Math.min(wantedNs, totalNs - elapsedNs());
     }
 
-    boolean isOver() {
+    boolean hasExpired() {
         return elapsedNs() >= totalNs;
     }
 

@@ -23,7 +23,7 @@ final class DirectFile implements AutoCloseable {
     static final int FALLBACK_ALIGNMENT_BYTES = 4096;
 
     /** The file may use at most the free space divided by this number, so that a probe does not fill a disk. */
-    static final int FREE_SPACE_PART = 4;
+    static final int FREE_SPACE_DIVISOR = 4;
 
     private static final String NAME_PREFIX = ".stowage-probe-";
 
@@ -141,7 +141,7 @@ final class DirectFile implements AutoCloseable {
     }
 
     /** Returns the underlying open file, for I/O with the caller's own buffers. */
-    OpenFile open() {
+    OpenFile openFile() {
         return file;
     }
 

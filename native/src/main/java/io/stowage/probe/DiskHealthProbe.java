@@ -90,25 +90,25 @@ public final class DiskHealthProbe {
     // Send commands only to disks that sysfs shows to support them: some USB bridges and RAID adapters hang on
     // unsupported commands.
     private DiskHealthReport read(final String name) throws IOException {
-        final Path folder = roots.sys().resolve("block").resolve(name);
-        if (!Files.isDirectory(folder)) {
+        final Path directory = roots.sys().resolve("block").resolve(name);
+        if (!Files.isDirectory(directory)) {
             throw new IOException(
                     Files.isDirectory(roots.sys().resolve("block"))
-                            ? name + " is gone: there is no " + folder
+                            ? name + " is gone: there is no " + directory
                             : name + ": no sysfs is mounted on " + roots.sys());
         }
-        final Path node = new SysfsBlockDevice(roots, folder).node();
+        final Path node = new SysfsBlockDevice(roots, directory).node();
         if (name.startsWith("nvme")) {
             return NvmeHealth.read(commands, name, node);
         }
-        if (!KernelText.text(folder.resolve("device/vendor")).orElse("").equals("ATA")) {
+        if (!KernelText.text(directory.resolve("device/vendor")).orElse("").equals("ATA")) {
             throw new IOException(name + " is neither an NVMe nor an ATA disk, so it has no SMART values to read");
         }
         // Any command would resume a disk that the kernel itself has suspended.
-        if (KernelText.text(folder.resolve("device/power/runtime_status"))
+        if (KernelText.text(directory.resolve("device/power/runtime_status"))
                 .orElse("")
                 .equals("suspended")) {
-            throw new IOException(AtaHealth.asleep(name));
+            throw new IOException(AtaHealth.asleepMessage(name));
         }
         return new AtaHealth(commands, name, node).read();
     }

@@ -26,7 +26,7 @@ public final class DiskSpeedProbe {
     public static final long WORKLOAD_LIMIT_NS_DEFAULT = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** A disk with less than 1/20 of its space free is not measured, because other users need that space. */
-    private static final int NEARLY_FULL_PART = 20;
+    private static final int MIN_FREE_DIVISOR = 20;
 
     private final long fileBytes;
     private final long workloadLimitNs;
@@ -108,9 +108,9 @@ public final class DiskSpeedProbe {
     private static DiskSpeedReport.Result run(
             final @Nullable IoUring ring, final DirectFile file, final WorkloadRun run) throws IOException {
         if (ring == null) {
-            IoEngines.byThreads(file, run);
+            IoEngines.runWithThreads(file, run);
         } else {
-            IoEngines.byRing(ring, file, run);
+            IoEngines.runWithRing(ring, file, run);
         }
         if (run.workload().writes()) {
             file.sync();
@@ -121,7 +121,7 @@ public final class DiskSpeedProbe {
     private void checkSpace(final Path directory) throws IOException {
         final FileSystemSpace space = FileSystemSpace.of(StatVfs.of(directory));
         final long neededBytes =
-                Math.max(space.totalBytes() / NEARLY_FULL_PART, DirectFile.FREE_SPACE_PART * fileBytes);
+                Math.max(space.totalBytes() / MIN_FREE_DIVISOR, DirectFile.FREE_SPACE_DIVISOR * fileBytes);
         if (space.availableBytes() < neededBytes) {
             throw new IOException(directory + ": too full to be measured, with " + (space.availableBytes() >> 20)
                     + " MiB free; it takes " + Math.ceilDiv(neededBytes, 1 << 20) + " MiB");

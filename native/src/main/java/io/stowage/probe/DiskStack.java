@@ -32,7 +32,7 @@ final class DiskStack {
 
     /** Returns the sorted names of the disks behind a device node. */
     List<String> behindNode(final Path node) throws IOException {
-        return behind(List.of(folderOfNode(node)));
+        return behind(List.of(sysfsDirectoryOf(node)));
     }
 
     /** Returns the sorted names of the disks behind a whole device such as {@code md0}. */
@@ -63,19 +63,19 @@ final class DiskStack {
     }
 
     private static void descend(final Path device, final Set<Path> seen, final Set<String> disks) throws IOException {
-        final Path folder = device.toRealPath();
-        if (!seen.add(folder)) {
+        final Path directory = device.toRealPath();
+        if (!seen.add(directory)) {
             return;
         }
-        if (Files.exists(folder.resolve("partition"))) {
-            descend(folder.resolve(".."), seen, disks);
+        if (Files.exists(directory.resolve("partition"))) {
+            descend(directory.resolve(".."), seen, disks);
             return;
         }
-        final List<Path> members = entriesOf(folder.resolve("slaves"));
+        final List<Path> members = entriesOf(directory.resolve("slaves"));
         if (members.isEmpty()) {
-            disks.add(String.valueOf(folder.getFileName()));
+            disks.add(String.valueOf(directory.getFileName()));
         }
-        for (final Path member : isMultipath(folder) ? onePathOf(members) : members) {
+        for (final Path member : isMultipath(directory) ? onePathOf(members) : members) {
             if (Files.exists(member)) {
                 descend(member, seen, disks);
             } else {
@@ -95,8 +95,8 @@ final class DiskStack {
         return name.matches(Pattern.quote(above) + "p?\\d+") ? above : name;
     }
 
-    private static boolean isMultipath(final Path folder) {
-        return KernelText.text(folder.resolve("dm/uuid")).orElse("").startsWith("mpath-");
+    private static boolean isMultipath(final Path directory) {
+        return KernelText.text(directory.resolve("dm/uuid")).orElse("").startsWith("mpath-");
     }
 
     // All paths lead to the same disk, which must not count twice.
@@ -109,7 +109,7 @@ final class DiskStack {
 
     // A btrfs mount names only one of its devices; its sysfs directory lists them all.
     private List<Path> membersOfBtrfs(final Path node) throws IOException {
-        final Path mounted = folderOfNode(node).toRealPath();
+        final Path mounted = sysfsDirectoryOf(node).toRealPath();
         for (final Path fileSystem : entriesOf(sys.resolve("fs/btrfs"))) {
             final Path members = fileSystem.resolve("devices");
             if (Files.exists(members.resolve(String.valueOf(mounted.getFileName())))) {
@@ -120,18 +120,18 @@ final class DiskStack {
     }
 
     // For the encoding of major and minor numbers, see major(3).
-    private Path folderOfNode(final Path node) throws IOException {
+    private Path sysfsDirectoryOf(final Path node) throws IOException {
         final long number = (long) Files.getAttribute(node, "unix:rdev");
         final long major = ((number >>> 8) & 0xfff) | ((number >>> 32) & 0xfffff000L);
         final long minor = (number & 0xff) | ((number >>> 12) & 0xffffff00L);
         return sys.resolve("dev/block").resolve(major + ":" + minor);
     }
 
-    private static List<Path> entriesOf(final Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    private static List<Path> entriesOf(final Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> entries = Files.list(folder)) {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();
         }
     }

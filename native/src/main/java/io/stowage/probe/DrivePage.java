@@ -45,7 +45,7 @@ final class DrivePage {
     }
 
     /** Verifies the ATA checksum: all bytes must add up to 0 modulo 256. */
-    boolean addsUp() {
+    boolean hasValidChecksum() {
         int sum = 0;
         for (int i = 0; i < bytes.limit(); i++) {
             sum += bytes.get(i);

@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 final class EchoLayout {
     static final int MAGIC_OFFSET = 0;
     static final int VERSION_OFFSET = MAGIC_OFFSET + Integer.BYTES;
-    /** {@link #QUESTION} or {@link #ANSWER}. */
+    /** {@link #REQUEST} or {@link #REPLY}. */
     static final int KIND_OFFSET = VERSION_OFFSET + Byte.BYTES;
     /** The prober's sequence number, counted separately for each peer. */
     static final int SEQUENCE_OFFSET = KIND_OFFSET + Byte.BYTES + Short.BYTES;
@@ -29,9 +29,9 @@ final class EchoLayout {
     static final int MAGIC = 0x53545745;
     static final byte VERSION = 1;
     /** The kind of a packet that is to be echoed. */
-    static final byte QUESTION = 1;
+    static final byte REQUEST = 1;
     /** The kind of an echoed packet, which is never echoed again. */
-    static final byte ANSWER = 2;
+    static final byte REPLY = 2;
 
     private EchoLayout() {}
 

@@ -44,14 +44,14 @@ public final class EchoResponder implements AutoCloseable {
     public int poll() {
         int packetCount = 0;
         while (packetCount < PACKETS_PER_POLL_MAX) {
-            final SocketAddress asker = EchoChannel.receive(channel, packet);
-            if (asker == null) {
+            final SocketAddress sender = EchoChannel.receive(channel, packet);
+            if (sender == null) {
                 break;
             }
             packetCount++;
-            if (EchoLayout.isA(EchoLayout.QUESTION, packet)) {
-                packet.put(EchoLayout.KIND_OFFSET, EchoLayout.ANSWER);
-                EchoChannel.send(channel, packet, asker);
+            if (EchoLayout.isA(EchoLayout.REQUEST, packet)) {
+                packet.put(EchoLayout.KIND_OFFSET, EchoLayout.REPLY);
+                EchoChannel.send(channel, packet, sender);
             }
         }
         return packetCount;

@@ -21,7 +21,7 @@ public final class FileSystemProbe {
     private final BoundedCalls calls = new BoundedCalls();
 
     /** The result of querying a mount point. It is not usable if it is not a directory or another mount hides it. */
-    private record Visit(boolean usable, FileSystemSpace space) {}
+    private record MountStatus(boolean usable, FileSystemSpace space) {}
 
     /**
      * Creates a probe.
@@ -64,20 +64,20 @@ public final class FileSystemProbe {
     private Optional<FileSystemReport> firstUsable(
             final MountTable table, final List<MountEntry> mounts, final Deadline deadline) {
         for (final MountEntry mount : mounts) {
-            final Reading<Visit> visit = visit(mount, deadline);
-            if (visit.map(Visit::usable).orElse(true)) {
-                return Optional.of(report(table, mount, visit.map(Visit::space)));
+            final Reading<MountStatus> status = query(mount, deadline);
+            if (status.map(MountStatus::usable).orElse(true)) {
+                return Optional.of(report(table, mount, status.map(MountStatus::space)));
             }
         }
         return Optional.empty();
     }
 
-    private Reading<Visit> visit(final MountEntry mount, final Deadline deadline) {
+    private Reading<MountStatus> query(final MountEntry mount, final Deadline deadline) {
         final Path mountPoint = Path.of(mount.mountPoint());
         return calls.call("statvfs " + mountPoint, deadline.limitNs(answerLimitNs), () -> {
             final Statx.Place place = Statx.placeOf(mountPoint);
             final boolean hidden = place.mountId().orElse(mount.id()) != mount.id();
-            return new Visit(place.directory() && !hidden, FileSystemSpace.of(StatVfs.of(mountPoint)));
+            return new MountStatus(place.directory() && !hidden, FileSystemSpace.of(StatVfs.of(mountPoint)));
         });
     }
 

@@ -24,23 +24,23 @@ final class IoEngines {
      * @throws IOException if the ring itself fails; failed requests are recorded in {@code run}
      */
     @SuppressWarnings("MustBeClosedChecker") // The arena is closed only if that is safe.
-    static void byRing(final IoUring ring, final DirectFile file, final WorkloadRun run) throws IOException {
+    static void runWithRing(final IoUring ring, final DirectFile file, final WorkloadRun run) throws IOException {
         final Arena arena = Arena.ofConfined();
         try {
             final MemorySegment[] buffers = run.buffersIn(arena.allocate(run.bufferBytes(), file.alignmentBytes()));
             final long[] startsNs = new long[buffers.length];
-            final String what = (run.workload().writes() ? "write to " : "read from ") + file.open();
-            for (int place = 0; place < buffers.length; place++) {
-                startsNs[place] = addNext(ring, file.open(), run, buffers[place], place);
+            final String what = (run.workload().writes() ? "write to " : "read from ") + file.openFile();
+            for (int slot = 0; slot < buffers.length; slot++) {
+                startsNs[slot] = addNext(ring, file.openFile(), run, buffers[slot], slot);
             }
             while (!ring.isIdle()) {
-                final int place = ring.awaitCompletion();
+                final int slot = ring.awaitCompletion();
                 try {
-                    run.completed(ring.transferredBytes(what), System.nanoTime() - startsNs[place]);
+                    run.completed(ring.transferredBytes(what), System.nanoTime() - startsNs[slot]);
                 } catch (final SystemCallException e) {
                     run.failed(e);
                 }
-                startsNs[place] = addNext(ring, file.open(), run, buffers[place], place);
+                startsNs[slot] = addNext(ring, file.openFile(), run, buffers[slot], slot);
             }
         } finally {
             // After a ring failure the kernel may still be using the buffers, so they are leaked and not freed.
@@ -64,13 +64,13 @@ final class IoEngines {
     }
 
     /** Runs a workload with {@code pread} and {@code pwrite}, using one thread for each queue slot. */
-    static void byThreads(final DirectFile file, final WorkloadRun run) {
+    static void runWithThreads(final DirectFile file, final WorkloadRun run) {
         try (Arena arena = Arena.ofShared()) {
             final List<CompletableFuture<Void>> threads = new ArrayList<>();
             try {
                 for (final MemorySegment buffer :
                         run.buffersIn(arena.allocate(run.bufferBytes(), file.alignmentBytes()))) {
-                    final FileIo io = new FileIo(file.open(), arena);
+                    final FileIo io = new FileIo(file.openFile(), arena);
                     threads.add(CompletableFuture.runAsync(
                             () -> work(io, run, buffer),
                             task -> Thread.ofPlatform()

@@ -60,7 +60,7 @@ final class LatencyMeasurement {
     private void checkSpace() throws IOException {
         final long availableBytes =
                 FileSystemSpace.of(StatVfs.of(bounds.directory())).availableBytes();
-        if (availableBytes / DirectFile.FREE_SPACE_PART < bounds.fileBytes()) {
+        if (availableBytes / DirectFile.FREE_SPACE_DIVISOR < bounds.fileBytes()) {
             throw new IOException(bounds.directory() + ": only " + availableBytes + " bytes are free, and the probe's "
                     + bounds.fileBytes() + " may take at most a quarter; free space or lower fileBytes");
         }
@@ -111,7 +111,7 @@ final class LatencyMeasurement {
         if (cancelled.getAsBoolean()) {
             return Ending.CANCELLED;
         }
-        return deadline.isOver() ? Ending.TIME : null;
+        return deadline.hasExpired() ? Ending.TIME : null;
     }
 
     private IOException endedBeforeFirstRead(final Ending ending, final String doing) {

@@ -54,9 +54,9 @@ public final class MemoryProbe {
         }
     }
 
-    private static Reading<Long> ofJvm(final ToLongFunction<OperatingSystemMXBean> question) {
+    private static Reading<Long> ofJvm(final ToLongFunction<OperatingSystemMXBean> getter) {
         return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? Reading.measured(question.applyAsLong(system))
+                ? Reading.measured(getter.applyAsLong(system))
                 : Reading.unavailable("this JVM does not say how much memory there is");
     }
 }

@@ -61,13 +61,13 @@ public final class NetworkProbe {
                     final Map<Integer, NetworkLink> links = new TreeMap<>();
                     listing.links().forEach(link -> links.put(link.index(), link));
                     final Map<Integer, Driver> drivers = new ConcurrentHashMap<>();
-                    final Driver silent = askDrivers(links.values(), drivers, deadline);
+                    final Driver unresponsive = queryDrivers(links.values(), drivers, deadline);
                     return new NetworkCards(links.values().stream()
                             .map(link -> report(
                                     link,
                                     links,
                                     addressesOf(link, listing),
-                                    drivers.getOrDefault(link.index(), silent)))
+                                    drivers.getOrDefault(link.index(), unresponsive)))
                             .toList());
                 });
     }
@@ -81,9 +81,9 @@ public final class NetworkProbe {
 
     // Queries all drivers on one thread, because a hung driver holds a kernel lock that the others need too. Returns
     // the placeholder for drivers that did not respond.
-    private Driver askDrivers(
+    private Driver queryDrivers(
             final Collection<NetworkLink> links, final Map<Integer, Driver> answers, final Deadline deadline) {
-        final String whySilent = calls.call("ethtool", deadline.limitNs(answerLimitNs), () -> {
+        final String failureReason = calls.call("ethtool", deadline.limitNs(answerLimitNs), () -> {
                     for (final NetworkLink link : links) {
                         answers.put(
                                 link.index(),
@@ -95,7 +95,7 @@ public final class NetworkProbe {
                 })
                 .whyUnavailable()
                 .orElse("");
-        return new Driver(Reading.unavailable(whySilent), Reading.unavailable(whySilent));
+        return new Driver(Reading.unavailable(failureReason), Reading.unavailable(failureReason));
     }
 
     private static NetworkCardReport report(

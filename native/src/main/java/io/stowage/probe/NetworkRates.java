@@ -38,22 +38,22 @@ public record NetworkRates(Rate received, Rate sent) {
 
     private static Rate rate(final NetworkTraffic earlier, final NetworkTraffic later, final double seconds) {
         // A reset lowers all counters at once, whereas they wrap one at a time.
-        final boolean anew = later.bytes() < earlier.bytes() && later.packets() < earlier.packets();
+        final boolean wasReset = later.bytes() < earlier.bytes() && later.packets() < earlier.packets();
         // Two counters of 32 bits can also wrap together, and old errors must not count again then.
         final boolean isSurelyReset =
-                anew && !(earlier.bytes() < NARROW_COUNTER_VALUES && isNearWrap(earlier.packets()));
+                wasReset && !(earlier.bytes() < NARROW_COUNTER_VALUES && isNearWrap(earlier.packets()));
         return new Rate(
-                counted(earlier.bytes(), later.bytes(), anew) / seconds,
-                counted(earlier.packets(), later.packets(), anew) / seconds,
-                counted(isSurelyReset ? 0 : earlier.errors(), later.errors(), anew) / seconds,
-                counted(isSurelyReset ? 0 : earlier.drops(), later.drops(), anew) / seconds);
+                delta(earlier.bytes(), later.bytes(), wasReset) / seconds,
+                delta(earlier.packets(), later.packets(), wasReset) / seconds,
+                delta(isSurelyReset ? 0 : earlier.errors(), later.errors(), wasReset) / seconds,
+                delta(isSurelyReset ? 0 : earlier.drops(), later.drops(), wasReset) / seconds);
     }
 
-    private static double counted(final long earlier, final long later, final boolean anew) {
+    private static double delta(final long earlier, final long later, final boolean wasReset) {
         if (later >= earlier) {
             return later - earlier;
         }
-        return !anew && isNearWrap(earlier) ? later + NARROW_COUNTER_VALUES - earlier : later;
+        return !wasReset && isNearWrap(earlier) ? later + NARROW_COUNTER_VALUES - earlier : later;
     }
 
     private static boolean isNearWrap(final long counter) {

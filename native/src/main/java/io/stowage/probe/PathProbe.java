@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  * thread-safe.
  */
 public final class PathProbe implements AutoCloseable {
-    private static final int ANSWERS_PER_POLL_MAX = 256;
+    private static final int REPLIES_PER_POLL_MAX = 256;
 
     private final DatagramChannel channel;
     private final long intervalNs;
@@ -36,8 +36,8 @@ public final class PathProbe implements AutoCloseable {
     private final int windowCount;
     private final ByteBuffer packet = EchoLayout.newBuffer();
     private Map<InetSocketAddress, PathWindow> windows = Map.of();
-    private List<PathWindow> turns = List.of();
-    private int nextTurn;
+    private List<PathWindow> sendOrder = List.of();
+    private int nextPeerIndex;
     private long nextSendNs;
     /** The time of the last poll that drained the socket. */
     private long readNs;
@@ -65,7 +65,7 @@ public final class PathProbe implements AutoCloseable {
             next.put(peer, known == null ? new PathWindow(peer, windowCount) : known);
         }
         windows = next;
-        turns = List.copyOf(next.values());
+        sendOrder = List.copyOf(next.values());
     }
 
     /**
@@ -80,29 +80,29 @@ public final class PathProbe implements AutoCloseable {
 
     /** Returns the recent loss and round-trip time for each peer. */
     public List<PathReport> reports() {
-        return turns.stream()
+        return sendOrder.stream()
                 .map(window -> window.report(readNs, answerLimitNs))
                 .toList();
     }
 
     private int receive(final long nowNs) {
-        for (int packetCount = 0; packetCount < ANSWERS_PER_POLL_MAX; packetCount++) {
+        for (int packetCount = 0; packetCount < REPLIES_PER_POLL_MAX; packetCount++) {
             final SocketAddress sender = EchoChannel.receive(channel, packet);
             if (sender == null) {
                 readNs = nowNs;
                 return packetCount;
             }
             final PathWindow window = sender instanceof InetSocketAddress peer ? windows.get(peer) : null;
-            if (window != null && EchoLayout.isA(EchoLayout.ANSWER, packet)) {
-                window.onAnswer(
+            if (window != null && EchoLayout.isA(EchoLayout.REPLY, packet)) {
+                window.onReply(
                         packet.getLong(EchoLayout.SEQUENCE_OFFSET), packet.getLong(EchoLayout.SENT_NS_OFFSET), nowNs);
             }
         }
-        return ANSWERS_PER_POLL_MAX;
+        return REPLIES_PER_POLL_MAX;
     }
 
     private int send(final long nowNs) {
-        if (turns.isEmpty()) {
+        if (sendOrder.isEmpty()) {
             return 0;
         }
         if (Math.abs(nowNs - nextSendNs) > intervalNs) {
@@ -111,23 +111,23 @@ public final class PathProbe implements AutoCloseable {
         }
         int packetCount = 0;
         while (nowNs - nextSendNs >= 0) {
-            final PathWindow window = turns.get(nextTurn % turns.size());
-            if (!EchoChannel.send(channel, question(window.nextSequence(), nowNs), window.peer())) {
+            final PathWindow window = sendOrder.get(nextPeerIndex % sendOrder.size());
+            if (!EchoChannel.send(channel, request(window.nextSequence(), nowNs), window.peer())) {
                 break;
             }
             window.onSent(nowNs);
             packetCount++;
-            nextTurn = (nextTurn + 1) % turns.size();
-            nextSendNs += Math.max(1, intervalNs / turns.size());
+            nextPeerIndex = (nextPeerIndex + 1) % sendOrder.size();
+            nextSendNs += Math.max(1, intervalNs / sendOrder.size());
         }
         return packetCount;
     }
 
-    private ByteBuffer question(final long sequence, final long nowNs) {
+    private ByteBuffer request(final long sequence, final long nowNs) {
         return packet.clear()
                 .putInt(EchoLayout.MAGIC)
                 .put(EchoLayout.VERSION)
-                .put(EchoLayout.QUESTION)
+                .put(EchoLayout.REQUEST)
                 .putShort((short) 0)
                 .putLong(sequence)
                 .putLong(nowNs)

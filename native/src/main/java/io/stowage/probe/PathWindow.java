@@ -5,13 +5,13 @@ import java.util.stream.LongStream;
 
 /** A sliding window of the latest packets to one peer, with their send and round-trip times. */
 final class PathWindow {
-    private static final long NO_ANSWER = -1;
+    private static final long NO_REPLY = -1;
     private static final int PER_MILLE = 1_000;
     /**
      * If a peer replies after missing this many packets in a row, it is assumed to have been down, as for a restart.
      * Those losses do not count against the path.
      */
-    private static final int AWAY_COUNT = 4;
+    private static final int OUTAGE_PACKET_COUNT = 4;
 
     private final InetSocketAddress peer;
     private final long[] sentNs;
@@ -39,7 +39,7 @@ final class PathWindow {
     void onSent(final long nowNs) {
         final int index = index(nextSequence);
         sentNs[index] = nowNs;
-        roundTripNs[index] = NO_ANSWER;
+        roundTripNs[index] = NO_REPLY;
         nextSequence++;
     }
 
@@ -49,24 +49,24 @@ final class PathWindow {
      *
      * @param packetSentNs the send time echoed in the reply
      */
-    void onAnswer(final long sequence, final long packetSentNs, final long nowNs) {
+    void onReply(final long sequence, final long packetSentNs, final long nowNs) {
         final int index = index(sequence);
         final boolean isInWindow = sequence < nextSequence && sequence >= nextSequence - sentNs.length;
-        if (isInWindow && sentNs[index] == packetSentNs && roundTripNs[index] == NO_ANSWER) {
+        if (isInWindow && sentNs[index] == packetSentNs && roundTripNs[index] == NO_REPLY) {
             roundTripNs[index] = Math.max(0, nowNs - packetSentNs);
-            if (wasAwayBefore(sequence)) {
+            if (wasDownBefore(sequence)) {
                 firstSequence = sequence;
             }
         }
     }
 
-    private boolean wasAwayBefore(final long sequence) {
+    private boolean wasDownBefore(final long sequence) {
         final long oldest = Math.max(firstSequence, nextSequence - sentNs.length);
-        if (sequence - AWAY_COUNT < oldest) {
+        if (sequence - OUTAGE_PACKET_COUNT < oldest) {
             return false;
         }
-        for (long before = sequence - AWAY_COUNT; before < sequence; before++) {
-            if (roundTripNs[index(before)] != NO_ANSWER) {
+        for (long before = sequence - OUTAGE_PACKET_COUNT; before < sequence; before++) {
+            if (roundTripNs[index(before)] != NO_REPLY) {
                 return false;
             }
         }
@@ -82,13 +82,13 @@ final class PathWindow {
         final long oldest = Math.max(firstSequence, nextSequence - sentNs.length);
         final long[] answers = LongStream.range(oldest, nextSequence)
                 .map(sequence -> roundTripNs[index(sequence)])
-                .filter(ns -> ns != NO_ANSWER)
+                .filter(ns -> ns != NO_REPLY)
                 .sorted()
                 .toArray();
         int lostCount = 0;
         for (long sequence = oldest; sequence < nextSequence; sequence++) {
             final int index = index(sequence);
-            if (roundTripNs[index] == NO_ANSWER && readNs - sentNs[index] >= answerLimitNs) {
+            if (roundTripNs[index] == NO_REPLY && readNs - sentNs[index] >= answerLimitNs) {
                 lostCount++;
             }
         }

@@ -15,20 +15,20 @@ final class SysfsBlockDevice {
     private static final String SERIAL = "serial";
 
     private final KernelRoots roots;
-    private final Path folder;
+    private final Path directory;
     private final Path queue;
     private final String name;
 
     /**
      * Creates a reader for one device.
      *
-     * @param folder the device's directory, such as {@code /sys/block/sda}
+     * @param directory the device's directory, such as {@code /sys/block/sda}
      */
-    SysfsBlockDevice(final KernelRoots roots, final Path folder) {
+    SysfsBlockDevice(final KernelRoots roots, final Path directory) {
         this.roots = roots;
-        this.folder = folder;
-        queue = folder.resolve("queue");
-        name = String.valueOf(folder.getFileName());
+        this.directory = directory;
+        queue = directory.resolve("queue");
+        name = String.valueOf(directory.getFileName());
     }
 
     /** Returns the path of the device node. In sysfs, a slash in the name is written as {@code !}. */
@@ -46,7 +46,7 @@ final class SysfsBlockDevice {
 
     /** Returns whether this is one path of a multipath NVMe drive, which has no device node of its own. */
     boolean isHidden() {
-        return KernelText.flag(folder.resolve("hidden")).orElse(false);
+        return KernelText.flag(directory.resolve("hidden")).orElse(false);
     }
 
     /** Builds a report from the sysfs attributes and the given ioctl results. */
@@ -54,15 +54,15 @@ final class SysfsBlockDevice {
         return new BlockDeviceReport(
                 name,
                 node(),
-                KernelText.text(folder.resolve("dev")),
+                KernelText.text(directory.resolve("dev")),
                 isVirtual(),
                 sizeBytes(),
-                KernelText.flag(folder.resolve("ro")),
-                KernelText.flag(folder.resolve("removable")),
+                KernelText.flag(directory.resolve("ro")),
+                KernelText.flag(directory.resolve("removable")),
                 KernelText.flag(queue.resolve("rotational")),
-                KernelText.text(folder.resolve("device/model")),
-                KernelText.text(folder.resolve(SERIAL)).or(KernelText.text(folder.resolve("device/" + SERIAL))),
-                SysfsNumaNode.of(roots, folder),
+                KernelText.text(directory.resolve("device/model")),
+                KernelText.text(directory.resolve(SERIAL)).or(KernelText.text(directory.resolve("device/" + SERIAL))),
+                SysfsNumaNode.of(roots, directory),
                 blockBytes("logical_block_size"),
                 blockBytes("physical_block_size"),
                 SysfsChoice.of(queue.resolve("scheduler")),
@@ -71,7 +71,7 @@ final class SysfsBlockDevice {
     }
 
     private Reading<Long> sizeBytes() {
-        final Path file = folder.resolve("size");
+        final Path file = directory.resolve("size");
         return KernelText.number(file)
                 .flatMap(sectors -> sectors < 0 || sectors > Long.MAX_VALUE / SECTOR_BYTES
                         ? Reading.unavailable(file + ": " + sectors + " is no size")
@@ -87,13 +87,13 @@ final class SysfsBlockDevice {
 
     // Checks devices/virtual/block only, because multipath NVMe drives are under devices/virtual too.
     private boolean isVirtual() {
-        return realFolder()
+        return realDirectory()
                 .map(path -> path.startsWith(realSysRoot().resolve("devices/virtual/block")))
                 .orElse(false);
     }
 
-    private Reading<Path> realFolder() {
-        return ReadingSource.readingOf(folder::toRealPath);
+    private Reading<Path> realDirectory() {
+        return ReadingSource.readingOf(directory::toRealPath);
     }
 
     private Path realSysRoot() {

@@ -19,7 +19,7 @@ public final class TimedRead {
     /** A size and alignment that every file system accepts for direct reads. */
     private static final int BLOCK_BYTES = 64 << 10;
 
-    private static final List<Errno> OF_THE_DISK = List.of(
+    private static final List<Errno> DISK_ERRORS = List.of(
             Errno.EIO,
             Errno.ENXIO,
             Errno.ENODATA,
@@ -55,6 +55,6 @@ public final class TimedRead {
      */
     public static boolean isIoError(final IOException failure) {
         return failure instanceof SystemCallException call
-                && OF_THE_DISK.stream().anyMatch(call::is);
+                && DISK_ERRORS.stream().anyMatch(call::is);
     }
 }

@@ -27,7 +27,7 @@ public final class TuningProbe {
 
     /** Returns a CPU's frequency governor, such as {@code powersave}. Most virtual machines have none. */
     public Reading<String> governor(final int cpu) {
-        return KernelText.text(folderOf(cpu).resolve("cpufreq/scaling_governor"));
+        return KernelText.text(directoryOf(cpu).resolve("cpufreq/scaling_governor"));
     }
 
     /**
@@ -35,14 +35,14 @@ public final class TuningProbe {
      * limit.
      */
     public Reading<List<IdleState>> idleStates(final int cpu) {
-        final Path folder = folderOf(cpu).resolve("cpuidle");
-        if (!Files.isDirectory(folder)) {
-            return Reading.unavailable(folder + ": no such file or directory");
+        final Path directory = directoryOf(cpu).resolve("cpuidle");
+        if (!Files.isDirectory(directory)) {
+            return Reading.unavailable(directory + ": no such file or directory");
         }
         final long limitUs = Math.min(machineLatencyLimitUs(), latencyLimitUs(cpu));
         final List<IdleState> states = new ArrayList<>();
-        for (int index = 0; Files.isDirectory(folder.resolve("state" + index)); index++) {
-            final Path state = folder.resolve("state" + index);
+        for (int index = 0; Files.isDirectory(directory.resolve("state" + index)); index++) {
+            final Path state = directory.resolve("state" + index);
             final Reading<Long> latency = KernelText.number(state.resolve("latency"));
             if (latency instanceof Reading.Unavailable<Long>(String reason)) {
                 return Reading.unavailable(reason);
@@ -57,7 +57,7 @@ public final class TuningProbe {
 
     /** Returns the logical CPUs that share a core with this one, including itself. */
     public Reading<CpuSet> siblings(final int cpu) {
-        return CpuProbe.cpuList(folderOf(cpu).resolve("topology/thread_siblings_list"));
+        return CpuProbe.cpuList(directoryOf(cpu).resolve("topology/thread_siblings_list"));
     }
 
     /** Reads a numeric sysctl, such as {@code vm.max_map_count}. */
@@ -80,7 +80,7 @@ public final class TuningProbe {
 
     // "n/a" means that no latency is allowed, and 0 means no limit.
     private long latencyLimitUs(final int cpu) {
-        final Path file = folderOf(cpu).resolve("power/pm_qos_resume_latency_us");
+        final Path file = directoryOf(cpu).resolve("power/pm_qos_resume_latency_us");
         if (KernelText.text(file).orElse("").equals("n/a")) {
             return 0;
         }
@@ -100,7 +100,7 @@ public final class TuningProbe {
         }
     }
 
-    private Path folderOf(final int cpu) {
+    private Path directoryOf(final int cpu) {
         return roots.sys().resolve("devices/system/cpu/cpu" + cpu);
     }
 }

@@ -28,7 +28,7 @@ final class BlockDeviceFixtureTest {
     private BlockDeviceProbe probe = new BlockDeviceProbe(KernelRoots.live(), 1);
 
     @BeforeEach
-    void plantTree() throws IOException {
+    void createTree() throws IOException {
         tree = new SysfsTree(directory);
         probe = new BlockDeviceProbe(tree.roots(), TimeUnit.SECONDS.toNanos(30));
         Files.createDirectories(directory.resolve("dev"));
@@ -103,7 +103,7 @@ final class BlockDeviceFixtureTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithEachFile() throws IOException {
+    void shouldExplainEachInvalidSysfsValue() throws IOException {
         // given
         final String device = "devices/" + SATA;
         tree.blockDevice("sda", "8:0", SATA)
@@ -117,15 +117,15 @@ final class BlockDeviceFixtureTest {
         final BlockDeviceReport report = only(probe.list());
 
         // then
-        final Path folder = directory.resolve("sys/block/sda");
-        assertThat(report.sizeBytes()).isEqualTo(Reading.unavailable(folder + "/size: 'many' is no number"));
-        assertThat(report.readOnly()).isEqualTo(Reading.unavailable(folder + "/ro: '2' is neither 0 nor 1"));
+        final Path deviceDirectory = directory.resolve("sys/block/sda");
+        assertThat(report.sizeBytes()).isEqualTo(Reading.unavailable(deviceDirectory + "/size: 'many' is no number"));
+        assertThat(report.readOnly()).isEqualTo(Reading.unavailable(deviceDirectory + "/ro: '2' is neither 0 nor 1"));
         assertThat(report.logicalBlockBytes())
-                .isEqualTo(Reading.unavailable(folder + "/queue/logical_block_size: 0 is no block size"));
+                .isEqualTo(Reading.unavailable(deviceDirectory + "/queue/logical_block_size: 0 is no block size"));
         assertThat(report.physicalBlockBytes())
-                .isEqualTo(Reading.unavailable(folder + "/queue/physical_block_size: empty"));
+                .isEqualTo(Reading.unavailable(deviceDirectory + "/queue/physical_block_size: empty"));
         assertThat(report.scheduler())
-                .isEqualTo(Reading.unavailable(folder + "/queue/scheduler: 'a b' marks none as chosen"));
+                .isEqualTo(Reading.unavailable(deviceDirectory + "/queue/scheduler: 'a b' marks none as chosen"));
     }
 
     @Test
@@ -171,7 +171,7 @@ final class BlockDeviceFixtureTest {
     }
 
     @Test
-    void shouldNotHangOnANodeThatIsNoDevice() throws Exception {
+    void shouldNotHangIfDeviceNodeIsAFifo() throws Exception {
         // given
         Command.assumeInstalled("mkfifo");
         tree.blockDevice("sda", "8:0", SATA);
@@ -185,7 +185,7 @@ final class BlockDeviceFixtureTest {
     }
 
     @Test
-    void shouldSayThatSysfsIsMissing() {
+    void shouldReportMissingSysfs() {
         assertThat(probe.list())
                 .isEqualTo(Reading.unavailable(directory.resolve("sys/block") + ": no such file or directory"));
     }

@@ -28,7 +28,7 @@ final class BlockDeviceProbeTest {
     private Path directory;
 
     @Test
-    void shouldAgreeWithLsblkOfEachDevice() throws Exception {
+    void shouldAgreeWithLsblkForEachDevice() throws Exception {
         // given
         Command.assumeInstalled("lsblk");
         final List<BlockDeviceReport> reports = probe.list().toOptional().orElseThrow();
@@ -85,7 +85,7 @@ final class BlockDeviceProbeTest {
     }
 
     @Test
-    void shouldAnswerWithAReasonWhereADeviceRefusesToOpen() {
+    void shouldReportWhyADeviceCannotBeOpened() {
         final List<BlockDeviceReport> reports = probe.list().toOptional().orElseThrow();
 
         assertThat(reports).allSatisfy(report -> {

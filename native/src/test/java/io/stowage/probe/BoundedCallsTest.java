@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 final class BoundedCallsTest {
-    private static final long GENEROUS_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final long SHORT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long LONG_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long SHORT_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final BoundedCalls calls = new BoundedCalls();
 
     @Test
-    void shouldPassAnswersAndFailuresOn() {
-        assertThat(calls.call("disk", GENEROUS_NS, () -> 7)).isEqualTo(Reading.measured(7));
-        assertThat(calls.call("disk", GENEROUS_NS, () -> {
+    void shouldReturnResultsAndFailures() {
+        assertThat(calls.call("disk", LONG_TIMEOUT_NS, () -> 7)).isEqualTo(Reading.measured(7));
+        assertThat(calls.call("disk", LONG_TIMEOUT_NS, () -> {
                     throw new IOException("it is broken");
                 }))
                 .isEqualTo(Reading.unavailable("it is broken"));
-        assertThat(calls.call("disk", GENEROUS_NS, () -> {
+        assertThat(calls.call("disk", LONG_TIMEOUT_NS, () -> {
                     throw new IllegalStateException("a bug");
                 }))
                 .isEqualTo(
@@ -33,22 +33,22 @@ final class BoundedCallsTest {
     }
 
     @Test
-    void shouldNotWaitForWhatHangsNorAskItAgain() throws Exception {
+    void shouldTimeOutAndNotRepeatAHungCall() throws Exception {
         // given
         final CountDownLatch release = new CountDownLatch(1);
         final CountDownLatch ended = new CountDownLatch(1);
-        final AtomicInteger asked = new AtomicInteger();
+        final AtomicInteger callCount = new AtomicInteger();
         final ReadingSource<Integer> hanging = () -> {
-            asked.incrementAndGet();
+            callCount.incrementAndGet();
             awaitUninterruptibly(release);
             ended.countDown();
             return 1;
         };
 
         // when
-        final Reading<Integer> first = calls.call("disk", SHORT_NS, hanging);
-        final Reading<Integer> second = calls.call("disk", GENEROUS_NS, hanging);
-        final Reading<Integer> other = calls.call("other disk", GENEROUS_NS, () -> 2);
+        final Reading<Integer> first = calls.call("disk", SHORT_TIMEOUT_NS, hanging);
+        final Reading<Integer> second = calls.call("disk", LONG_TIMEOUT_NS, hanging);
+        final Reading<Integer> other = calls.call("other disk", LONG_TIMEOUT_NS, () -> 2);
 
         // then
         assertThat(first)
@@ -58,7 +58,7 @@ final class BoundedCallsTest {
                 .isEqualTo(Reading.unavailable(
                         "disk: still no answer to an earlier question; it is still at work or hangs"));
         assertThat(other).isEqualTo(Reading.measured(2));
-        assertThat(asked).hasValue(1);
+        assertThat(callCount).hasValue(1);
 
         // once the hung call returns, new calls are accepted
         release.countDown();
@@ -66,35 +66,35 @@ final class BoundedCallsTest {
         Reading<Integer> again = second;
         while (again.equals(second)) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-            again = calls.call("disk", GENEROUS_NS, () -> 3);
+            again = calls.call("disk", LONG_TIMEOUT_NS, () -> 3);
         }
         assertThat(again).isEqualTo(Reading.measured(3));
     }
 
     @Test
-    void shouldNotAskWhenNoTimeIsLeft() {
+    void shouldSkipCallWhenNoTimeIsLeft() {
         assertThat(calls.call("disk", 0, () -> 1))
                 .isEqualTo(Reading.unavailable("disk: not asked, the time of the whole probe was over; allow it more"));
     }
 
     @Test
-    void shouldEndWhenTheAskerIsInterrupted() throws Exception {
+    void shouldCancelWhenCallerIsInterrupted() throws Exception {
         // given
         final CountDownLatch release = new CountDownLatch(1);
         final CountDownLatch started = new CountDownLatch(1);
-        final FutureTask<Reading<Integer>> asker = new FutureTask<>(() -> calls.call("disk", GENEROUS_NS, () -> {
+        final FutureTask<Reading<Integer>> caller = new FutureTask<>(() -> calls.call("disk", LONG_TIMEOUT_NS, () -> {
             started.countDown();
             awaitUninterruptibly(release);
             return 1;
         }));
-        final Thread thread = Thread.ofPlatform().daemon().start(asker);
+        final Thread thread = Thread.ofPlatform().daemon().start(caller);
         assertThat(started.await(60, TimeUnit.SECONDS)).isTrue();
 
         // when
         thread.interrupt();
 
         // then
-        assertThat(asker.get(30, TimeUnit.SECONDS))
+        assertThat(caller.get(30, TimeUnit.SECONDS))
                 .isEqualTo(Reading.unavailable("disk: cancelled, the asking thread was interrupted"));
         release.countDown();
     }

@@ -61,7 +61,7 @@ final class ChildJvmTest {
     }
 
     @Test
-    void shouldStillSayWhatIsPortableOnAnotherSystem() throws Exception {
+    void shouldReportPortableValuesOnUnsupportedPlatform() throws Exception {
         // when
         final Map<String, String> found = probe(List.of(NATIVE_ACCESS, "-Dos.name=Mac OS X", "-Dos.arch=aarch64"));
 
@@ -84,7 +84,7 @@ final class ChildJvmTest {
     }
 
     @Test
-    void shouldSayThatNativeAccessIsForbidden() throws Exception {
+    void shouldReportForbiddenNativeAccess() throws Exception {
         // when
         final Map<String, String> found = probe(List.of("--illegal-native-access=deny"));
 
@@ -99,7 +99,7 @@ final class ChildJvmTest {
     }
 
     @Test
-    void shouldSayWhatAPlainUserMayNotDo() throws Exception {
+    void shouldReportPermissionErrorsForUnprivilegedUser() throws Exception {
         Command.assumeRoot();
         Command.assumeInstalled("setpriv");
         try (LoopDevice loop = LoopDevice.attach(directory.resolve("disk"), 8L << 20, 512)) {
@@ -131,8 +131,8 @@ final class ChildJvmTest {
         }
     }
 
-    private Map<String, String> probe(final List<String> options, final String... before) throws IOException {
-        final List<String> command = new ArrayList<>(List.of(before));
+    private Map<String, String> probe(final List<String> options, final String... commandPrefix) throws IOException {
+        final List<String> command = new ArrayList<>(List.of(commandPrefix));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
         command.addAll(List.of("-Xshare:auto", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));

@@ -55,7 +55,7 @@ record Command(int exitCode, String output) {
         for (final String program : programs) {
             final boolean found = Arrays.stream(
                             String.valueOf(System.getenv("PATH")).split(File.pathSeparator, -1))
-                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+                    .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
             assumeTrue(found, program + " is not installed: nothing to compare with");
         }
     }

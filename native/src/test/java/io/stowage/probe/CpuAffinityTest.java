@@ -30,9 +30,9 @@ final class CpuAffinityTest {
         for (final int cpu : cpus) {
             // when
             final CpuSet[] seen = inNewThread(() -> {
-                final CpuSet answered = CpuAffinity.pinTo(CpuSet.of(cpu)).orElse(CpuSet.of());
+                final CpuSet returned = CpuAffinity.pinTo(CpuSet.of(cpu)).orElse(CpuSet.of());
                 final int current = CpuAffinity.currentCpu().orElse(-1);
-                return new CpuSet[] {answered, allowedByStatus(), CpuSet.of(current)};
+                return new CpuSet[] {returned, allowedByStatus(), CpuSet.of(current)};
             });
 
             // then
@@ -60,7 +60,7 @@ final class CpuAffinityTest {
     }
 
     @Test
-    void shouldSayThatNoneOfTheCpusIsThere() throws Exception {
+    void shouldRefuseToPinToUnavailableCpus() throws Exception {
         // given
         final CpuSet before = allowedByStatus();
 

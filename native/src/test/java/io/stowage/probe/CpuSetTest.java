@@ -21,7 +21,7 @@ final class CpuSetTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "3-1", "1,,2", "-1", "0-8192", "1-", "0-3:1/2", "99999999999"})
-    void shouldRefuseOtherText(final String list) {
+    void shouldRejectMalformedLists(final String list) {
         assertThatThrownBy(() -> CpuSet.parse(list))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("'" + list + "' is no list of CPUs; write numbers from 0 to 8191 and ranges, as in 0-3,8");

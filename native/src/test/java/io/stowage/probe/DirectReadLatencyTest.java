@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 final class DirectReadLatencyTest {
-    private static final long GENEROUS_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LONG_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     @TempDir
     private Path directory;
@@ -63,7 +63,7 @@ final class DirectReadLatencyTest {
     }
 
     @Test
-    void shouldSumUpItsReads() {
+    void shouldReportConsistentLatencyStatistics() {
         // when
         final LatencyReport report =
                 context(directory).readLimit(500).conclude().run().toOptional().orElseThrow();
@@ -109,13 +109,13 @@ final class DirectReadLatencyTest {
     void shouldFallBackWhereTheKernelRefusesToOpenDirectly() throws Exception {
         // given: ramfs has no direct I/O. It reports no free space either, which the probe would refuse first, so test
         // DirectFile alone
-        final Path place = directory.resolve("place");
-        try (ScratchMount ram = ScratchMount.of("ramfs", "mode=700", place)) {
+        final Path mountDirectory = directory.resolve("place");
+        try (ScratchMount ram = ScratchMount.of("ramfs", "mode=700", mountDirectory)) {
             try (DirectFile file = DirectFile.create(ram.mountPoint())) {
                 // when / then
                 assertThat(file.mode()).isInstanceOf(ReadMode.Buffered.class);
                 assertThat(((ReadMode.Buffered) file.mode()).reason())
-                        .startsWith("O_DIRECT refused: open " + place + "/.stowage-probe-")
+                        .startsWith("O_DIRECT refused: open " + mountDirectory + "/.stowage-probe-")
                         .endsWith(": invalid argument (EINVAL)");
                 assertThat(namesIn(ram.mountPoint())).isEmpty();
             }
@@ -123,7 +123,7 @@ final class DirectReadLatencyTest {
     }
 
     @Test
-    void shouldEndAtItsTimeWithWhatItHas() {
+    void shouldReturnPartialResultAtTimeLimit() {
         // when: retry with longer limits, because a busy disk may time out before the test file is written
         Reading<LatencyReport> reading;
         long limitNs = TimeUnit.SECONDS.toNanos(1);
@@ -134,7 +134,7 @@ final class DirectReadLatencyTest {
                     .conclude()
                     .run();
             limitNs *= 2;
-        } while (reading.whyUnavailable().orElse("").contains("before the first read") && limitNs < GENEROUS_NS);
+        } while (reading.whyUnavailable().orElse("").contains("before the first read") && limitNs < LONG_TIMEOUT_NS);
         final LatencyReport report = reading.toOptional().orElseThrow();
 
         // then
@@ -143,7 +143,7 @@ final class DirectReadLatencyTest {
     }
 
     @Test
-    void shouldSayThatTheTimeWasOverBeforeTheFirstRead() throws IOException {
+    void shouldReportTimeoutBeforeFirstRead() throws IOException {
         assertThat(context(directory).durationLimitNs(1).conclude().run())
                 .isEqualTo(Reading.unavailable(directory + ": the time was over while it wrote, before the first read;"
                         + " allow more than 1 ns or lower fileBytes"));
@@ -153,13 +153,13 @@ final class DirectReadLatencyTest {
     @Test
     void shouldEndWhenCancelledBetweenTwoReads() {
         // given: cancellation is checked once before the write, and once before each read
-        final AtomicInteger questions = new AtomicInteger();
+        final AtomicInteger cancellationChecks = new AtomicInteger();
 
         // when
         final LatencyReport report = context(directory)
                 .readLimit(DirectReadLatency.Context.READ_LIMIT_MAX)
                 .conclude()
-                .run(() -> questions.incrementAndGet() > 51)
+                .run(() -> cancellationChecks.incrementAndGet() > 51)
                 .toOptional()
                 .orElseThrow();
 
@@ -169,7 +169,7 @@ final class DirectReadLatencyTest {
     }
 
     @Test
-    void shouldSayThatItWasCancelledBeforeTheFirstRead() throws IOException {
+    void shouldReportCancellationBeforeFirstRead() throws IOException {
         assertThat(context(directory).conclude().run(() -> true))
                 .isEqualTo(Reading.unavailable(directory + ": cancelled before the first read"));
         assertThat(namesIn(directory)).isEmpty();
@@ -226,12 +226,12 @@ final class DirectReadLatencyTest {
 
             // once the disk is unfrozen, the hung run ends and the probe works again
             Reading<LatencyReport> again = probe.run();
-            final long deadlineNs = System.nanoTime() + GENEROUS_NS;
-            while (isStillAtWork(again) && System.nanoTime() < deadlineNs) {
+            final long deadlineNs = System.nanoTime() + LONG_TIMEOUT_NS;
+            while (isStillRunning(again) && System.nanoTime() < deadlineNs) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
                 again = probe.run();
             }
-            assertThat(isStillAtWork(again)).as("%s", again).isFalse();
+            assertThat(isStillRunning(again)).as("%s", again).isFalse();
             assertThat(namesIn(disk.mountPoint())).isEqualTo("lost+found");
         }
     }
@@ -239,13 +239,13 @@ final class DirectReadLatencyTest {
     /**
      * Returns whether a run is still in progress. Such a run holds a file open, so the file system cannot be unmounted.
      */
-    private static boolean isStillAtWork(final Reading<LatencyReport> reading) {
+    private static boolean isStillRunning(final Reading<LatencyReport> reading) {
         final String why = reading.whyUnavailable().orElse("");
         return why.contains("an earlier question") || why.contains("no answer within");
     }
 
     @Test
-    void shouldSayThatADirectoryIsReadOnly() throws Exception {
+    void shouldReportReadOnlyDirectory() throws Exception {
         try (ScratchMount readOnly = ScratchMount.of("tmpfs", "ro,size=64m", directory.resolve("place"))) {
             assertThat(context(readOnly.mountPoint())
                             .conclude()
@@ -267,7 +267,7 @@ final class DirectReadLatencyTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithADirectory() throws IOException {
+    void shouldReportMissingOrInvalidDirectory() throws IOException {
         final Path missing = directory.resolve("missing");
         final Path file = Files.createFile(directory.resolve("file"));
 
@@ -280,7 +280,7 @@ final class DirectReadLatencyTest {
     }
 
     @Test
-    void shouldRefuseWhatIsOutOfBounds() {
+    void shouldRejectInvalidSettings() {
         assertThatThrownBy(() -> new DirectReadLatency.Context().conclude())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("no directory to measure; set one");
@@ -308,11 +308,11 @@ final class DirectReadLatencyTest {
                 .directory(directory)
                 .fileBytes(1L << 20)
                 .readLimit(50)
-                .durationLimitNs(GENEROUS_NS);
+                .durationLimitNs(LONG_TIMEOUT_NS);
     }
 
-    private static String namesIn(final Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static String namesIn(final Path parent) throws IOException {
+        try (Stream<Path> files = Files.list(parent)) {
             return String.join(
                     " ",
                     files.map(file -> file.getFileName().toString()).sorted().toList());

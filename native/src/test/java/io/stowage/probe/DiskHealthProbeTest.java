@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Timeout(120)
 final class DiskHealthProbeTest {
-    private static final long GENEROUS_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LONG_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     @TempDir
     private Path directory;
@@ -59,7 +59,7 @@ final class DiskHealthProbeTest {
     }
 
     @Test
-    void shouldNotTakeASpareThatIsNotReportedForOneThatIsUsedUp() throws IOException {
+    void shouldNotTreatUnreportedSpareAsExhausted() throws IOException {
         final DiskHealthReport report = reportOf("nvme0n1", new RecordedDrives("watched"));
 
         assertThat(report.sparePercent()).isEqualTo(Reading.unavailable("nvme0n1 does not report its spare"));
@@ -68,7 +68,7 @@ final class DiskHealthProbeTest {
     }
 
     @Test
-    void shouldNotCallAHotDriveFailing() throws IOException {
+    void shouldNotReportHotDriveAsFailing() throws IOException {
         final DiskHealthReport report = reportOf("nvme2n1", new RecordedDrives("watched"));
 
         assertThat(report.warnings()).containsExactly("temperature out of range");
@@ -76,7 +76,7 @@ final class DiskHealthProbeTest {
     }
 
     @Test
-    void shouldReadASoundAtaDisk() throws IOException {
+    void shouldReadAHealthyAtaDisk() throws IOException {
         assertThat(reportOf("sda", new RecordedDrives("watched")))
                 .isEqualTo(new DiskHealthReport(
                         "sda",
@@ -115,7 +115,7 @@ final class DiskHealthProbeTest {
     }
 
     @Test
-    void shouldGiveNoSpareWhereTheMakerDoesNotCountInPercent() throws IOException {
+    void shouldOmitSpareThatIsNotAPercentage() throws IOException {
         final RecordedDrives drives = new RecordedDrives("watched").with("sda", AtaCommand.SMART_DATA, 41, 200);
 
         assertThat(reportOf("sda", drives).sparePercent())
@@ -123,12 +123,12 @@ final class DiskHealthProbeTest {
     }
 
     @Test
-    void shouldSayWhyAnAtaDiskHasNoValues() throws IOException {
-        assertThat(whyNot("sda", new RecordedDrives("watched").with("sda", AtaCommand.IDENTIFY, 170, 0)))
+    void shouldExplainMissingAtaSmartValues() throws IOException {
+        assertThat(unavailableReason("sda", new RecordedDrives("watched").with("sda", AtaCommand.IDENTIFY, 170, 0)))
                 .startsWith("sda has SMART switched off; switch it on: smartctl --smart=on ");
-        assertThat(whyNot("sda", new RecordedDrives("watched").with("sda", AtaCommand.IDENTIFY, 164, 0)))
+        assertThat(unavailableReason("sda", new RecordedDrives("watched").with("sda", AtaCommand.IDENTIFY, 164, 0)))
                 .isEqualTo("sda has no SMART");
-        assertThat(whyNot(
+        assertThat(unavailableReason(
                         "sda",
                         new RecordedDrives("watched")
                                 .with("sda", AtaCommand.SMART_DATA, "0100050300")
@@ -147,7 +147,7 @@ final class DiskHealthProbeTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SMART_DATA", "SMART_THRESHOLDS", "SMART_STATUS"})
-    void shouldUseWhatAnAtaDiskAnswersIfItRefusesOneCommand(final AtaCommand refused) throws IOException {
+    void shouldUseOtherResponsesIfOneAtaCommandFails(final AtaCommand refused) throws IOException {
         final DiskHealthReport report = reportOf("sda", new RecordedDrives("worn").without("sda", refused));
 
         assertThat(report.failing()).isTrue();
@@ -159,7 +159,7 @@ final class DiskHealthProbeTest {
 
     @ParameterizedTest
     @CsvSource({"100, 100, 0, false", "99, 100, 0, true", "100, 60, 0, true", "100, 100, 1, true"})
-    void shouldTellAWornNvmeDriveFromAFailingOne(final int wear, final int spare, final int errors, final boolean fails)
+    void shouldDistinguishWornFromFailingNvmeDrive(final int wear, final int spare, final int errors, final boolean fails)
             throws IOException {
         final RecordedDrives drives = new RecordedDrives("watched")
                 .withLog("nvme0n1", 0, DiskHealthReport.RELIABILITY_DEGRADED)
@@ -174,26 +174,26 @@ final class DiskHealthProbeTest {
     void shouldNotWakeADiskThatSleeps() throws IOException {
         final RecordedDrives drives = new RecordedDrives("asleep");
 
-        assertThat(whyNot("sda", drives)).isEqualTo("sda sleeps, and is not woken for its SMART values");
+        assertThat(unavailableReason("sda", drives)).isEqualTo("sda sleeps, and is not woken for its SMART values");
         assertThat(drives.sent).containsExactly("sda CHECK_POWER_MODE");
 
         sysfs().file("block/sda/device/power/runtime_status", "suspended");
-        assertThat(whyNot("sda", drives)).startsWith("sda sleeps");
+        assertThat(unavailableReason("sda", drives)).startsWith("sda sleeps");
         assertThat(drives.sent).hasSize(1);
     }
 
     @Test
-    void shouldSendNothingToADiskOfAnotherKindOrOneThatIsGone() throws IOException {
+    void shouldSendNothingToUnsupportedOrMissingDisk() throws IOException {
         final RecordedDrives drives = new RecordedDrives("watched");
 
-        assertThat(whyNot("sdc", drives)).startsWith("sdc is neither an NVMe nor an ATA disk");
-        assertThat(whyNot("sdz", drives)).startsWith("sdz is gone");
+        assertThat(unavailableReason("sdc", drives)).startsWith("sdc is neither an NVMe nor an ATA disk");
+        assertThat(unavailableReason("sdz", drives)).startsWith("sdz is gone");
         assertThat(drives.sent).isEmpty();
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void shouldSayThatADiskVanishedBetweenTwoCommands() throws IOException {
+    void shouldReportDiskRemovedBetweenCommands() throws IOException {
         final RecordedDrives drives = new RecordedDrives("watched") {
             @Override
             byte[] send(final NvmeCommand command, final Path device) throws IOException {
@@ -201,55 +201,55 @@ final class DiskHealthProbeTest {
             }
         };
 
-        assertThat(whyNot("nvme0n1", drives)).contains("/dev/nvme0n1: no such file or directory");
+        assertThat(unavailableReason("nvme0n1", drives)).contains("/dev/nvme0n1: no such file or directory");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void shouldSayThatTheKernelDoesNotKnowTheCall() throws IOException {
+    void shouldReportUnsupportedIoctl() throws IOException {
         final Path nodes = Files.createDirectories(sysfs().roots().dev());
         Files.createFile(nodes.resolve("nvme0n1"));
         Files.createFile(nodes.resolve("sda"));
 
-        assertThat(whyNot("nvme0n1", new DriveCommands())).contains("ioctl NVMe IDENTIFY", "ENOTTY");
-        assertThat(whyNot("sda", new DriveCommands())).contains("ioctl ATA CHECK_POWER_MODE", "ENOTTY");
+        assertThat(unavailableReason("nvme0n1", new DriveCommands())).contains("ioctl NVMe IDENTIFY", "ENOTTY");
+        assertThat(unavailableReason("sda", new DriveCommands())).contains("ioctl ATA CHECK_POWER_MODE", "ENOTTY");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void shouldSayThatThereIsNoSysfs() {
+    void shouldReportMissingSysfs() {
         final Path nothing = directory.resolve("nothing");
         final DiskHealthProbe probe =
-                new DiskHealthProbe(new KernelRoots(Path.of("/proc"), nothing, nothing), GENEROUS_NS);
+                new DiskHealthProbe(new KernelRoots(Path.of("/proc"), nothing, nothing), LONG_TIMEOUT_NS);
 
         assertThat(probe.of("sda").report()).isEqualTo(Reading.unavailable("sda: no sysfs is mounted on " + nothing));
         assertThat(probe.behind(directory).whyUnavailable()).isPresent();
     }
 
     @Test
-    void shouldNotWaitForADriveThatHangsNorAskItAgain() throws Exception {
+    void shouldTimeOutAndNotQueryAHungDriveAgain() throws Exception {
         // given
-        final Semaphore answer = new Semaphore(0);
+        final Semaphore responsePermits = new Semaphore(0);
         final RecordedDrives drives = new RecordedDrives("watched") {
             @Override
             byte[] send(final NvmeCommand command, final Path device) throws IOException {
                 if (device.endsWith("nvme0n1")) {
-                    answer.acquireUninterruptibly();
+                    responsePermits.acquireUninterruptibly();
                 }
                 return super.send(command, device);
             }
         };
-        final DiskHealthProbe probe = new DiskHealthProbe(sysfs().roots(), GENEROUS_NS, drives);
+        final DiskHealthProbe probe = new DiskHealthProbe(sysfs().roots(), LONG_TIMEOUT_NS, drives);
 
         // when / then
         assertThat(probe.of(List.of("nvme0n1"), 1_000_000).getFirst().report().whyUnavailable())
                 .contains("SMART of nvme0n1: no answer within 1 ms; the device or server behind it may hang");
-        final List<DiskHealth> both = probe.of(List.of("nvme0n1", "nvme1n1"), GENEROUS_NS);
+        final List<DiskHealth> both = probe.of(List.of("nvme0n1", "nvme1n1"), LONG_TIMEOUT_NS);
         assertThat(both.get(0).report().whyUnavailable().orElseThrow()).contains("still no answer");
         assertThat(both.get(1).report()).isInstanceOf(Reading.Measured.class);
 
         // once the drive responds, it is queried again
-        answer.release(Integer.MAX_VALUE);
+        responsePermits.release(Integer.MAX_VALUE);
         Waiting.until(disk -> disk.report() instanceof Reading.Measured, () -> probe.of("nvme0n1"));
         assertThat(drives.sent).filteredOn("nvme0n1 IDENTIFY"::equals).hasSize(2);
     }
@@ -264,12 +264,12 @@ final class DiskHealthProbeTest {
         return reading.toOptional().orElseThrow(() -> new AssertionError(reading));
     }
 
-    private String whyNot(final String name, final DriveCommands drives) {
+    private String unavailableReason(final String name, final DriveCommands drives) {
         return read(name, drives).whyUnavailable().orElseThrow();
     }
 
     private Reading<DiskHealthReport> read(final String name, final DriveCommands drives) {
-        return new DiskHealthProbe(sysfs().roots(), GENEROUS_NS, drives)
+        return new DiskHealthProbe(sysfs().roots(), LONG_TIMEOUT_NS, drives)
                 .of(name)
                 .report();
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 final class DiskSpeedProbeTest {
-    private static final long GENEROUS_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long LONG_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long FILE_BYTES = 2L << 20;
     private static final int SECTOR_BYTES = 512;
 
@@ -39,7 +39,7 @@ final class DiskSpeedProbeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {DiskSpeedReport.IO_URING, DiskSpeedReport.PREAD})
-    void shouldMoveWhatTheKernelCountsAtTheDevice(final String engine) throws Exception {
+    void shouldMatchKernelIoCounters(final String engine) throws Exception {
         try (LoopDevice loop = disk();
                 ScratchMount mount = ScratchMount.ofDevice(loop.node(), directory.resolve("place"))) {
             // given
@@ -47,7 +47,7 @@ final class DiskSpeedProbeTest {
             final long writtenBefore = bytesAt(loop, 6);
 
             // when
-            final DiskSpeedReport report = measured(probe(engine, GENEROUS_NS), mount.mountPoint());
+            final DiskSpeedReport report = measured(probe(engine, LONG_TIMEOUT_NS), mount.mountPoint());
 
             // then
             assertThat(report.engine()).isEqualTo(engine);
@@ -68,7 +68,7 @@ final class DiskSpeedProbeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {DiskSpeedReport.IO_URING, DiskSpeedReport.PREAD})
-    void shouldEndAtItsTimeAndReadOnlyWhatItWrote(final String engine) throws IOException {
+    void shouldStopAtTimeLimitAndReadOnlyWrittenData(final String engine) throws IOException {
         final DiskSpeedReport report = measured(probe(engine, 0), directory);
 
         assertThat(report.fileBytes()).isEqualTo(1L << 20);
@@ -77,7 +77,7 @@ final class DiskSpeedProbeTest {
 
     /** A file that is linked even briefly would be left behind if the process were killed at that moment. */
     @Test
-    void shouldNeverGiveItsFileAName() throws Exception {
+    void shouldUseAnAnonymousTestFile() throws Exception {
         try (ScratchMount memory = ScratchMount.of("tmpfs", "size=16m", directory.resolve("place"));
                 WatchService names = directory.getFileSystem().newWatchService()) {
             memory.mountPoint().register(names, StandardWatchEventKinds.ENTRY_CREATE);
@@ -111,8 +111,8 @@ final class DiskSpeedProbeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {DiskSpeedReport.IO_URING, DiskSpeedReport.PREAD})
-    void shouldSayThatTheDiskFails(final String engine) throws Exception {
-        final DiskSpeedProbe probe = probe(engine, GENEROUS_NS);
+    void shouldReportIoErrors(final String engine) throws Exception {
+        final DiskSpeedProbe probe = probe(engine, LONG_TIMEOUT_NS);
         try (LoopDevice loop = disk();
                 ScratchMount mount = ScratchMount.ofDevice(loop.node(), directory.resolve("place"))) {
             // given: the file system's metadata is cached, and the disk shrinks to zero bytes
@@ -135,21 +135,21 @@ final class DiskSpeedProbeTest {
         final DiskSpeedProbe probe = new DiskSpeedProbe(FILE_BYTES, 1_000_000, 1_000_000);
         try (LoopDevice loop = disk();
                 ScratchMount mount = ScratchMount.ofDevice(loop.node(), directory.resolve("place"))) {
-            final Path place = mount.mountPoint();
-            Command.outputOf("fsfreeze", "--freeze", place.toString());
+            final Path target = mount.mountPoint();
+            Command.outputOf("fsfreeze", "--freeze", target.toString());
             try {
-                assertThat(probe.measure(place).whyUnavailable().orElseThrow()).contains("no answer within 12 ms");
-                assertThat(probe.measure(place).whyUnavailable().orElseThrow()).contains("still no answer");
+                assertThat(probe.measure(target).whyUnavailable().orElseThrow()).contains("no answer within 12 ms");
+                assertThat(probe.measure(target).whyUnavailable().orElseThrow()).contains("still no answer");
                 Waiting.until(count -> count == 1, DiskSpeedProbeTest::measuringThreadCount);
             } finally {
-                Command.outputOf("fsfreeze", "--unfreeze", place.toString());
+                Command.outputOf("fsfreeze", "--unfreeze", target.toString());
                 Waiting.until(count -> count == 0, DiskSpeedProbeTest::measuringThreadCount);
             }
         }
     }
 
     @Test
-    void shouldTellEachCompletionOfARingByItsTag() throws IOException {
+    void shouldIdentifyIoUringCompletionsByTag() throws IOException {
         assumeIoUring();
         final Path path = Files.write(directory.resolve("file"), new byte[] {10, 11, 12, 13});
         try (Arena arena = Arena.ofConfined();
@@ -188,10 +188,10 @@ final class DiskSpeedProbeTest {
     private static DiskSpeedProbe probe(final String engine, final long workloadLimitNs) throws IOException {
         if (engine.equals(DiskSpeedReport.PREAD)) {
             // Every kernel refuses a ring with zero entries, which forces the fallback to pread.
-            return new DiskSpeedProbe(FILE_BYTES, workloadLimitNs, GENEROUS_NS, () -> IoUring.open(0));
+            return new DiskSpeedProbe(FILE_BYTES, workloadLimitNs, LONG_TIMEOUT_NS, () -> IoUring.open(0));
         }
         assumeIoUring();
-        return new DiskSpeedProbe(FILE_BYTES, workloadLimitNs, GENEROUS_NS);
+        return new DiskSpeedProbe(FILE_BYTES, workloadLimitNs, LONG_TIMEOUT_NS);
     }
 
     /** Skips the test if the kernel forbids or lacks io_uring. Any other failure is a bug and is rethrown. */
@@ -204,8 +204,8 @@ final class DiskSpeedProbeTest {
         }
     }
 
-    private static DiskSpeedReport measured(final DiskSpeedProbe probe, final Path place) {
-        final Reading<DiskSpeedReport> reading = probe.measure(place);
+    private static DiskSpeedReport measured(final DiskSpeedProbe probe, final Path target) {
+        final Reading<DiskSpeedReport> reading = probe.measure(target);
         return reading.toOptional().orElseThrow(() -> new AssertionError(reading));
     }
 

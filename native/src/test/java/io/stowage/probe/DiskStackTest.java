@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 final class DiskStackTest {
-    private static final long GENEROUS_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LONG_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     @TempDir
     private Path directory;
@@ -36,7 +36,7 @@ final class DiskStackTest {
     }
 
     @Test
-    void shouldStillNameAMemberThatWasPulled() throws IOException {
+    void shouldStillListRemovedRaidMember() throws IOException {
         final SysfsTree tree = raid().link("devices/virtual/block/md0/slaves/sdb1", "devices/pci/sdb/sdb1")
                 .link("devices/virtual/block/md0/slaves/nvme3n1p2", "devices/pci/nvme3n1/nvme3n1p2")
                 .link("devices/virtual/block/md0/slaves/nvme4n1", "devices/pci/nvme4n1");
@@ -46,7 +46,7 @@ final class DiskStackTest {
     }
 
     @Test
-    void shouldTakeOnePathThatWorksToADiskWithSeveral() throws IOException {
+    void shouldChooseOneWorkingPathOfMultipathDisk() throws IOException {
         final SysfsTree tree = new SysfsTree(directory)
                 .blockDevice("dm-1", "253:1", "virtual/block/dm-1")
                 .file("devices/virtual/block/dm-1/dm/uuid", "mpath-35000c500a1b2c3d4")
@@ -59,7 +59,7 @@ final class DiskStackTest {
     }
 
     @Test
-    void shouldCountAnNvmeDriveWithSeveralPathsOnceAndAsReal() throws IOException {
+    void shouldCountMultipathNvmeAsOnePhysicalDisk() throws IOException {
         final SysfsTree tree = new SysfsTree(directory)
                 .blockDevice("nvme2n1", "259:4", "virtual/nvme-subsystem/nvme-subsys2/nvme2n1")
                 .file("devices/pci/nvme2/nvme2c2n1/hidden", "1")
@@ -77,7 +77,7 @@ final class DiskStackTest {
     }
 
     @Test
-    void shouldSayThatAFileSystemHasNoDisk() {
+    void shouldReportFileSystemWithoutDisk() {
         assertThatThrownBy(() -> new DiskStack(raid().roots()).behind(fileSystem("nfs4", "0:52")))
                 .hasMessage("/mnt: the kernel names no disk behind nfs4 (source)");
     }
@@ -96,7 +96,7 @@ final class DiskStackTest {
             try {
                 assumeTrue(Files.exists(partition), "no nodes appear in this /dev");
                 final String disk = Command.outputOf("lsblk", "-ndo", "PKNAME", partition.toString());
-                final DiskHealthProbe probe = new DiskHealthProbe(KernelRoots.live(), GENEROUS_NS);
+                final DiskHealthProbe probe = new DiskHealthProbe(KernelRoots.live(), LONG_TIMEOUT_NS);
                 try (ScratchMount mount =
                         ScratchMount.ofDevice(new LoopDevice(partition).format().node(), directory.resolve("place"))) {
                     // when / then

@@ -17,61 +17,61 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
 final class EchoResponderTest {
-    private static final String QUESTION = "53545745" + "01" + "01" + "0000" + "0000000000000007" + "00000000000003e8";
-    private static final String ANSWER = "53545745" + "01" + "02" + "0000" + "0000000000000007" + "00000000000003e8";
+    private static final String REQUEST = "53545745" + "01" + "01" + "0000" + "0000000000000007" + "00000000000003e8";
+    private static final String REPLY = "53545745" + "01" + "02" + "0000" + "0000000000000007" + "00000000000003e8";
 
     private final InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private final EchoResponder responder = EchoResponder.listen(loopback);
-    private final DatagramChannel asker = EchoChannel.open(loopback);
+    private final DatagramChannel client = EchoChannel.open(loopback);
 
     EchoResponderTest() throws IOException {}
 
     @AfterEach
     void close() throws IOException {
-        asker.close();
+        client.close();
         responder.close();
     }
 
     @Test
-    void shouldSendAQuestionBackAsAnAnswer() throws Exception {
-        ask(QUESTION);
+    void shouldEchoRequestAsReply() throws Exception {
+        send(REQUEST);
 
-        assertThat(nextAnswer()).isEqualTo(ANSWER);
+        assertThat(nextReply()).isEqualTo(REPLY);
         assertThat(responder.poll()).isZero();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "an answer,         " + ANSWER,
-        "too long,          " + QUESTION + "00",
-        "much too long,     " + QUESTION + QUESTION,
+        "an answer,         " + REPLY,
+        "too long,          " + REQUEST + "00",
+        "much too long,     " + REQUEST + REQUEST,
         "too short,         " + "5354574501010000000000000000000700000000000003",
         "empty,             ''",
         "another magic,     " + "5354574401010000000000000000000700000000000003e8",
         "another version,   " + "5354574502010000000000000000000700000000000003e8",
         "an unknown kind,   " + "5354574501030000000000000000000700000000000003e8",
     })
-    void shouldIgnore(final String what, final String packet) throws Exception {
+    void shouldIgnoreInvalidPackets(final String what, final String packet) throws Exception {
         // given
-        ask(packet);
-        ask(QUESTION.replace("07", "08"));
+        send(packet);
+        send(REQUEST.replace("07", "08"));
 
         // when
-        final String first = nextAnswer();
+        final String first = nextReply();
 
         // then
-        assertThat(first).as(what).isEqualTo(ANSWER.replace("07", "08"));
+        assertThat(first).as(what).isEqualTo(REPLY.replace("07", "08"));
     }
 
-    private void ask(final String packet) throws Exception {
-        asker.send(ByteBuffer.wrap(HexFormat.of().parseHex(packet)), responder.address());
+    private void send(final String packet) throws Exception {
+        client.send(ByteBuffer.wrap(HexFormat.of().parseHex(packet)), responder.address());
         Waiting.until(count -> count == 1, responder::poll);
     }
 
-    private String nextAnswer() throws Exception {
-        final ByteBuffer answer = ByteBuffer.allocate(100);
-        assertThat(Waiting.until(Optional::isPresent, () -> Optional.ofNullable(asker.receive(answer))))
+    private String nextReply() throws Exception {
+        final ByteBuffer reply = ByteBuffer.allocate(100);
+        assertThat(Waiting.until(Optional::isPresent, () -> Optional.ofNullable(client.receive(reply))))
                 .contains(responder.address());
-        return HexFormat.of().formatHex(answer.array(), 0, answer.position());
+        return HexFormat.of().formatHex(reply.array(), 0, reply.position());
     }
 }

@@ -30,7 +30,7 @@ final class FileSystemProbeTest {
     private Path directory;
 
     @Test
-    void shouldAgreeWithStatOfEachFileSystem() throws Exception {
+    void shouldAgreeWithStatForEachFileSystem() throws Exception {
         // given
         Command.assumeInstalled("stat");
 
@@ -135,10 +135,10 @@ final class FileSystemProbeTest {
     @Test
     void shouldShowAReadOnlyDisk() throws Exception {
         // given
-        final Path place = directory.resolve("place");
+        final Path mountDirectory = directory.resolve("place");
         try (LoopDevice loop = LoopDevice.attach(directory.resolve("disk"), 32L << 20, 512)
                         .format();
-                ScratchMount disk = ScratchMount.ofDevice(loop.node(), place)) {
+                ScratchMount disk = ScratchMount.ofDevice(loop.node(), mountDirectory)) {
             Command.outputOf("mount", "-o", "remount,ro", disk.mountPoint().toString());
 
             // when / then
@@ -152,31 +152,31 @@ final class FileSystemProbeTest {
     @Test
     void shouldNotShowADiskThatAnotherMountHides() throws Exception {
         // given
-        final Path place = directory.resolve("place");
+        final Path mountDirectory = directory.resolve("place");
         try (LoopDevice loop = LoopDevice.attach(directory.resolve("disk"), 32L << 20, 512)
                         .format();
-                ScratchMount disk = ScratchMount.ofDevice(loop.node(), place);
-                ScratchMount lid = ScratchMount.of("tmpfs", "size=1m", disk.mountPoint())) {
+                ScratchMount disk = ScratchMount.ofDevice(loop.node(), mountDirectory);
+                ScratchMount overmount = ScratchMount.of("tmpfs", "size=1m", disk.mountPoint())) {
             // when / then
             assertThat(reportsOf(loop.node())).isEmpty();
-            assertThat(probe.of(lid.mountPoint()).map(FileSystemReport::type)).isEqualTo(Reading.measured("tmpfs"));
+            assertThat(probe.of(overmount.mountPoint()).map(FileSystemReport::type)).isEqualTo(Reading.measured("tmpfs"));
         }
     }
 
     @Test
-    void shouldSayThatProcfsIsMissing() {
+    void shouldReportMissingProcfs() {
         // given
-        final FileSystemProbe blind = new FileSystemProbe(
+        final FileSystemProbe withoutProcfs = new FileSystemProbe(
                 new KernelRoots(directory.resolve("proc"), directory.resolve("sys"), directory), LIMIT_NS);
 
         // when / then
-        assertThat(blind.mounted())
+        assertThat(withoutProcfs.mounted())
                 .isEqualTo(
                         Reading.unavailable(directory.resolve("proc/self/mountinfo") + ": no such file or directory"));
     }
 
     @Test
-    void shouldSayThatAMountPointIsGone() throws IOException {
+    void shouldReportMissingMountPoint() throws IOException {
         // given
         final Path proc = directory.resolve("proc");
         Files.createDirectories(proc.resolve("self"));

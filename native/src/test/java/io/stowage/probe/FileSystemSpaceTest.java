@@ -13,7 +13,7 @@ final class FileSystemSpaceTest {
     }
 
     @Test
-    void shouldNotWrapAroundAtWhatNetworkFileSystemsClaim() {
+    void shouldSaturateHugeSizesOfNetworkFileSystems() {
         assertThat(FileSystemSpace.of(new StatVfs(1L << 20, -1, 1L << 44, 1L << 43, -1, -1, false)))
                 .isEqualTo(new FileSystemSpace(
                         Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));

@@ -93,7 +93,7 @@ final class MemoryPagesTest {
     }
 
     @Test
-    void shouldSayWhyItRefuses() {
+    void shouldRejectHeapAndUnalignedMemory() {
         try (Arena arena = Arena.ofConfined()) {
             final MemorySegment unaligned = arena.allocate(LENGTH_BYTES, 4096).asSlice(1, 4096);
 

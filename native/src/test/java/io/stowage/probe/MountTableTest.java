@@ -48,15 +48,15 @@ final class MountTableTest {
     private final MountTable table = new MountTable(MOUNT_INFO, FILE_SYSTEMS);
 
     @Test
-    void shouldListRealFileSystemsOnceAtTheirMostUsefulPlace() {
+    void shouldListRealFileSystemsOnceAtPreferredMountPoint() {
         // when
-        final List<String> places = table.realFileSystems().stream()
+        final List<String> mountPoints = table.realFileSystems().stream()
                 .map(mounts ->
                         mounts.getFirst().source() + " at " + mounts.getFirst().mountPoint())
                 .toList();
 
         // then
-        assertThat(places)
+        assertThat(mountPoints)
                 .containsExactly(
                         "/dev/vda1 at /",
                         "/dev/sda1 at /mnt/disk one",
@@ -70,14 +70,14 @@ final class MountTableTest {
     }
 
     @Test
-    void shouldKeepTheOtherPlacesForWhenTheFirstIsHidden() {
+    void shouldKeepOtherMountPointsAsFallbacks() {
         assertThat(table.realFileSystems().get(1))
                 .extracting(MountEntry::mountPoint)
                 .containsExactly("/mnt/disk one", "/srv/chunks");
     }
 
     @Test
-    void shouldTellReadOnlyByMountAndByFileSystem() {
+    void shouldDetectReadOnlyMountsAndFileSystems() {
         assertThat(table.realFileSystems().stream().map(List::getFirst))
                 .filteredOn(MountEntry::readOnly)
                 .extracting(MountEntry::mountPoint)
@@ -113,7 +113,7 @@ final class MountTableTest {
         "cgroup2, PSEUDO",
         "brandnewfs, PSEUDO",
     })
-    void shouldTellTheKindOfEachType(final String type, final FileSystemKind expected) {
+    void shouldClassifyEachFileSystemType(final String type, final FileSystemKind expected) {
         final MountTable one = new MountTable("60 1 8:99 / /x rw - " + type + " source rw", FILE_SYSTEMS);
 
         assertThat(one.mountOf(OptionalLong.of(60), Path.of("/x")).map(one::kindOf))

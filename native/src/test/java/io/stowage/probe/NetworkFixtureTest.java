@@ -54,7 +54,7 @@ final class NetworkFixtureTest {
     }
 
     @Test
-    void shouldReadTheBondAndWhatIsUnderIt() throws IOException {
+    void shouldReadBondAndItsMembers() throws IOException {
         final NetworkCardReport bond = card("bond0");
 
         assertThat(bond.kind()).isEqualTo("bond");
@@ -76,7 +76,7 @@ final class NetworkFixtureTest {
     }
 
     @Test
-    void shouldSayWhatADriverDoesNotKnow() {
+    void shouldExplainUnavailableCardValues() {
         final NetworkCardReport plain = card("eth2");
 
         assertThat(plain.speedBitsPerSecond()).isEqualTo(Reading.unavailable("eth2: its driver knows no speed"));
@@ -88,7 +88,7 @@ final class NetworkFixtureTest {
     }
 
     @Test
-    void shouldListTheCardsWhereADriverHangs() throws IOException {
+    void shouldListCardsEvenIfADriverHangs() throws IOException {
         // given: one card's driver hangs, and the caller is then interrupted
         final RecordedNetwork recorded = RecordedNetwork.of("bond-of-two.txt");
         final Thread caller = Thread.currentThread();
@@ -129,20 +129,20 @@ final class NetworkFixtureTest {
         end.countDown();
 
         // then
-        final Reading<String> silent = Reading.unavailable("ethtool: cancelled, the asking thread was interrupted");
+        final Reading<String> cancelled = Reading.unavailable("ethtool: cancelled, the asking thread was interrupted");
         assertThat(found)
                 .extracting(NetworkCardReport::driver)
                 .containsExactly(
                         Reading.unavailable("driver lo was refused"),
                         Reading.measured("virtio_net"),
-                        silent,
-                        silent,
-                        silent,
-                        silent);
+                        cancelled,
+                        cancelled,
+                        cancelled,
+                        cancelled);
     }
 
     @Test
-    void shouldSayThatNoCardHasAnAddress() {
+    void shouldReportAddressOnNoCard() {
         assertThat(cards.carrying(InetAddress.ofLiteral("10.0.0.2")))
                 .isEqualTo(Reading.unavailable("no network card has the address 10.0.0.2"));
     }

@@ -47,24 +47,24 @@ final class NetworkProbeTest {
     }
 
     @Test
-    void shouldAgreeWithIpOfEachCard() throws Exception {
+    void shouldAgreeWithIpForEachCard() throws Exception {
         // given
-        here().ip("link add inner type veth peer name outer");
-        here().ip("link add switch type bridge");
-        here().ip("link set inner master switch");
-        here().ip("link set outer up");
-        here().ip("link add link near name above type macvlan");
-        here().ip("link set near mtu 9000");
+        local().ip("link add inner type veth peer name outer");
+        local().ip("link add switch type bridge");
+        local().ip("link set inner master switch");
+        local().ip("link set outer up");
+        local().ip("link add link near name above type macvlan");
+        local().ip("link set near mtu 9000");
         for (final String address :
                 List.of("fd00::1", "fd00:0:0:1::2", "fd00:0:1:2:3:4:0:5", "fd00:1:2:3::", "fd00::1:0:0:3")) {
-            here().ip("addr add " + address + "/64 dev near nodad");
+            local().ip("addr add " + address + "/64 dev near nodad");
         }
         send(3, 100);
 
         // when
         final NetworkCards before = cards();
-        final JsonNode links = JSON.readTree(here().ip("-j -d -s link"));
-        final JsonNode addresses = JSON.readTree(here().ip("-j addr"));
+        final JsonNode links = JSON.readTree(local().ip("-j -d -s link"));
+        final JsonNode addresses = JSON.readTree(local().ip("-j addr"));
         final NetworkCards after = cards();
 
         // then
@@ -91,12 +91,12 @@ final class NetworkProbeTest {
     }
 
     @Test
-    void shouldTellWhichCardsBelongTogether() throws Exception {
+    void shouldReportBridgeMembersAndLowerCards() throws Exception {
         // given
-        here().ip("link add switch type bridge");
-        here().ip("link set near master switch");
-        here().ip("link add link switch name above type macvlan");
-        here().ip("addr add 10.7.0.1/24 dev above");
+        local().ip("link add switch type bridge");
+        local().ip("link set near master switch");
+        local().ip("link add link switch name above type macvlan");
+        local().ip("addr add 10.7.0.1/24 dev above");
 
         // when
         final NetworkCards cards = cards();
@@ -120,30 +120,30 @@ final class NetworkProbeTest {
 
         // then
         final long megabits = card.speedBitsPerSecond().toOptional().orElseThrow() / 1_000_000;
-        assertThat(here().run("ethtool near"))
+        assertThat(local().run("ethtool near"))
                 .contains("Speed: " + megabits + "Mb/s")
                 .contains("Duplex: " + (card.fullDuplex().orElse(false) ? "Full" : "Half"));
-        assertThat(here().run("ethtool -i near"))
+        assertThat(local().run("ethtool -i near"))
                 .contains("driver: " + card.driver().orElse("?"));
         assertThat(card("lo").speedBitsPerSecond()).isEqualTo(Reading.unavailable("lo: its driver does not say"));
     }
 
     @Test
-    void shouldSeeACableThatIsPulledAndACardThatIsOff() throws Exception {
+    void shouldDetectLostLinkAndDisabledCard() throws Exception {
         assertThat(card("near").state()).isEqualTo(State.UP);
 
-        there().ip("link set far down");
+        remote().ip("link set far down");
         assertThat(card("near").state()).isEqualTo(State.NO_LINK);
 
-        here().ip("link set near down");
+        local().ip("link set near down");
         assertThat(card("near").state()).isEqualTo(State.OFF);
     }
 
     @Test
-    void shouldTellDropsASecond() throws Exception {
+    void shouldReportDropsPerSecond() throws Exception {
         // given: the packets exceed the peer's MTU, so they are dropped
-        there().ip("link set far mtu 1000");
-        here().ip("neigh add 10.0.0.2 lladdr 02:00:00:00:00:02 dev near");
+        remote().ip("link set far mtu 1000");
+        local().ip("neigh add 10.0.0.2 lladdr 02:00:00:00:00:02 dev near");
         final NetworkCardReport earlier = card("near");
 
         // when
@@ -158,11 +158,11 @@ final class NetworkProbeTest {
     }
 
     @Test
-    void shouldNotTakeAnotherCardOfTheSameNameForTheOldOne() throws Exception {
+    void shouldDetectReplacedCardWithSameName() throws Exception {
         // given
         final NetworkCardReport earlier = card("near");
-        here().ip("link del near");
-        here().ip("link add near type veth peer name far");
+        local().ip("link del near");
+        local().ip("link add near type veth peer name far");
 
         // when
         final Reading<NetworkRates> rates = NetworkRates.between(earlier, card("near"), 1);
@@ -171,16 +171,16 @@ final class NetworkProbeTest {
         assertThat(rates).isEqualTo(Reading.unavailable("near: was replaced between the readings"));
     }
 
-    private NetworkNamespace here() {
-        return Objects.requireNonNull(hosts).here();
+    private NetworkNamespace local() {
+        return Objects.requireNonNull(hosts).local();
     }
 
-    private NetworkNamespace there() {
-        return Objects.requireNonNull(hosts).there();
+    private NetworkNamespace remote() {
+        return Objects.requireNonNull(hosts).remote();
     }
 
     private NetworkCards cards() throws Exception {
-        return here().call(probe::cards).toOptional().orElseThrow();
+        return local().call(probe::cards).toOptional().orElseThrow();
     }
 
     private NetworkCardReport card(final String name) throws Exception {
@@ -191,7 +191,7 @@ final class NetworkProbeTest {
     }
 
     private void send(final int packetCount, final int length) throws Exception {
-        here().call(() -> {
+        local().call(() -> {
             try (DatagramChannel channel = DatagramChannel.open()) {
                 for (int i = 0; i < packetCount; i++) {
                     channel.send(ByteBuffer.allocate(length), new InetSocketAddress("10.0.0.2", 9));

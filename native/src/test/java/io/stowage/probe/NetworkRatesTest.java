@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the rate calculation, including counters that wrap around or are reset. */
 final class NetworkRatesTest {
     private static final long TEN_SECONDS_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long NARROW = 1L << 32;
+    private static final long WRAP_32_BIT = 1L << 32;
 
     @Test
     void shouldCountAllErrorsSinceAResetThoughTheyExceedTheEarlierOnes() {
@@ -21,7 +21,7 @@ final class NetworkRatesTest {
 
     @Test
     void shouldNotCountOldErrorsAgainWhenBytesAndPacketsWrapTogether() {
-        assertThat(rate(new NetworkTraffic(NARROW - 400, NARROW - 10, 50, 0), new NetworkTraffic(600, 10, 50, 0))
+        assertThat(rate(new NetworkTraffic(WRAP_32_BIT - 400, WRAP_32_BIT - 10, 50, 0), new NetworkTraffic(600, 10, 50, 0))
                         .errors())
                 .isZero();
     }
@@ -33,19 +33,19 @@ final class NetworkRatesTest {
     }
 
     @Test
-    void shouldGoOnWhereACounterOf32BitsRanOut() {
-        assertThat(rate(new NetworkTraffic(NARROW - 400, 100, 0, 0), new NetworkTraffic(600, 200, 0, 0)))
+    void shouldHandle32BitCounterWraparound() {
+        assertThat(rate(new NetworkTraffic(WRAP_32_BIT - 400, 100, 0, 0), new NetworkTraffic(600, 200, 0, 0)))
                 .isEqualTo(new Rate(100, 10, 0, 0));
     }
 
     @Test
-    void shouldBeginAtZeroWhereACardCountsAnew() {
-        assertThat(rate(new NetworkTraffic(NARROW - 400, 7_000, 50, 60), new NetworkTraffic(600, 10, 0, 20)))
+    void shouldCountFromZeroAfterCounterReset() {
+        assertThat(rate(new NetworkTraffic(WRAP_32_BIT - 400, 7_000, 50, 60), new NetworkTraffic(600, 10, 0, 20)))
                 .isEqualTo(new Rate(60, 1, 0, 2));
     }
 
     @Test
-    void shouldNotTakeASmallCounterForOneThatRanOut() {
+    void shouldNotMistakeResetOfSmallCounterForWraparound() {
         // A driver that resets only its error counter.
         assertThat(rate(new NetworkTraffic(1_000, 100, 50, 0), new NetworkTraffic(1_000, 100, 20, 0)))
                 .isEqualTo(new Rate(0, 0, 2, 0));

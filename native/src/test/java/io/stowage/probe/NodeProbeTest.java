@@ -18,11 +18,11 @@ import oshi.SystemInfo;
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 final class NodeProbeTest {
-    private static final long GENEROUS_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LONG_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final NodeProbe probe = new NodeProbe.Context()
-            .answerLimitNs(GENEROUS_NS)
-            .totalLimitNs(GENEROUS_NS)
+            .answerLimitNs(LONG_TIMEOUT_NS)
+            .totalLimitNs(LONG_TIMEOUT_NS)
             .conclude();
 
     @TempDir
@@ -41,7 +41,7 @@ final class NodeProbeTest {
         assertThat(report.operatingSystem()).isEqualTo(Command.outputOf("uname", "-s"));
         assertThat(report.kernel()).isEqualTo(Reading.measured(Command.outputOf("uname", "-r")));
         assertThat(report.architecture()).isEqualTo(Command.outputOf("uname", "-m"));
-        assertThat(report.elapsedNs()).isBetween(1L, GENEROUS_NS);
+        assertThat(report.elapsedNs()).isBetween(1L, LONG_TIMEOUT_NS);
     }
 
     @Test
@@ -91,12 +91,12 @@ final class NodeProbeTest {
     }
 
     @Test
-    void shouldReturnInTimeAndSayWhatItDidNotAsk() {
+    void shouldReportReadingsSkippedAtTimeLimit() {
         // given
-        final NodeProbe hasty = new NodeProbe.Context().totalLimitNs(1).conclude();
+        final NodeProbe timeLimited = new NodeProbe.Context().totalLimitNs(1).conclude();
 
         // when
-        final NodeReport report = hasty.probe();
+        final NodeReport report = timeLimited.probe();
 
         // then
         assertThat(report.hostName()).isInstanceOf(Reading.Measured.class);
@@ -142,8 +142,8 @@ final class NodeProbeTest {
                 .file("kernel/mm/transparent_hugepage/enabled", "always [madvise] never");
         final NodeProbe probeOfTree = new NodeProbe.Context()
                 .roots(tree.roots())
-                .answerLimitNs(GENEROUS_NS)
-                .totalLimitNs(GENEROUS_NS)
+                .answerLimitNs(LONG_TIMEOUT_NS)
+                .totalLimitNs(LONG_TIMEOUT_NS)
                 .conclude();
 
         // when

@@ -36,7 +36,7 @@ final class PathProbeNetworkTest {
                       }
                     }
                     """);
-            final Command nft = Command.run("ip", "netns", "exec", hosts.there().name(), "nft", "-f", rules.toString());
+            final Command nft = Command.run("ip", "netns", "exec", hosts.remote().name(), "nft", "-f", rules.toString());
             assumeTrue(nft.exitCode() == 0, "this kernel drops no packets by rule: " + nft.output());
 
             // when
@@ -53,7 +53,7 @@ final class PathProbeNetworkTest {
     void shouldLoseAllPacketsWithoutALink() throws Exception {
         try (HostPair hosts = HostPair.connect()) {
             // given
-            hosts.there().ip("link set far down");
+            hosts.remote().ip("link set far down");
 
             // when
             final PathReport report = measure(hosts, 20, 0);
@@ -65,10 +65,10 @@ final class PathProbeNetworkTest {
     }
 
     /**
-     * Sends {@code packetCount} probes using a simulated clock, waits for {@code answerCount} replies, and lets the
+     * Sends {@code packetCount} probes using a simulated clock, waits for {@code replyCount} replies, and lets the
      * rest time out.
      */
-    private static PathReport measure(final HostPair hosts, final int packetCount, final int answerCount)
+    private static PathReport measure(final HostPair hosts, final int packetCount, final int replyCount)
             throws Exception {
         final InetSocketAddress peer = new InetSocketAddress("10.0.0.2", 9000);
         final PathProbe.Context context = new PathProbe.Context()
@@ -76,14 +76,14 @@ final class PathProbeNetworkTest {
                 .intervalNs(INTERVAL_NS)
                 // Long enough that no packet times out before all are sent.
                 .answerLimitNs(packetCount * INTERVAL_NS);
-        try (EchoResponder responder = hosts.there().call(() -> EchoResponder.listen(peer));
-                PathProbe probe = hosts.here().call(context::conclude)) {
+        try (EchoResponder responder = hosts.remote().call(() -> EchoResponder.listen(peer));
+                PathProbe probe = hosts.local().call(context::conclude)) {
             probe.peers(List.of(peer));
             for (int i = 0; i < packetCount; i++) {
                 probe.poll(i * INTERVAL_NS);
             }
             final long lastNs = (packetCount - 1) * INTERVAL_NS;
-            Waiting.until(count -> count >= answerCount, () -> {
+            Waiting.until(count -> count >= replyCount, () -> {
                 responder.poll();
                 probe.poll(lastNs);
                 return probe.reports().getFirst().packetCount();

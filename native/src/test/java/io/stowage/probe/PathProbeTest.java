@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 final class PathProbeTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long INTERVAL_NS = 100 * MS;
-    private static final long ANSWER_LIMIT_NS = 1_000 * MS;
+    private static final long REPLY_TIMEOUT_NS = 1_000 * MS;
     private static final int WINDOW_COUNT = 50;
 
     private final InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -30,7 +30,7 @@ final class PathProbeTest {
     private final PathProbe probe = new PathProbe.Context()
             .localAddress(loopback)
             .intervalNs(INTERVAL_NS)
-            .answerLimitNs(ANSWER_LIMIT_NS)
+            .answerLimitNs(REPLY_TIMEOUT_NS)
             .windowCount(WINDOW_COUNT)
             .conclude();
 
@@ -48,7 +48,7 @@ final class PathProbeTest {
     }
 
     @Test
-    void shouldTellTheMedianOfRoundTrips() throws Exception {
+    void shouldReportMedianRoundTripTime() throws Exception {
         // given
         final EchoResponder peer = responder();
         probe.peers(List.of(peer.address()));
@@ -64,7 +64,7 @@ final class PathProbeTest {
     }
 
     @Test
-    void shouldTellWhatPartOfThePacketsIsLost() throws Exception {
+    void shouldReportPacketLossRate() throws Exception {
         // given
         final DatagramChannel peer = channel();
         probe.peers(List.of(address(peer)));
@@ -73,14 +73,14 @@ final class PathProbeTest {
         for (int i = 0; i < 40; i++) {
             assertThat(probe.poll(nowNs)).isOne();
             final ByteBuffer packet = ByteBuffer.allocate(EchoLayout.SIZE_BYTES);
-            final SocketAddress asker = read(peer, packet);
+            final SocketAddress sender = read(peer, packet);
             if (i % 4 != 0) {
-                peer.send(packet.put(EchoLayout.KIND_OFFSET, EchoLayout.ANSWER).flip(), asker);
-                readAnswer();
+                peer.send(packet.put(EchoLayout.KIND_OFFSET, EchoLayout.REPLY).flip(), sender);
+                readReply();
             }
             nowNs += INTERVAL_NS;
         }
-        nowNs += ANSWER_LIMIT_NS;
+        nowNs += REPLY_TIMEOUT_NS;
         probe.poll(nowNs);
 
         // then
@@ -115,7 +115,7 @@ final class PathProbeTest {
 
     /** Packets that go unanswered while a peer restarts do not indicate a lossy path. */
     @Test
-    void shouldForgetWhatAPeerLeftUnansweredWhileItWasAway() throws Exception {
+    void shouldIgnorePacketsLostDuringPeerRestart() throws Exception {
         // given
         final EchoResponder gone = responder();
         final InetSocketAddress address = gone.address();
@@ -139,16 +139,16 @@ final class PathProbeTest {
     }
 
     @Test
-    void shouldNotTakeItsOwnPauseForALoss() throws Exception {
+    void shouldNotCountItsOwnPauseAsLoss() throws Exception {
         // given
         final EchoResponder peer = responder();
         probe.peers(List.of(peer.address()));
         probe.poll(nowNs);
-        answer(peer);
+        respond(peer);
 
         // when
-        nowNs += 10 * ANSWER_LIMIT_NS;
-        readAnswer();
+        nowNs += 10 * REPLY_TIMEOUT_NS;
+        readReply();
 
         // then
         assertThat(only().packetCount()).isOne();
@@ -156,66 +156,66 @@ final class PathProbeTest {
     }
 
     @Test
-    void shouldCallAPathThatAnswersLateSlow() throws Exception {
+    void shouldCountLateReplyAsLatencyNotLoss() throws Exception {
         // given
         final EchoResponder peer = responder();
         probe.peers(List.of(peer.address()));
         assertThat(probe.poll(nowNs)).isOne();
         assertThat(only().lossPerMille()).isEqualTo(Reading.unavailable("no answer is due yet"));
-        nowNs += ANSWER_LIMIT_NS;
+        nowNs += REPLY_TIMEOUT_NS;
         probe.poll(nowNs);
         assertThat(only().lossPerMille()).isEqualTo(Reading.measured(1000));
 
         // when
-        answer(peer);
+        respond(peer);
         nowNs += MS;
-        readAnswer();
+        readReply();
 
         // then
         assertThat(only().lossPerMille()).isEqualTo(Reading.measured(0));
-        assertThat(only().medianNs()).isEqualTo(Reading.measured(ANSWER_LIMIT_NS + MS));
+        assertThat(only().medianNs()).isEqualTo(Reading.measured(REPLY_TIMEOUT_NS + MS));
     }
 
     @Test
-    void shouldBelieveOnlyAnswersToItsOwnQuestions() throws Exception {
+    void shouldAcceptOnlyRepliesToItsOwnRequests() throws Exception {
         // given
         final DatagramChannel peer = channel();
-        final DatagramChannel stranger = channel();
+        final DatagramChannel otherSender = channel();
         probe.peers(List.of(address(peer)));
         probe.poll(nowNs);
-        final ByteBuffer question = ByteBuffer.allocate(EchoLayout.SIZE_BYTES);
-        final SocketAddress asker = read(peer, question);
+        final ByteBuffer request = ByteBuffer.allocate(EchoLayout.SIZE_BYTES);
+        final SocketAddress sender = read(peer, request);
 
         // when
-        final ByteBuffer answer = question.put(EchoLayout.KIND_OFFSET, EchoLayout.ANSWER);
-        stranger.send(answer.flip(), asker);
-        readAnswer();
-        final long sequence = answer.getLong(EchoLayout.SEQUENCE_OFFSET);
+        final ByteBuffer reply = request.put(EchoLayout.KIND_OFFSET, EchoLayout.REPLY);
+        otherSender.send(reply.flip(), sender);
+        readReply();
+        final long sequence = reply.getLong(EchoLayout.SEQUENCE_OFFSET);
         for (final long wrong : new long[] {sequence - 1, sequence + 1, Long.MIN_VALUE, Long.MAX_VALUE}) {
-            peer.send(answer.putLong(EchoLayout.SEQUENCE_OFFSET, wrong).rewind(), asker);
-            readAnswer();
+            peer.send(reply.putLong(EchoLayout.SEQUENCE_OFFSET, wrong).rewind(), sender);
+            readReply();
         }
-        answer.putLong(EchoLayout.SEQUENCE_OFFSET, sequence);
-        peer.send(answer.putLong(EchoLayout.SENT_NS_OFFSET, nowNs - 1).rewind(), asker);
-        readAnswer();
+        reply.putLong(EchoLayout.SEQUENCE_OFFSET, sequence);
+        peer.send(reply.putLong(EchoLayout.SENT_NS_OFFSET, nowNs - 1).rewind(), sender);
+        readReply();
 
         // then
         assertThat(only().packetCount()).isZero();
-        peer.send(answer.putLong(EchoLayout.SENT_NS_OFFSET, nowNs).rewind(), asker);
-        readAnswer();
+        peer.send(reply.putLong(EchoLayout.SENT_NS_OFFSET, nowNs).rewind(), sender);
+        readReply();
         assertThat(only().packetCount()).isOne();
     }
 
     @Test
-    void shouldKeepWhatItKnowsOfPeersThatStay() throws Exception {
+    void shouldKeepStatisticsOfRetainedPeers() throws Exception {
         // given
         final EchoResponder stays = responder();
         final EchoResponder goes = responder();
         probe.peers(List.of(goes.address(), stays.address()));
         for (final EchoResponder peer : List.of(goes, stays)) {
             assertThat(probe.poll(nowNs)).isOne();
-            answer(peer);
-            readAnswer();
+            respond(peer);
+            readReply();
             nowNs += INTERVAL_NS / 2;
         }
 
@@ -255,7 +255,7 @@ final class PathProbeTest {
     }
 
     @Test
-    void shouldRefuseWhatItCannotMeasure() {
+    void shouldRejectInvalidSettingsAndUnresolvedPeers() {
         assertThatThrownBy(() -> new PathProbe.Context().intervalNs(1).conclude())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("intervalNs is 1; choose from 10000000 to 600000000000");
@@ -271,9 +271,9 @@ final class PathProbeTest {
     /** Completes one round trip, then advances the clock to when the next packet is due. */
     private void exchange(final EchoResponder peer, final int roundTripMs) throws Exception {
         assertThat(probe.poll(nowNs)).isOne();
-        answer(peer);
+        respond(peer);
         nowNs += roundTripMs * MS;
-        readAnswer();
+        readReply();
         nowNs += INTERVAL_NS - roundTripMs * MS;
     }
 
@@ -298,11 +298,11 @@ final class PathProbeTest {
         return (InetSocketAddress) channel.getLocalAddress();
     }
 
-    private static void answer(final EchoResponder peer) throws Exception {
+    private static void respond(final EchoResponder peer) throws Exception {
         Waiting.until(count -> count > 0, peer::poll);
     }
 
-    private void readAnswer() throws Exception {
+    private void readReply() throws Exception {
         Waiting.until(count -> count > 0, () -> probe.poll(nowNs));
     }
 

@@ -26,17 +26,17 @@ final class PreallocationTest {
         final Path file = Files.writeString(directory.resolve("file"), "data");
 
         // when
-        final Reading<Long> answer = Preallocation.extend(file, LENGTH_BYTES);
+        final Reading<Long> result = Preallocation.extend(file, LENGTH_BYTES);
 
         // then
-        assertThat(answer).isEqualTo(Reading.measured(LENGTH_BYTES));
+        assertThat(result).isEqualTo(Reading.measured(LENGTH_BYTES));
         assertThat(file).hasSize(LENGTH_BYTES);
         assertThat(Files.readString(file, StandardCharsets.UTF_8)).startsWith("data\0");
         assertThat(allocatedBytes(file)).isGreaterThanOrEqualTo(LENGTH_BYTES);
     }
 
     @Test
-    void shouldSayThatTheFileSystemIsFull() throws Exception {
+    void shouldReportFullFileSystem() throws Exception {
         try (ScratchMount small = ScratchMount.of("tmpfs", "size=1m", directory.resolve("small"))) {
             // given
             final Path file = Files.createFile(small.mountPoint().resolve("file"));
@@ -50,7 +50,7 @@ final class PreallocationTest {
     }
 
     @Test
-    void shouldSayThatTheFileSystemCannot() throws Exception {
+    void shouldReportUnsupportedFileSystem() throws Exception {
         try (ScratchMount ram = ScratchMount.of("ramfs", "mode=700", directory.resolve("ram"))) {
             // given
             final Path file = Files.createFile(ram.mountPoint().resolve("file"));
@@ -63,7 +63,7 @@ final class PreallocationTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithTheQuestion() {
+    void shouldReportInvalidArguments() {
         final Path missing = directory.resolve("missing");
 
         assertThat(Preallocation.extend(missing, LENGTH_BYTES))

@@ -13,7 +13,7 @@ final class ProbeProgram {
     private ProbeProgram() {}
 
     /** Returns a probe whose time limits are long enough that no reading is skipped on a busy machine. */
-    private static NodeProbe patientProbe() {
+    private static NodeProbe probeWithLongTimeouts() {
         final long limitNs = TimeUnit.MINUTES.toNanos(1);
         return new NodeProbe.Context()
                 .answerLimitNs(limitNs)
@@ -25,7 +25,7 @@ final class ProbeProgram {
     @SuppressWarnings("SystemOut") // The parent test reads the results from standard output.
     public static void main(final String[] arguments) {
         final Path directory = Path.of(arguments[0]);
-        final NodeReport report = patientProbe().probe();
+        final NodeReport report = probeWithLongTimeouts().probe();
         print("hostName", report.hostName());
         print("kernel", report.kernel());
         print("totalBytes", report.memory().totalBytes());
@@ -40,7 +40,7 @@ final class ProbeProgram {
                 .forEach(device -> print("geometry " + device.node(), device.geometry()));
         print(
                 "of",
-                patientProbe()
+                probeWithLongTimeouts()
                         .fileSystems()
                         .of(directory)
                         .map(found -> found.space().map(FileSystemSpace::totalBytes)));

@@ -22,67 +22,67 @@ class RecordedDrives extends DriveCommands {
     /** The commands sent so far, such as {@code sda IDENTIFY}. */
     final List<String> sent = new CopyOnWriteArrayList<>();
 
-    private final Map<String, byte[]> answers = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> responses = new ConcurrentHashMap<>();
 
     RecordedDrives(final String stage) throws IOException {
         try (InputStream file = Objects.requireNonNull(getClass().getResourceAsStream("/disks/" + stage + ".txt"))) {
             new String(file.readAllBytes(), StandardCharsets.US_ASCII)
                     .lines()
                     .map(line -> line.split(" ", -1))
-                    .forEach(words -> answers.put(words[0], HexFormat.of().parseHex(words[1])));
+                    .forEach(words -> responses.put(words[0], HexFormat.of().parseHex(words[1])));
         }
     }
 
     /** Replaces a disk's response to a command. */
     final RecordedDrives with(final String disk, final AtaCommand command, final String hex) {
-        answers.put(disk + '.' + nameOf(command), HexFormat.of().parseHex(hex));
+        responses.put(disk + '.' + nameOf(command), HexFormat.of().parseHex(hex));
         return this;
     }
 
     /** Makes a disk refuse a command. */
     RecordedDrives without(final String disk, final AtaCommand command) {
-        answers.remove(disk + '.' + nameOf(command));
+        responses.remove(disk + '.' + nameOf(command));
         return this;
     }
 
     /** Changes a byte of an NVMe drive's SMART log. */
     RecordedDrives withLog(final String disk, final int offset, final int value) {
-        final byte[] log = Arrays.copyOf(Objects.requireNonNull(answers.get(disk + ".02-02")), 512);
+        final byte[] log = Arrays.copyOf(Objects.requireNonNull(responses.get(disk + ".02-02")), 512);
         log[offset] = (byte) value;
-        answers.put(disk + ".02-02", log);
+        responses.put(disk + ".02-02", log);
         return this;
     }
 
     /** Changes one byte of an ATA response page, and adjusts the page's checksum. */
     final RecordedDrives with(final String disk, final AtaCommand command, final int offset, final int value) {
         final String name = disk + '.' + nameOf(command);
-        final byte[] page = Arrays.copyOf(Objects.requireNonNull(answers.get(name)), 512);
+        final byte[] page = Arrays.copyOf(Objects.requireNonNull(responses.get(name)), 512);
         page[511] = (byte) (page[511] + page[offset] - value);
         page[offset] = (byte) value;
-        answers.put(name, page);
+        responses.put(name, page);
         return this;
     }
 
     @Override
     byte[] send(final NvmeCommand command, final Path device) throws IOException {
-        return Arrays.copyOf(answer(device, command, command == NvmeCommand.IDENTIFY ? "06-01" : "02-02"), 4096);
+        return Arrays.copyOf(response(device, command, command == NvmeCommand.IDENTIFY ? "06-01" : "02-02"), 4096);
     }
 
     @Override
     byte[] send(final AtaCommand command, final Path device) throws IOException {
-        final byte[] answer = answer(device, command, nameOf(command));
+        final byte[] response = response(device, command, nameOf(command));
         return command == AtaCommand.CHECK_POWER_MODE || command == AtaCommand.SMART_STATUS
-                ? answer
-                : Arrays.copyOf(answer, 512);
+                ? response
+                : Arrays.copyOf(response, 512);
     }
 
-    private byte[] answer(final Path device, final Enum<?> command, final String name) throws IOException {
+    private byte[] response(final Path device, final Enum<?> command, final String name) throws IOException {
         sent.add(device.getFileName() + " " + command);
-        final byte[] answer = answers.get(device.getFileName() + "." + name);
-        if (answer == null) {
+        final byte[] response = responses.get(device.getFileName() + "." + name);
+        if (response == null) {
             throw new IOException(device.getFileName() + " refuses " + command);
         }
-        return answer;
+        return response;
     }
 
     private static String nameOf(final AtaCommand command) {

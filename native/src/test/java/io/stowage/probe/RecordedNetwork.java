@@ -24,29 +24,29 @@ record RecordedNetwork(List<String> lines) implements NetworkKernel {
 
     @Override
     public List<NetworkLink> links() throws IOException {
-        return NetlinkRecording.links(answers("link "));
+        return NetlinkRecording.links(responses("link "));
     }
 
     @Override
     public List<NetworkAddress> addresses() throws IOException {
-        return NetlinkRecording.addresses(answers("addr "));
+        return NetlinkRecording.addresses(responses("addr "));
     }
 
     @Override
     public LinkSettings linkSettings(final String card) throws IOException {
-        return NetlinkRecording.linkSettings(answer("settings " + card + " "));
+        return NetlinkRecording.linkSettings(response("settings " + card + " "));
     }
 
     @Override
     public String driver(final String card) throws IOException {
-        return NetlinkRecording.driver(answer("driver " + card + " "));
+        return NetlinkRecording.driver(response("driver " + card + " "));
     }
 
-    private byte[] answer(final String name) throws IOException {
-        return answers(name).stream().findFirst().orElseThrow(() -> new IOException(name + "was refused"));
+    private byte[] response(final String name) throws IOException {
+        return responses(name).stream().findFirst().orElseThrow(() -> new IOException(name + "was refused"));
     }
 
-    private List<byte[]> answers(final String name) {
+    private List<byte[]> responses(final String name) {
         return lines.stream()
                 .filter(line -> line.startsWith(name))
                 .map(line -> HexFormat.of().parseHex(line.substring(name.length())))

@@ -31,12 +31,12 @@ record SysfsTree(Path root) {
     }
 
     /** Lists a device under {@code block} and {@code dev/block}, as links into {@code devices}. */
-    SysfsTree blockDevice(final String name, final String number, final String folder) throws IOException {
-        final Path target = Files.createDirectories(root.resolve("sys/devices").resolve(folder));
+    SysfsTree blockDevice(final String name, final String number, final String devicePath) throws IOException {
+        final Path target = Files.createDirectories(root.resolve("sys/devices").resolve(devicePath));
         final Path byName = Files.createDirectories(root.resolve("sys/block"));
         final Path byNumber = Files.createDirectories(root.resolve("sys/dev/block"));
         Files.createSymbolicLink(byName.resolve(name), byName.relativize(target));
         Files.createSymbolicLink(byNumber.resolve(number), byNumber.relativize(target));
-        return file("devices/" + folder + "/dev", number);
+        return file("devices/" + devicePath + "/dev", number);
     }
 }

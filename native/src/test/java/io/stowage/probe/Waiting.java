@@ -12,17 +12,17 @@ final class Waiting {
 
     private Waiting() {}
 
-    /** Calls {@code question} repeatedly, and returns the first result that satisfies {@code wanted}. */
-    static <T> T until(final Predicate<T> wanted, final Callable<T> question) throws Exception {
-        T answer = question.call();
-        while (!wanted.test(answer)) {
+    /** Calls {@code supplier} repeatedly, and returns the first result that satisfies {@code condition}. */
+    static <T> T until(final Predicate<T> condition, final Callable<T> supplier) throws Exception {
+        T result = supplier.call();
+        while (!condition.test(result)) {
             // JUnit interrupts a test that has timed out.
             assertThat(Thread.interrupted())
-                    .as("still %s at the end of the test's time", answer)
+                    .as("still %s at the end of the test's time", result)
                     .isFalse();
             LockSupport.parkNanos(PAUSE_NS);
-            answer = question.call();
+            result = supplier.call();
         }
-        return answer;
+        return result;
     }
 }

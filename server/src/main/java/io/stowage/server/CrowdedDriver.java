@@ -3,11 +3,11 @@ package io.stowage.server;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.stowage.server.driver.CrowdedReceiveEndpoint;
-import io.stowage.server.driver.CrowdedSendEndpoint;
+import io.stowage.server.driver.DrainingReceiveEndpoint;
+import io.stowage.server.driver.DrainingSendEndpoint;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.driver.DriverClock;
-import io.stowage.server.driver.DriverNews;
+import io.stowage.server.driver.DriverActivityIdleStrategy;
 import io.stowage.server.driver.SystemLimits;
 import io.stowage.server.files.OwnerOnly;
 import java.nio.MappedByteBuffer;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Each duty cycle reads the queued datagrams of a socket in bulk, rather than one: see
- *       {@link CrowdedReceiveEndpoint} and {@link CrowdedSendEndpoint}.
- *   <li>Heartbeats alone do not keep the driver from idling: see {@link DriverNews}.
+ *       {@link DrainingReceiveEndpoint} and {@link DrainingSendEndpoint}.
+ *   <li>Heartbeats alone do not keep the driver from idling: see {@link DriverActivityIdleStrategy}.
  *   <li>Socket receive buffers are 4 MiB rather than 128 KiB, if the system allows it.
  *   <li>NAKs are repeated every 10 ms rather than every 0.1 ms, so that packet loss on all streams does not cause
  *       further loss.
@@ -58,9 +58,9 @@ public final class CrowdedDriver implements AutoCloseable {
     }
 
     public static CrowdedDriver launch(final MediaDriver.Context context, final DatagramFilter filter) {
-        final DriverNews news = new DriverNews(context.sharedIdleStrategy());
-        context.receiveChannelEndpointSupplier(CrowdedReceiveEndpoint.supplier(news, filter))
-                .sendChannelEndpointSupplier(CrowdedSendEndpoint.supplier(news, filter));
+        final DriverActivityIdleStrategy activity = new DriverActivityIdleStrategy(context.sharedIdleStrategy());
+        context.receiveChannelEndpointSupplier(DrainingReceiveEndpoint.supplier(activity, filter))
+                .sendChannelEndpointSupplier(DrainingSendEndpoint.supplier(activity, filter));
         context.cachedEpochClock(new DriverClock(context.aeronDirectoryName()));
         if (isDefault(Configuration.SOCKET_RCVBUF_LENGTH_PROP_NAME)) {
             final long allowed = SystemLimits.read().receiveBufferBytes();
@@ -75,8 +75,8 @@ public final class CrowdedDriver implements AutoCloseable {
         if (context.threadingMode() != ThreadingMode.SHARED) {
             return new CrowdedDriver(launchForOwner(context), null);
         }
-        final MediaDriver driver = launchForOwner(context.sharedIdleStrategy(news));
-        return new CrowdedDriver(driver, news.watch(context.cncFile()));
+        final MediaDriver driver = launchForOwner(context.sharedIdleStrategy(activity));
+        return new CrowdedDriver(driver, activity.watch(context.cncFile()));
     }
 
     /**
@@ -85,7 +85,7 @@ public final class CrowdedDriver implements AutoCloseable {
      */
     private static MediaDriver launchForOwner(final MediaDriver.Context context) {
         final MediaDriver driver = MediaDriver.launch(context);
-        OwnerOnly.close(context.aeronDirectory().toPath());
+        OwnerOnly.restrict(context.aeronDirectory().toPath());
         return driver;
     }
 

@@ -240,8 +240,8 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
 
     /** {@return the address of the TLS listener, or null if it is disabled} */
     public @Nullable TlsEndpoint tlsEndpoint() {
-        final String told = config.text(Key.TLS_ENDPOINT).strip();
-        return told.isEmpty() || told.equalsIgnoreCase("none") ? null : TlsEndpoint.parse(told);
+        final String configured = config.text(Key.TLS_ENDPOINT).strip();
+        return configured.isEmpty() || configured.equalsIgnoreCase("none") ? null : TlsEndpoint.parse(configured);
     }
 
     /** Freezes the settings, and validates those common to servers and members. */

@@ -1,6 +1,6 @@
 package io.stowage.server;
 
-import io.stowage.server.driver.QuietIdleStrategy;
+import io.stowage.server.driver.AdaptiveIdleStrategy;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BusySpinIdleStrategy;
@@ -51,9 +51,9 @@ public enum IdleStrategyKind {
     }
 
     /** Creates a strategy that may park for longer while the supplier reports that no client has a session. */
-    IdleStrategy create(final BooleanSupplier isDeserted) {
+    IdleStrategy create(final BooleanSupplier hasNoSessions) {
         return switch (this) {
-            case BACKOFF -> new QuietIdleStrategy(isDeserted);
+            case BACKOFF -> new AdaptiveIdleStrategy(hasNoSessions);
             case YIELD -> YieldingIdleStrategy.INSTANCE;
             case SPIN -> BusySpinIdleStrategy.INSTANCE;
             case NONE -> NoOpIdleStrategy.INSTANCE;

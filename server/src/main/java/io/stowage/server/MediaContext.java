@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class MediaContext {
     private final HostConfig config;
     private @Nullable String aeronDirectoryName;
-    private volatile boolean isDeserted;
+    private volatile boolean hasNoSessions;
 
     MediaContext(final HostConfig config) {
         this.config = config;
@@ -82,7 +82,7 @@ public final class MediaContext {
 
     public Supplier<IdleStrategy> idleStrategySupplier() {
         final IdleStrategyKind kind = config.choice(Key.SERVER_IDLE, IdleStrategyKind.class);
-        return () -> kind.create(() -> isDeserted);
+        return () -> kind.create(() -> hasNoSessions);
     }
 
     /**
@@ -90,8 +90,8 @@ public final class MediaContext {
      * longer.
      */
     public void deserted(final boolean value) {
-        if (isDeserted != value) {
-            isDeserted = value;
+        if (hasNoSessions != value) {
+            hasNoSessions = value;
         }
     }
 
@@ -123,11 +123,11 @@ public final class MediaContext {
     }
 
     void conclude(final Path directory) {
-        final String told = config.text(Key.MEDIA_AERON_DIRECTORY);
+        final String configured = config.text(Key.MEDIA_AERON_DIRECTORY);
         if (isDirectoryDerived()) {
             aeronDirectoryName = defaultAeronDirectoryName(directory);
         } else {
-            aeronDirectoryName = told.isEmpty() ? CommonContext.getAeronDirectoryName() : told;
+            aeronDirectoryName = configured.isEmpty() ? CommonContext.getAeronDirectoryName() : configured;
         }
         if (!endpoint().isEmpty()) {
             UdpEndpoint.parse(endpoint());

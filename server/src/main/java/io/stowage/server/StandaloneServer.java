@@ -5,7 +5,7 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.host.Host;
 import io.stowage.server.standalone.ServerAssembly;
-import io.stowage.server.tls.TlsDoor;
+import io.stowage.server.tls.TlsListener;
 import java.util.UUID;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.EpochClock;
@@ -81,14 +81,14 @@ public final class StandaloneServer implements AutoCloseable {
     }
 
     @Nullable
-    TlsDoor tls() {
+    TlsListener tls() {
         return host.tls();
     }
 
     /** Returns the TCP port of the TLS listener, or -1 if there is none. */
     public int tlsPort() {
-        final TlsDoor door = host.tls();
-        return door == null ? -1 : door.port();
+        final TlsListener listener = host.tls();
+        return listener == null ? -1 : listener.port();
     }
 
     /** Returns the log position of the newest entry, in bytes. The value may lag slightly. */

@@ -1,8 +1,8 @@
 package io.stowage.server;
 
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 
-/** What becomes of the level of the rules where the data is of an older version: see {@code RulesUpgrade}. */
+/** What becomes of the level of the rules where the data is of an older version: see {@code FeatureLevelUpgrade}. */
 public enum UpgradePolicy {
     /** Raises it to the newest level that this release supports; in a cluster, once all members support it. */
     AUTO,
@@ -11,6 +11,6 @@ public enum UpgradePolicy {
 
     /** Returns the highest feature level that a host with this policy accepts. */
     public int agreedLevel(final int inForce) {
-        return this == HOLD ? inForce : RulesLevel.NEWEST;
+        return this == HOLD ? inForce : FeatureLevel.NEWEST;
     }
 }

@@ -25,7 +25,7 @@ class LoopFileSystemTest {
     @ParameterizedTest
     @ValueSource(strings = {"ext4", "xfs"})
     @Timeout(300)
-    void shouldWorkAgainAfterAPowerLossAlsoWhereAnotherProcessHasItMounted(final String type) throws Throwable {
+    void shouldRemountAfterPowerLossWhileMountedInAnotherNamespace(final String type) throws Throwable {
         try (LoopFileSystem disk = create(type)) {
             final Process other = Subprocess.of("unshare", "--mount", "--propagation", "private", "cat")
                     .separateErrors()

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class AdminPortTest {
     /** Counters that other tests cover, because they need a small disk, a cluster, or many concurrent requests. */
-    private static final Set<ServerCounter> ELSEWHERE = EnumSet.of(
+    private static final Set<ServerCounter> TESTED_ELSEWHERE = EnumSet.of(
             ServerCounter.DISK_FULL,
             ServerCounter.ERRORS,
             ServerCounter.STATE_HASH_VOTES,
@@ -61,7 +61,7 @@ class AdminPortTest {
     }
 
     @Test
-    void shouldTellOfWhatTheServerDoes() throws IOException {
+    void shouldExportServerActivityAsMetrics() throws IOException {
         final Secrets secrets = Secrets.generate(new SecureRandom());
         final StandaloneServer.Context ctx = context().secrets(secrets).datagramPort(0);
         ctx.sessions().responseTermBufferLength(64 << 10).replyQueueBytes(64 << 10);
@@ -70,16 +70,16 @@ class AdminPortTest {
                         .open(server.clusterId(), Role.OPERATOR, 0, Objects.requireNonNull(secrets.of(Role.OPERATOR)));
                 RawClient slow = RawClient.ipc(server)
                         .open(server.clusterId(), Role.OPERATOR, 0, Objects.requireNonNull(secrets.of(Role.OPERATOR)));
-                RawClient stranger = RawClient.ipc(server)) {
+                RawClient unauthenticated = RawClient.ipc(server)) {
             // given
             final Map<String, Double> before = metrics(server);
 
             // when: commands, queries, a malformed frame and datagram, a wrong secret, and a client that never reads
             // its replies
             client.send(client.frames.registerNode("10.0.0.1", "n1"));
-            client.send(client.frames.bare(9_999, 0, 8, 64));
-            client.send(client.frames.handOver(0));
-            stranger.handshake(server.clusterId(), Role.OPERATOR, 0, new byte[16]);
+            client.send(client.frames.headerOnly(9_999, 0, 8, 64));
+            client.send(client.frames.transferLeadership(0));
+            unauthenticated.handshake(server.clusterId(), Role.OPERATOR, 0, new byte[16]);
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.send(
                         new DatagramPacket(new byte[40], 40, InetAddress.getLoopbackAddress(), server.datagramPort()));
@@ -96,7 +96,7 @@ class AdminPortTest {
             final Map<String, Double> after = metrics(server);
             assertThat(hasWaited).isTrue();
             assertThat(Arrays.stream(ServerCounter.values())
-                            .filter(counter -> !ELSEWHERE.contains(counter) && counter != ServerCounter.REPLIES_WAITING)
+                            .filter(counter -> !TESTED_ELSEWHERE.contains(counter) && counter != ServerCounter.REPLIES_WAITING)
                             .map(counter -> exposedName(counter.metric())))
                     .allSatisfy(name -> {
                         // The longest batch may have been the first one of all.
@@ -109,7 +109,7 @@ class AdminPortTest {
     }
 
     @Test
-    void shouldSayThatItServesAndWhoItIs() {
+    void shouldServeReadinessLivenessVersionAndMetrics() {
         try (StandaloneServer server = StandaloneServer.launch(context())) {
             assertThat(get(server, "/readyz").body()).isEqualTo("ready\n");
             assertThat(get(server, "/livez").body()).isEqualTo("alive\n");
@@ -134,13 +134,13 @@ class AdminPortTest {
     }
 
     @Test
-    void shouldAnswerTheSupervisorWhileOthersHoldConnections() throws IOException {
-        final List<Socket> quiet = new ArrayList<>();
+    void shouldServeLivenessDespiteIdleConnections() throws IOException {
+        final List<Socket> idleSockets = new ArrayList<>();
         try (AdminServer admin = Objects.requireNonNull(
                 AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), new HostStatus()))) {
             final URI live = URI.create(admin.url() + "/livez");
             for (int i = 0; i < 100; i++) {
-                quiet.add(new Socket(InetAddress.getLoopbackAddress(), live.getPort()));
+                idleSockets.add(new Socket(InetAddress.getLoopbackAddress(), live.getPort()));
             }
 
             assertThat(http.sendAsync(HttpRequest.newBuilder(live).build(), HttpResponse.BodyHandlers.ofString())
@@ -148,13 +148,13 @@ class AdminPortTest {
                             .body())
                     .isEqualTo("alive\n");
         } finally {
-            CloseHelper.closeAll(quiet);
+            CloseHelper.closeAll(idleSockets);
         }
     }
 
     /** Uses the Accept header that Prometheus sends when native histograms are enabled. */
     @Test
-    void shouldAnswerWhateverPrometheusAsksFor() {
+    void shouldAcceptScrapeThatPrefersProtobuf() {
         try (StandaloneServer server = StandaloneServer.launch(context())) {
             final HttpRequest request = HttpRequest.newBuilder(URI.create(server.adminUrl() + "/metrics"))
                     .header(
@@ -184,7 +184,7 @@ class AdminPortTest {
     }
 
     @Test
-    void shouldServeAllTheSameWhereThePortIsTaken() throws IOException {
+    void shouldRunWithoutAdminListenerIfPortIsInUse() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 StandaloneServer server = StandaloneServer.launch(
                         context().admin(new AdminSettings("127.0.0.1", taken.getLocalPort(), "1.2.3")))) {

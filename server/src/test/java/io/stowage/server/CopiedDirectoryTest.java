@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 class CopiedDirectoryTest {
-    private static final int FAR_ABOVE = 1_000_000;
+    private static final int MIN_RAISED_ID = 1_000_000;
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -32,7 +32,7 @@ class CopiedDirectoryTest {
     private Path scratch;
 
     @Test
-    void shouldGiveNoIdThatMayHaveBeenGivenSinceTheCopyWasMade() throws IOException {
+    void shouldNotReuseIdsAssignedAfterTheCopy() throws IOException {
         final Path directory = scratch.resolve("server");
         assertThat(registerAt(directory, 0, 1)).isEqualTo(1);
         final Path copy = scratch.resolve("copy");
@@ -41,13 +41,13 @@ class CopiedDirectoryTest {
 
         final int afterwards = registerAt(copy, 0, 3);
 
-        assertThat(afterwards).isGreaterThan(FAR_ABOVE);
+        assertThat(afterwards).isGreaterThan(MIN_RAISED_ID);
         assertThat(registerAt(copy, 2, 2)).as("of a chunk that remembers it").isEqualTo(2);
         assertThat(registerAt(copy, 0, 4)).as("the copy is an original now").isEqualTo(afterwards + 1);
     }
 
     @Test
-    void shouldNoticeACopyThatIsWrittenIntoTheFilesThatAreThere() throws IOException {
+    void shouldDetectCopyRestoredInPlace() throws IOException {
         final Path directory = scratch.resolve("server");
         final Path copy = scratch.resolve("copy");
         registerAt(directory, 0, 1);
@@ -56,21 +56,21 @@ class CopiedDirectoryTest {
 
         restoreInPlace(copy, directory);
 
-        assertThat(registerAt(directory, 0, 3)).isGreaterThan(FAR_ABOVE);
+        assertThat(registerAt(directory, 0, 3)).isGreaterThan(MIN_RAISED_ID);
     }
 
     @Test
-    void shouldBeToldOfACopyByTheStampsRemoval() throws IOException {
+    void shouldTreatMissingStampAsACopy() throws IOException {
         registerAt(scratch, 0, 1);
 
         Files.delete(scratch.resolve("journal.stamp"));
 
-        assertThat(registerAt(scratch, 0, 2)).isGreaterThan(FAR_ABOVE);
+        assertThat(registerAt(scratch, 0, 2)).isGreaterThan(MIN_RAISED_ID);
     }
 
     @Test
     @Tag("slow")
-    void shouldRaiseTheIdsOfEachCopyWhateverTheClockSays() throws IOException {
+    void shouldRaiseIdsOfEachCopyRegardlessOfClock() throws IOException {
         final long timeMs = System.currentTimeMillis();
         final Path original = scratch.resolve("original");
         registerAt(original, 0, 1);
@@ -96,7 +96,7 @@ class CopiedDirectoryTest {
         copy(directory, copy);
         registerAt(TestServers.context(copy).upgradePolicy(UpgradePolicy.HOLD), 0, 1);
 
-        assertThat(registerAt(copy, 0, 2)).isGreaterThan(FAR_ABOVE);
+        assertThat(registerAt(copy, 0, 2)).isGreaterThan(MIN_RAISED_ID);
         assertThat(registerAt(directory, 0, 2)).as("of the original").isEqualTo(2);
     }
 
@@ -112,18 +112,18 @@ class CopiedDirectoryTest {
         Files.write(directory.resolve("journal.mark"), Files.readAllBytes(copy.resolve("journal.mark")));
     }
 
-    private static int registerAt(final Path directory, final int had, final int host) {
-        return registerAt(TestServers.context(directory), had, host);
+    private static int registerAt(final Path directory, final int previousId, final int host) {
+        return registerAt(TestServers.context(directory), previousId, host);
     }
 
-    private static int registerAt(final StandaloneServer.Context context, final int had, final int host) {
+    private static int registerAt(final StandaloneServer.Context context, final int previousId, final int host) {
         try (StandaloneServer server = StandaloneServer.launch(context);
                 BlockingOperator operator = BlockingOperator.connect(
                         new SessionContext()
                                 .channel("aeron:udp?endpoint=" + Objects.requireNonNull(server.endpoint()))
                                 .embeddedDriver(true),
                         DEADLINE_NS)) {
-            return operator.registerChunk(had, "10.0.0." + host, 10_000, "", 0, 0)
+            return operator.registerChunk(previousId, "10.0.0." + host, 10_000, "", 0, 0)
                     .id();
         }
     }

@@ -11,7 +11,7 @@ import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.stowage.codecs.wire.HostPort;
-import io.stowage.server.driver.QuietHeartbeats;
+import io.stowage.server.driver.HeartbeatThrottle;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -29,7 +29,7 @@ class CrowdedDriverTest {
     private static final int DATAGRAMS = 100;
 
     @Test
-    void shouldTakeAllThatWaitsInOneTurn() throws IOException {
+    void shouldDrainAllQueuedDatagramsInOneDutyCycle() throws IOException {
         try (CrowdedDriver driver = CrowdedDriver.launch(new MediaDriver.Context()
                         .aeronDirectoryName(CommonContext.generateRandomDirName())
                         .dirDeleteOnShutdown(true)
@@ -69,8 +69,8 @@ class CrowdedDriverTest {
     }
 
     @Test
-    void shouldSpareHeartbeatsOfAStreamThatIsQuiet() {
-        final QuietHeartbeats heartbeats = new QuietHeartbeats();
+    void shouldThrottleHeartbeatsOfIdleStream() {
+        final HeartbeatThrottle heartbeats = new HeartbeatThrottle();
         final DataHeaderFlyweight header = new DataHeaderFlyweight();
         final ByteBuffer datagram = ByteBuffer.wrap(heartbeat());
         header.wrap(datagram);
@@ -89,10 +89,10 @@ class CrowdedDriverTest {
         assertThat(sent(heartbeats, datagram, 5)).isEqualTo(5);
     }
 
-    private static int sent(final QuietHeartbeats heartbeats, final ByteBuffer datagram, final int count) {
+    private static int sent(final HeartbeatThrottle heartbeats, final ByteBuffer datagram, final int count) {
         int sent = 0;
         for (int i = 0; i < count; i++) {
-            sent += heartbeats.isSpared(datagram) ? 0 : 1;
+            sent += heartbeats.isSuppressed(datagram) ? 0 : 1;
         }
         return sent;
     }

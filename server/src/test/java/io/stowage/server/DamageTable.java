@@ -7,29 +7,29 @@ import java.util.TreeMap;
 /** Counts the outcomes of injected corruption by file region, and prints them as a Markdown table. */
 final class DamageTable {
     /** The outcome of starting a server with a damaged file. */
-    enum Fate {
+    enum DamageOutcome {
         /** Startup was refused with a message. */
         REFUSED,
         /** The journal was truncated as if its tail were torn. */
-        CUT,
+        TRUNCATED,
         /** The snapshot was skipped with a warning, and the state is unchanged. */
-        LEFT_OUT,
+        SKIPPED,
         /** The damage had no effect on the state or the command count. */
         HARMLESS
     }
 
     private final Map<String, int[]> counts = new TreeMap<>();
 
-    void count(final String region, final Fate fate) {
-        counts.computeIfAbsent(region, name -> new int[Fate.values().length])[fate.ordinal()]++;
+    void count(final String region, final DamageOutcome outcome) {
+        counts.computeIfAbsent(region, name -> new int[DamageOutcome.values().length])[outcome.ordinal()]++;
     }
 
-    int total(final Fate fate) {
-        return counts.values().stream().mapToInt(row -> row[fate.ordinal()]).sum();
+    int total(final DamageOutcome outcome) {
+        return counts.values().stream().mapToInt(row -> row[outcome.ordinal()]).sum();
     }
 
-    int of(final String region, final Fate fate) {
-        return counts.getOrDefault(region, new int[Fate.values().length])[fate.ordinal()];
+    int of(final String region, final DamageOutcome outcome) {
+        return counts.getOrDefault(region, new int[DamageOutcome.values().length])[outcome.ordinal()];
     }
 
     @Override

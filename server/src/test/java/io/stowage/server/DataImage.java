@@ -34,7 +34,7 @@ final class DataImage {
     private final Map<Path, byte[]> files = new TreeMap<>();
 
     /** The state that a startup recovered, and its warnings. */
-    record Start(long position, long commands, long stateHash, List<String> warnings) {}
+    record StartupResult(long position, long commands, long stateHash, List<String> warnings) {}
 
     /**
      * Runs a server, registers nodes and chunks, and copies its directory: after a clean shutdown if {@code isStopped},
@@ -57,11 +57,11 @@ final class DataImage {
                 client.await(RegisterChunkReplyDecoder.TEMPLATE_ID);
             }
             if (!isStopped) {
-                image.take(directory);
+                image.capture(directory);
             }
         }
         if (isStopped) {
-            image.take(directory);
+            image.capture(directory);
         }
         return image;
     }
@@ -92,7 +92,7 @@ final class DataImage {
     }
 
     /** Runs the recovery steps of a server's startup: opens the journal, loads a snapshot and replays the rest. */
-    static Start start(final Path directory) {
+    static StartupResult start(final Path directory) {
         final List<String> warnings = new ArrayList<>();
         try (Journal journal = Journal.open(new Journal.Context().directory(directory))) {
             if (journal.recovery().message() != null) {
@@ -106,7 +106,7 @@ final class DataImage {
             try (Engine engine = restored.engine();
                     JournalReader reader = journal.reader(engine.position())) {
                 JournalReplay.run(reader, engine, JournalReplay.TO_THE_END, ReplayProgress.NONE);
-                return new Start(engine.position(), engine.commands(), engine.stateHash(), warnings);
+                return new StartupResult(engine.position(), engine.commands(), engine.stateHash(), warnings);
             }
         }
     }
@@ -121,7 +121,7 @@ final class DataImage {
         }
     }
 
-    private void take(final Path directory) throws IOException {
+    private void capture(final Path directory) throws IOException {
         try (Stream<Path> paths = Files.walk(directory)) {
             for (final Path path : paths.filter(Files::isRegularFile).toList()) {
                 files.put(directory.relativize(path), Files.readAllBytes(path));

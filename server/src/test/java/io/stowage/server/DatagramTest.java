@@ -43,7 +43,7 @@ class DatagramTest {
     }
 
     @Test
-    void shouldRegisterAndKeepAliveChunksAndFindThemAgainAfterARestart() {
+    void shouldRegisterChunksAndReconnectThemAfterRestart() {
         // given
         try (StandaloneServer server = launch()) {
             port = server.datagramPort();
@@ -71,12 +71,12 @@ class DatagramTest {
     }
 
     @Test
-    void shouldRefuseWhoDoesNotKnowTheSecret() {
+    void shouldRefuseChunkWithWrongSecret() {
         try (StandaloneServer server = launch()) {
             port = server.datagramPort();
-            final ChunkClient stranger = chunk(Secrets.generate(new SecureRandom()));
+            final ChunkClient unauthenticated = chunk(Secrets.generate(new SecureRandom()));
 
-            chunks.await(() -> stranger.state() == ChunkState.STOPPED);
+            chunks.await(() -> unauthenticated.state() == ChunkState.STOPPED);
 
             assertThat(healthy(server)).isZero();
             try (RawClient reader = RawClient.ipc(server)) {
@@ -90,9 +90,9 @@ class DatagramTest {
     }
 
     @Test
-    void shouldGoOnServingWhileAnythingElseArrivesThere() throws IOException {
+    void shouldKeepServingDespiteInvalidDatagrams() throws IOException {
         try (StandaloneServer server = launch();
-                DatagramSocket stranger = new DatagramSocket()) {
+                DatagramSocket unauthenticated = new DatagramSocket()) {
             port = server.datagramPort();
             chunk(secrets);
             chunks.awaitAcks();
@@ -110,7 +110,7 @@ class DatagramTest {
                             .schemaId(MessageHeaderEncoder.SCHEMA_ID)
                             .version(random.nextInt(3));
                 }
-                stranger.send(new DatagramPacket(bytes, bytes.length, InetAddress.getLoopbackAddress(), port));
+                unauthenticated.send(new DatagramPacket(bytes, bytes.length, InetAddress.getLoopbackAddress(), port));
             }
 
             // then

@@ -58,9 +58,9 @@ class DiskFullTest {
             client.await(RegisterNodeReplyDecoder.TEMPLATE_ID);
 
             // when
-            final Path ballast = disk.resolve("ballast");
+            final Path filler = disk.resolve("ballast");
             final long free = Files.getFileStore(disk).getUsableSpace();
-            Files.write(ballast, new byte[(int) (free - MIN_FREE_BYTES / 2)]);
+            Files.write(filler, new byte[(int) (free - MIN_FREE_BYTES / 2)]);
             client.awaitUntil(() -> client.counter(ServerCounter.DISK_FULL) == 1, "the full disk was not noticed");
 
             // then: commands are refused, queries work, nothing stops
@@ -75,7 +75,7 @@ class DiskFullTest {
             assertThat(nodes(client)).isEqualTo(1);
 
             // when
-            Files.delete(ballast);
+            Files.delete(filler);
             client.awaitUntil(() -> client.counter(ServerCounter.DISK_FULL) == 0, "the free disk was not noticed");
 
             // then
@@ -113,7 +113,7 @@ class DiskFullTest {
             while (server.journalPosition() < bytes) {
                 // A fast machine would fill this tiny disk between two checks.
                 client.awaitUntil(() -> disk.toFile().getUsableSpace() > MIN_FREE_BYTES, "no space was reclaimed");
-                client.send(client.frames.bare(
+                client.send(client.frames.headerOnly(
                         RegisterNodeDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 60_000, 60_064));
                 client.await(CommandReplyDecoder.TEMPLATE_ID);
             }

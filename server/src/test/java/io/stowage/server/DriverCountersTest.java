@@ -13,19 +13,19 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the driver's counter buffer is sized for the configured sessions, and that too high a limit is refused.
  */
 class DriverCountersTest {
-    private static final int BYTES_OF_A_SESSION = 24 * 128;
+    private static final int BYTES_PER_SESSION = 24 * 128;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4_096, 87_381, 87_382, 131_072})
     void shouldHaveCountersForAllSessionsInAFileThatTheDriverCanMap(final int sessions) {
         final int bytes = EmbeddedDriver.counterBytes(sessions);
-        assertThat((long) bytes).isGreaterThanOrEqualTo((long) sessions * BYTES_OF_A_SESSION);
+        assertThat((long) bytes).isGreaterThanOrEqualTo((long) sessions * BYTES_PER_SESSION);
         assertThat(5L * bytes + Configuration.conductorBufferLength() + Configuration.toClientsBufferLength())
                 .isLessThan(Integer.MAX_VALUE - (2L << 20));
     }
 
     @Test
-    void shouldNameTheKeyOfTooManySessions() {
+    void shouldNameSettingWhenSessionLimitIsTooHigh() {
         assertThatThrownBy(() -> EmbeddedDriver.counterBytes(131_073))
                 .isInstanceOf(ServerException.class)
                 .hasMessage(

@@ -3,7 +3,7 @@ package io.stowage.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Engine;
-import io.stowage.server.DamageTable.Fate;
+import io.stowage.server.DamageTable.DamageOutcome;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class FlippedByteTest {
      * Damaged snapshots get a full startup at offsets that are a multiple of this. The others only go through the
      * snapshot store.
      */
-    private static final int WHOLE_START_STEP = IS_LONG ? 1 : 61;
+    private static final int FULL_STARTUP_STEP = IS_LONG ? 1 : 61;
 
     /** The distance between damaged bytes in the written part of a file. */
     private static final int STEP = IS_LONG || Boolean.getBoolean("tests.long") ? 1 : 13;
@@ -71,8 +71,8 @@ class FlippedByteTest {
     @Test
     void shouldNoticeAFlippedByteAnywhereInAJournal() throws IOException {
         final DataImage image = DataImage.of(scratch.resolve("server"), NODES, false);
-        final Map<Long, DataImage.Start> prefixes = prefixes(image);
-        final DataImage.Start whole =
+        final Map<Long, DataImage.StartupResult> prefixes = prefixes(image);
+        final DataImage.StartupResult intact =
                 start(image, image.files().getFirst(), image.bytes(image.files().getFirst()));
         final DamageTable table = new DamageTable();
         assertThat(image.cycles()).hasSizeGreaterThan(2);
@@ -83,30 +83,30 @@ class FlippedByteTest {
             for (int at = 0; at < good.length; at += at < regions.usedEnd() ? STEP : UNWRITTEN_STEP) {
                 final byte[] bytes = good.clone();
                 bytes[at] ^= (byte) (1 << at % Byte.SIZE);
-                table.count(regions.at(at), fate(image, file, bytes, whole, prefixes, file + " at " + at));
+                table.count(regions.at(at), outcome(image, file, bytes, intact, prefixes, file + " at " + at));
             }
         }
 
         System.out.println(
                 "one bit flipped in each byte of a journal of " + image.cycles().size() + " files\n" + table);
-        assertThat(table.of("entry: command", Fate.HARMLESS)).isZero();
-        assertThat(table.of("batch header: checksum", Fate.HARMLESS)).isZero();
-        assertThat(table.total(Fate.REFUSED)).isPositive();
-        assertThat(table.total(Fate.CUT)).isPositive();
+        assertThat(table.of("entry: command", DamageOutcome.HARMLESS)).isZero();
+        assertThat(table.of("batch header: checksum", DamageOutcome.HARMLESS)).isZero();
+        assertThat(table.total(DamageOutcome.REFUSED)).isPositive();
+        assertThat(table.total(DamageOutcome.TRUNCATED)).isPositive();
     }
 
     @Test
-    void shouldNoticeAJournalThatEndsAnywhere() throws IOException {
+    void shouldRecoverPrefixOfJournalTruncatedAnywhere() throws IOException {
         final DataImage image = DataImage.of(scratch.resolve("server"), NODES, false);
-        final Map<Long, DataImage.Start> prefixes = prefixes(image);
+        final Map<Long, DataImage.StartupResult> prefixes = prefixes(image);
         final Path file = image.cycles().getLast();
         final byte[] good = image.bytes(file);
         final JournalRegions regions = JournalRegions.of(good);
-        final DataImage.Start whole = start(image, file, good);
+        final DataImage.StartupResult intact = start(image, file, good);
         final DamageTable table = new DamageTable();
 
         for (int length = 0; length <= regions.usedEnd(); length += STEP) {
-            final DataImage.Start found = start(image, file, Arrays.copyOf(good, length));
+            final DataImage.StartupResult found = start(image, file, Arrays.copyOf(good, length));
             // A file that ends between two batches is a valid, shorter journal. Only the mark file of a clean shutdown
             // could reveal the loss.
             assertThat(found.stateHash())
@@ -114,94 +114,94 @@ class FlippedByteTest {
                     .isEqualTo(Objects.requireNonNull(
                                     prefixes.get(found.position()), "state at a position that was passed")
                             .stateHash());
-            final boolean isWhole = found.position() == whole.position();
-            table.count(regions.at(length), isWhole ? Fate.HARMLESS : Fate.CUT);
+            final boolean isIntact = found.position() == intact.position();
+            table.count(regions.at(length), isIntact ? DamageOutcome.HARMLESS : DamageOutcome.TRUNCATED);
         }
 
         System.out.println("the newest file of a journal cut at every length\n" + table);
-        assertThat(table.total(Fate.CUT)).isPositive();
+        assertThat(table.total(DamageOutcome.TRUNCATED)).isPositive();
     }
 
     @Test
-    void shouldNoticeAFlippedByteOrACutAnywhereInASnapshot() throws IOException {
+    void shouldSkipSnapshotCorruptedOrTruncatedAnywhere() throws IOException {
         final DataImage image = DataImage.of(scratch.resolve("server"), NODES, true);
         final Path file = image.files().stream()
                 .filter(path -> path.startsWith("snapshots"))
                 .findFirst()
                 .orElseThrow();
         final byte[] good = image.bytes(file);
-        final DataImage.Start whole = start(image, file, good);
-        assertThat(whole.warnings()).isEmpty();
+        final DataImage.StartupResult intact = start(image, file, good);
+        assertThat(intact.warnings()).isEmpty();
         final DamageTable table = new DamageTable();
 
         for (int at = 0; at < good.length; at += STEP) {
             final byte[] bytes = good.clone();
             bytes[at] ^= (byte) (1 << at % Byte.SIZE);
-            table.count("flipped: " + SnapshotRegions.at(good, at), snapshotFate(image, file, bytes, whole, at));
+            table.count("flipped: " + SnapshotRegions.at(good, at), snapshotOutcome(image, file, bytes, intact, at));
             table.count(
                     "cut: " + SnapshotRegions.at(good, at),
-                    snapshotFate(image, file, Arrays.copyOf(good, at), whole, at));
+                    snapshotOutcome(image, file, Arrays.copyOf(good, at), intact, at));
         }
 
         System.out.println(
                 "a snapshot of " + good.length + " bytes, one bit flipped in each byte, cut at each length\n" + table);
-        assertThat(table.total(Fate.LEFT_OUT)).isEqualTo(2 * Math.ceilDiv(good.length, STEP));
+        assertThat(table.total(DamageOutcome.SKIPPED)).isEqualTo(2 * Math.ceilDiv(good.length, STEP));
     }
 
     @Test
-    void shouldStartWithAFlippedByteAnywhereInTheMark() throws IOException {
+    void shouldNotTruncateJournalForCorruptMarkFile() throws IOException {
         final DataImage image = DataImage.of(scratch.resolve("server"), NODES, true);
         final Path mark = Path.of("journal.mark");
         final byte[] good = image.bytes(mark);
-        final DataImage.Start whole = start(image, mark, good);
+        final DataImage.StartupResult intact = start(image, mark, good);
         final DamageTable table = new DamageTable();
 
         for (int at = 0; at < good.length; at++) {
             final byte[] bytes = good.clone();
             bytes[at] ^= (byte) (1 << at % Byte.SIZE);
-            table.count("mark file", fate(image, mark, bytes, whole, Map.of(), "mark at " + at));
+            table.count("mark file", outcome(image, mark, bytes, intact, Map.of(), "mark at " + at));
         }
 
         System.out.println("one bit flipped in each byte of the mark file\n" + table);
-        assertThat(table.total(Fate.CUT)).isZero();
+        assertThat(table.total(DamageOutcome.TRUNCATED)).isZero();
     }
 
-    private Fate fate(
+    private DamageOutcome outcome(
             final DataImage image,
             final Path file,
             final byte[] bytes,
-            final DataImage.Start whole,
-            final Map<Long, DataImage.Start> prefixes,
+            final DataImage.StartupResult intact,
+            final Map<Long, DataImage.StartupResult> prefixes,
             final String damage)
             throws IOException {
-        final DataImage.Start found;
+        final DataImage.StartupResult found;
         try {
             found = start(image, file, bytes);
         } catch (final JournalException | ServerException refused) {
             assertThat(refused.getMessage()).as(damage).contains("; ");
-            return Fate.REFUSED;
+            return DamageOutcome.REFUSED;
         }
-        if (found.position() == whole.position()) {
-            assertThat(found.stateHash()).as(damage).isEqualTo(whole.stateHash());
-            assertThat(found.commands()).as(damage).isEqualTo(whole.commands());
-            return found.warnings().isEmpty() ? Fate.HARMLESS : Fate.CUT;
+        if (found.position() == intact.position()) {
+            assertThat(found.stateHash()).as(damage).isEqualTo(intact.stateHash());
+            assertThat(found.commands()).as(damage).isEqualTo(intact.commands());
+            return found.warnings().isEmpty() ? DamageOutcome.HARMLESS : DamageOutcome.TRUNCATED;
         }
         assertThat(found.warnings()).as(damage).singleElement().asString().startsWith("journal had a torn tail (");
         assertThat(found.stateHash())
                 .as(damage)
                 .isEqualTo(Objects.requireNonNull(prefixes.get(found.position()), "state at a position that was passed")
                         .stateHash());
-        return Fate.CUT;
+        return DamageOutcome.TRUNCATED;
     }
 
-    private Fate snapshotFate(
-            final DataImage image, final Path file, final byte[] bytes, final DataImage.Start whole, final int at)
+    private DamageOutcome snapshotOutcome(
+            final DataImage image, final Path file, final byte[] bytes, final DataImage.StartupResult intact, final int at)
             throws IOException {
         final List<String> warnings;
-        if (at % WHOLE_START_STEP == 0) {
-            final DataImage.Start found = start(image, file, bytes);
-            assertThat(found.stateHash()).as("byte %s", at).isEqualTo(whole.stateHash());
-            assertThat(found.commands()).as("byte %s", at).isEqualTo(whole.commands());
+        if (at % FULL_STARTUP_STEP == 0) {
+            final DataImage.StartupResult found = start(image, file, bytes);
+            assertThat(found.stateHash()).as("byte %s", at).isEqualTo(intact.stateHash());
+            assertThat(found.commands()).as("byte %s", at).isEqualTo(intact.commands());
             warnings = found.warnings();
         } else {
             Files.write(directory.resolve(file.toString()), bytes);
@@ -212,24 +212,24 @@ class FlippedByteTest {
             warnings = restored.warnings();
         }
         assertThat(warnings).as("byte %s", at).singleElement().asString().contains(" is skipped: ");
-        return Fate.LEFT_OUT;
+        return DamageOutcome.SKIPPED;
     }
 
-    private DataImage.Start start(final DataImage image, final Path file, final byte[] bytes) throws IOException {
+    private DataImage.StartupResult start(final DataImage image, final Path file, final byte[] bytes) throws IOException {
         image.restore(directory, file, bytes);
         return DataImage.start(directory);
     }
 
     /** Returns the state at each batch boundary of the newest journal file, keyed by log position. */
-    private Map<Long, DataImage.Start> prefixes(final DataImage image) throws IOException {
-        final Map<Long, DataImage.Start> prefixes = new HashMap<>();
+    private Map<Long, DataImage.StartupResult> prefixes(final DataImage image) throws IOException {
+        final Map<Long, DataImage.StartupResult> prefixes = new HashMap<>();
         final List<Path> cycles = image.cycles();
         for (final Path file : cycles.subList(cycles.size() - 1, cycles.size())) {
             final byte[] good = image.bytes(file);
             final JournalRegions regions = JournalRegions.of(good);
             for (int at = 0; at <= regions.usedEnd(); at++) {
                 if (regions.at(at).equals("batch: length word") || at == regions.usedEnd()) {
-                    final DataImage.Start start = start(image, file, Arrays.copyOf(good, at));
+                    final DataImage.StartupResult start = start(image, file, Arrays.copyOf(good, at));
                     prefixes.put(start.position(), start);
                 }
             }

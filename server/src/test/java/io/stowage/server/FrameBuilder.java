@@ -118,7 +118,7 @@ public final class FrameBuilder {
         return frame(buffer, message.encodedLength());
     }
 
-    public UnsafeBuffer handOver(final int member) {
+    public UnsafeBuffer transferLeadership(final int member) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final MemberControlEncoder message = new MemberControlEncoder().wrapAndApplyHeader(buffer, 0, header);
         fill(message.header());
@@ -192,7 +192,7 @@ public final class FrameBuilder {
      * Encodes a frame of any template with only the message and command headers, truncated or zero-padded to
      * {@code length}.
      */
-    public UnsafeBuffer bare(final int templateId, final int schemaId, final int blockLength, final int length) {
+    public UnsafeBuffer headerOnly(final int templateId, final int schemaId, final int blockLength, final int length) {
         final UnsafeBuffer buffer = new UnsafeBuffer(
                 new byte[Math.max(length, MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.ENCODED_LENGTH)]);
         header.wrap(buffer, 0)

@@ -26,33 +26,33 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 class FuzzRegressionTest {
-    private static final int CHANGES = Integer.getInteger("tests.faults.fuzz-changes", 2_000);
-    private static final int CHANGES_OF_FILES = CHANGES / 10;
+    private static final int MUTATIONS = Integer.getInteger("tests.faults.fuzz-changes", 2_000);
+    private static final int FILE_MUTATIONS = MUTATIONS / 10;
     private static final Path GOLDEN_JOURNAL =
             Path.of("src/test/resources/io/stowage/server/journal/golden/v1/journal/run-0000000000/19700101F.cq4");
     private static final Path GOLDEN_FRAMES = Path.of("../codecs/src/test/resources/golden/v1");
-    private static final Path FOUND = Path.of("src/test/resources/io/stowage/server/fuzz");
+    private static final Path FINDINGS = Path.of("src/test/resources/io/stowage/server/fuzz");
 
     @TempDir
     private Path scratch;
 
     @Test
-    void shouldTakeAnyCommands() throws IOException {
-        final List<byte[]> corpus = new ArrayList<>(found("commands"));
-        corpus.add(FuzzedCommands.row(goodFrames().toArray(UnsafeBuffer[]::new)));
-        run(corpus, CHANGES, FuzzedCommands::fuzzerTestOneInput);
+    void shouldSurviveArbitraryCommands() throws IOException {
+        final List<byte[]> corpus = new ArrayList<>(savedFindings("commands"));
+        corpus.add(FuzzedCommands.encodeInput(goodFrames().toArray(UnsafeBuffer[]::new)));
+        run(corpus, MUTATIONS, FuzzedCommands::fuzzerTestOneInput);
     }
 
     @Test
-    void shouldLetNobodyInWithoutASeal() throws IOException {
-        final List<byte[]> corpus = new ArrayList<>(found("datagrams"));
+    void shouldAcceptNoUnauthenticatedDatagram() throws IOException {
+        final List<byte[]> corpus = new ArrayList<>(savedFindings("datagrams"));
         corpus.addAll(FuzzedDatagrams.corpus());
-        run(corpus, CHANGES, FuzzedDatagrams::fuzzerTestOneInput);
+        run(corpus, MUTATIONS, FuzzedDatagrams::fuzzerTestOneInput);
     }
 
     @Test
     void shouldRecoverOrRefuseAnyJournal() throws IOException {
-        final List<byte[]> corpus = new ArrayList<>(found("journal"));
+        final List<byte[]> corpus = new ArrayList<>(savedFindings("journal"));
         final byte[] golden = Files.readAllBytes(GOLDEN_JOURNAL);
         final int usedEnd = JournalRegions.of(golden).usedEnd();
         final byte[] seed = new byte[1 + usedEnd];
@@ -60,7 +60,7 @@ class FuzzRegressionTest {
         corpus.add(seed.clone());
         seed[0] = 1;
         corpus.add(seed);
-        run(corpus, CHANGES_OF_FILES, FuzzedJournal::fuzzerTestOneInput);
+        run(corpus, FILE_MUTATIONS, FuzzedJournal::fuzzerTestOneInput);
     }
 
     @Test
@@ -70,18 +70,18 @@ class FuzzRegressionTest {
                 .filter(path -> path.startsWith("snapshots"))
                 .findFirst()
                 .orElseThrow();
-        final List<byte[]> corpus = new ArrayList<>(found("snapshot"));
+        final List<byte[]> corpus = new ArrayList<>(savedFindings("snapshot"));
         corpus.add(image.bytes(file));
-        run(corpus, CHANGES_OF_FILES, FuzzedSnapshot::fuzzerTestOneInput);
+        run(corpus, FILE_MUTATIONS, FuzzedSnapshot::fuzzerTestOneInput);
     }
 
-    private static void run(final List<byte[]> corpus, final int changes, final Consumer<byte[]> target) {
+    private static void run(final List<byte[]> corpus, final int mutations, final Consumer<byte[]> target) {
         assertThat(corpus).isNotEmpty();
         final long seed = Long.getLong("tests.seed", 20_261_127L);
         final SplittableRandom random = new SplittableRandom(seed);
         corpus.forEach(input -> run(input, target, seed));
-        for (int i = 0; i < changes; i++) {
-            run(changed(random, corpus.get(random.nextInt(corpus.size()))), target, seed);
+        for (int i = 0; i < mutations; i++) {
+            run(mutate(random, corpus.get(random.nextInt(corpus.size()))), target, seed);
         }
     }
 
@@ -98,9 +98,9 @@ class FuzzRegressionTest {
      * Returns a copy with up to four mutations: a bit flip, a random byte, a run of 0x00 or 0xFF, a truncation, or a
      * copied range.
      */
-    private static byte[] changed(final SplittableRandom random, final byte[] good) {
+    private static byte[] mutate(final SplittableRandom random, final byte[] good) {
         byte[] bytes = good.clone();
-        for (int changes = 1 + random.nextInt(4); changes > 0 && bytes.length > 8; changes--) {
+        for (int mutations = 1 + random.nextInt(4); mutations > 0 && bytes.length > 8; mutations--) {
             final int at = random.nextInt(bytes.length - 8);
             switch (random.nextInt(5)) {
                 case 0 -> bytes[at] ^= (byte) (1 << random.nextInt(8));
@@ -131,8 +131,8 @@ class FuzzRegressionTest {
         return good;
     }
 
-    private static List<byte[]> found(final String target) throws IOException {
-        final Path directory = FOUND.resolve(target);
+    private static List<byte[]> savedFindings(final String target) throws IOException {
+        final Path directory = FINDINGS.resolve(target);
         final List<byte[]> inputs = new ArrayList<>();
         if (Files.isDirectory(directory)) {
             try (Stream<Path> files = Files.list(directory)) {

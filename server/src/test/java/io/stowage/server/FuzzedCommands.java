@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class FuzzedCommands {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
-    private static final int SCREENED_LENGTH = HEADER_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
+    private static final int MIN_FRAME_LENGTH = HEADER_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
     private static final long SESSION_ID = 7;
     private static final Authorisation AUTHORISATION = new Authorisation(true);
 
@@ -38,7 +38,7 @@ public final class FuzzedCommands {
                 at += Short.BYTES;
                 final UnsafeBuffer frame = new UnsafeBuffer(Arrays.copyOfRange(input, at, at + length));
                 at += length;
-                if (isPassed(frame)) {
+                if (passesValidation(frame)) {
                     if (Engine.isQuery(Engine.templateId(frame, 0, length))) {
                         engine.onQuery(SESSION_ID, frame, 0, length, ReplySink.NONE);
                     } else {
@@ -52,19 +52,19 @@ public final class FuzzedCommands {
     }
 
     /** Concatenates frames in this target's input format. */
-    static byte[] row(final UnsafeBuffer... frames) {
+    static byte[] encodeInput(final UnsafeBuffer... frames) {
         int length = 0;
         for (final UnsafeBuffer frame : frames) {
             length += Short.BYTES + frame.capacity();
         }
-        final UnsafeBuffer row = new UnsafeBuffer(new byte[length]);
+        final UnsafeBuffer input = new UnsafeBuffer(new byte[length]);
         int at = 0;
         for (final UnsafeBuffer frame : frames) {
-            row.putShort(at, (short) frame.capacity(), ByteOrder.LITTLE_ENDIAN);
-            row.putBytes(at + Short.BYTES, frame, 0, frame.capacity());
+            input.putShort(at, (short) frame.capacity(), ByteOrder.LITTLE_ENDIAN);
+            input.putBytes(at + Short.BYTES, frame, 0, frame.capacity());
             at += Short.BYTES + frame.capacity();
         }
-        return row.byteArray();
+        return input.byteArray();
     }
 
     private static long start(final Engine engine) {
@@ -83,8 +83,8 @@ public final class FuzzedCommands {
      * Returns whether the frame passes the server's structural checks; the sender is not checked. Also corrects the
      * frame's schema ID, so that few inputs are wasted.
      */
-    private static boolean isPassed(final UnsafeBuffer frame) {
-        if (frame.capacity() < SCREENED_LENGTH) {
+    private static boolean passesValidation(final UnsafeBuffer frame) {
+        if (frame.capacity() < MIN_FRAME_LENGTH) {
             return false;
         }
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(frame, 0);

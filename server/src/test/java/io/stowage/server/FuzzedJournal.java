@@ -34,7 +34,7 @@ public final class FuzzedJournal {
         }
         final byte[] file = java.util.Arrays.copyOfRange(input, 1, input.length);
         if ((input[0] & 1) == 1) {
-            putChecksumsRight(file);
+            fixChecksums(file);
         }
         try {
             final Path directory = Files.isWritable(MEMORY)
@@ -82,7 +82,7 @@ public final class FuzzedJournal {
     }
 
     /** Recomputes the checksum of everything that looks like a batch. */
-    private static void putChecksumsRight(final byte[] file) {
+    private static void fixChecksums(final byte[] file) {
         final ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
         for (int at = 0; at + BATCH_HEADER_LENGTH <= file.length; at += Integer.BYTES) {
             final int length = BATCH_HEADER_LENGTH + bytes.getInt(at + BYTE_LENGTH_OFFSET);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class HandshakeTest {
-    private static final UUID TELL_ME = new UUID(0, 0);
+    private static final UUID ANY_CLUSTER = new UUID(0, 0);
     private static final byte[] NO_SECRET = new byte[0];
     private static final byte[] EM_SECRET = "the secret of extent managers".getBytes(StandardCharsets.UTF_8);
 
@@ -62,12 +62,12 @@ class HandshakeTest {
     }
 
     @Test
-    void shouldTellTheClusterToWhoDoesNotKnowIt() {
+    void shouldSendClusterIdToClientThatOmitsIt() {
         final UUID cluster = new UUID(11, 22);
         try (StandaloneServer server =
                         StandaloneServer.launch(TestServers.context(directory).clusterId(cluster));
                 RawClient client = RawClient.ipc(server)) {
-            final SessionEventDecoder event = client.handshake(TELL_ME, Role.OPERATOR, 0, NO_SECRET);
+            final SessionEventDecoder event = client.handshake(ANY_CLUSTER, Role.OPERATOR, 0, NO_SECRET);
 
             assertThat(event.result()).isEqualTo(ResultCode.OK);
             assertThat(new UUID(event.clusterHigh(), event.clusterLow())).isEqualTo(cluster);
@@ -147,7 +147,7 @@ class HandshakeTest {
     }
 
     @Test
-    void shouldLetAnOperatorInThoughExtentManagersHaveAllSessions() {
+    void shouldAdmitOperatorWhenExtentManagersHoldAllSessions() {
         final StandaloneServer.Context ctx = TestServers.context(directory);
         ctx.sessions().maxSessions(1);
         try (StandaloneServer server = StandaloneServer.launch(ctx);
@@ -159,7 +159,7 @@ class HandshakeTest {
 
     /** Requests more sessions than the server lets the media driver open concurrently. */
     @Test
-    void shouldOpenManySessionsThatAreAskedForAtOnce() {
+    void shouldChallengeManyConcurrentConnectRequests() {
         final int count = 48;
         final List<RawClient> clients = new ArrayList<>();
         try (StandaloneServer server = TestServers.launch(directory)) {
@@ -245,7 +245,7 @@ class HandshakeTest {
     }
 
     @Test
-    void shouldDropARequestForAResponseChannelThatItWouldNotOpen() {
+    void shouldDropRequestWithInvalidResponseChannel() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.ipc(server)) {
             client.frames.as(server.clusterId(), Role.OPERATOR, 0);
@@ -260,7 +260,7 @@ class HandshakeTest {
     }
 
     @Test
-    void shouldForgetAHandshakeThatIsNeverFinished() {
+    void shouldTimeOutUnfinishedHandshake() {
         final StandaloneServer.Context ctx = TestServers.context(directory);
         ctx.sessions().handshakeTimeoutNs(200_000_000L);
         try (StandaloneServer server = StandaloneServer.launch(ctx);

@@ -31,15 +31,15 @@ class HostFaultTest {
     private Path directory;
 
     @Test
-    void shouldStartAtOnceOverTheDriverDirectoryOfAKilledServer(@TempDir final Path aside) throws IOException {
+    void shouldStartAtOnceOverTheDriverDirectoryOfAKilledServer(@TempDir final Path backup) throws IOException {
         // given: a copy of a running driver's directory, restored after shutdown, looks like one left by a killed
         // server
         final StandaloneServer first = TestServers.launch(directory);
         final Path aeronDirectory = Path.of(first.aeronDirectoryName());
         try (first) {
-            copy(aeronDirectory, aside);
+            copy(aeronDirectory, backup);
         }
-        copy(aside, aeronDirectory);
+        copy(backup, aeronDirectory);
 
         // when, then
         try (StandaloneServer server = TestServers.launch(directory);
@@ -50,7 +50,7 @@ class HostFaultTest {
     }
 
     @Test
-    void shouldRefuseTheDriverDirectoryOfALivingServer(@TempDir final Path second) {
+    void shouldRefuseDriverDirectoryOfRunningServer(@TempDir final Path second) {
         try (StandaloneServer server = TestServers.launch(directory)) {
             final StandaloneServer.Context ctx = TestServers.context(second);
             ctx.media().aeronDirectoryName(server.aeronDirectoryName());
@@ -63,7 +63,7 @@ class HostFaultTest {
     }
 
     @Test
-    void shouldStopAndSaySoWhenItsDriverIsGone() throws InterruptedException {
+    void shouldStopWithErrorWhenDriverExits() throws InterruptedException {
         // given
         final CountDownLatch terminated = new CountDownLatch(1);
         final String aeronDirectory =
@@ -112,7 +112,7 @@ class HostFaultTest {
     }
 
     @Test
-    void shouldPushEventsToWhomTheyConcern() {
+    void shouldPushTopologyEventToOperator() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
             client.send(client.frames.registerNode("10.0.0.1", "n1"));
@@ -128,12 +128,12 @@ class HostFaultTest {
     }
 
     @Test
-    void shouldTakeCommandsOfManyFragments() {
+    void shouldReassembleFragmentedCommands() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.udp(server).open(server.clusterId())) {
             // A block far longer than this version knows, as a newer client might send it.
             final int blockLength = 40_000;
-            client.send(client.frames.bare(
+            client.send(client.frames.headerOnly(
                     RegisterNodeDecoder.TEMPLATE_ID,
                     MessageHeaderDecoder.SCHEMA_ID,
                     blockLength,

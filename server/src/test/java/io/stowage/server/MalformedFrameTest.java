@@ -39,33 +39,33 @@ class MalformedFrameTest {
     private Path directory;
 
     @Test
-    void shouldAnswerWhatIsTooShort() {
+    void shouldRefuseTruncatedFrames() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
             for (int length = ANSWERABLE_LENGTH; length < COMMAND_LENGTH; length++) {
-                client.send(client.frames.bare(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 40, length));
+                client.send(client.frames.headerOnly(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 40, length));
                 assertReply(client, ResultCode.MALFORMED, Reason.TRUNCATED, COMMAND_LENGTH, length);
             }
         }
     }
 
     @Test
-    void shouldAnswerBlockLengthsThatLie() {
+    void shouldRefuseWrongBlockLengths() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
-            client.send(client.frames.bare(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 65_535, 200));
+            client.send(client.frames.headerOnly(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 65_535, 200));
             assertReply(client, ResultCode.MALFORMED, Reason.TRUNCATED, HEADER_LENGTH + 65_535, 200);
-            client.send(client.frames.bare(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 8, 200));
+            client.send(client.frames.headerOnly(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 8, 200));
             assertReply(client, ResultCode.MALFORMED, Reason.TRUNCATED, COMMAND_LENGTH, 200);
         }
     }
 
     @Test
-    void shouldDropAndCountWhatCannotBeAnswered() {
+    void shouldDropAndCountFramesWithoutCorrelationId() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
             for (int length = 0; length < ANSWERABLE_LENGTH; length++) {
-                client.send(client.frames.bare(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 40, length));
+                client.send(client.frames.headerOnly(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 40, length));
             }
             client.awaitUntil(
                     () -> client.counter(ServerCounter.DROPPED) == ANSWERABLE_LENGTH, "the frames were not dropped");
@@ -75,25 +75,25 @@ class MalformedFrameTest {
     }
 
     @Test
-    void shouldAnswerAnotherSchemaAndUnknownTemplates() {
+    void shouldRefuseWrongSchemaAndUnknownTemplates() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
-            client.send(client.frames.bare(RegisterNodeDecoder.TEMPLATE_ID, 4711, 40, COMMAND_LENGTH));
+            client.send(client.frames.headerOnly(RegisterNodeDecoder.TEMPLATE_ID, 4711, 40, COMMAND_LENGTH));
             assertReply(client, ResultCode.MALFORMED, Reason.WRONG_SCHEMA, SCHEMA_ID, 4711);
             // Replies, events and the host's own entries are not for clients to send.
             for (final int templateId : new int[] {0, 19, 149, 200, 300, 400, 401, 402, 65_535}) {
-                client.send(client.frames.bare(templateId, SCHEMA_ID, 40, COMMAND_LENGTH));
+                client.send(client.frames.headerOnly(templateId, SCHEMA_ID, 40, COMMAND_LENGTH));
                 assertReply(client, ResultCode.MALFORMED, Reason.UNKNOWN_TEMPLATE, 0, templateId);
             }
         }
     }
 
     @Test
-    void shouldAnswerACommandThatIsTooLong() {
+    void shouldRefuseOversizedCommand() {
         final int limit = TestServers.context(directory).maxCommandBytes();
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
-            client.send(client.frames.bare(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 40, limit + 1));
+            client.send(client.frames.headerOnly(RegisterNodeDecoder.TEMPLATE_ID, SCHEMA_ID, 40, limit + 1));
             assertReply(client, ResultCode.MALFORMED, Reason.BAD_SIZE, limit, limit + 1);
         }
     }
@@ -109,7 +109,7 @@ class MalformedFrameTest {
     }
 
     @Test
-    void shouldHoldASessionToItsRoleAndItsName() {
+    void shouldEnforceSessionRoleAndSenderId() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient em = RawClient.ipc(server).open(server.clusterId(), Role.EXTENT_MANAGER, 7, new byte[0]);
                 RawClient chunk = RawClient.ipc(server).open(server.clusterId(), Role.CHUNK, 3, new byte[0])) {
@@ -137,7 +137,7 @@ class MalformedFrameTest {
     }
 
     @Test
-    void shouldHaveNoMembersWhereItStandsAlone() {
+    void shouldRefuseMemberListOnStandaloneServer() {
         try (StandaloneServer server = TestServers.launch(directory);
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
             client.send(client.frames.memberList(1, "alpha"));
@@ -146,7 +146,7 @@ class MalformedFrameTest {
     }
 
     @Test
-    void shouldLetTheOperatorActForOthersOnlyWhereItMay() {
+    void shouldRefuseOperatorActingForOthersIfDisabled() {
         final StandaloneServer.Context ctx = TestServers.context(directory);
         ctx.sessions().operatorMayActForOthers(false);
         try (StandaloneServer server = StandaloneServer.launch(ctx);
@@ -214,7 +214,7 @@ class MalformedFrameTest {
                 if (templateId == 3 || templateId == 5) {
                     continue;
                 }
-                client.send(client.frames.bare(templateId, SCHEMA_ID, 40, 31));
+                client.send(client.frames.headerOnly(templateId, SCHEMA_ID, 40, 31));
             }
             final StateHashReplyDecoder after = stateHash(client);
             assertThat(after.hash()).isEqualTo(before.hash());

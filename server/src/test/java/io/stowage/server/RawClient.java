@@ -139,7 +139,7 @@ final class RawClient implements AutoCloseable {
 
     /** Runs one duty cycle and offers the frame once. Returns whether the publication accepted it. */
     boolean trySend(final UnsafeBuffer frame) {
-        turn();
+        doWork();
         return publication.offer(frame) > 0;
     }
 
@@ -160,10 +160,10 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Returns whether a frame other than a pushed event arrives within the timeout. */
-    boolean hears(final long timeoutNs) {
+    boolean receivesWithin(final long timeoutNs) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         while (received.isEmpty() && System.nanoTime() - deadlineNs < 0) {
-            idle.idle(turn() + poll());
+            idle.idle(doWork() + poll());
         }
         return !received.isEmpty();
     }
@@ -200,18 +200,18 @@ final class RawClient implements AutoCloseable {
         return responses.poll(assembler, 100);
     }
 
-    void awaitUntil(final BooleanSupplier condition, final String otherwise) {
+    void awaitUntil(final BooleanSupplier condition, final String failureMessage) {
         final long deadline = System.nanoTime() + DEADLINE_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(otherwise, new TimeoutException());
+                throw new AssertionError(failureMessage, new TimeoutException());
             }
-            idle.idle(turn());
+            idle.idle(doWork());
         }
     }
 
     boolean isResponseImageGone() {
-        turn();
+        doWork();
         return responses.imageCount() == 0;
     }
 
@@ -242,7 +242,7 @@ final class RawClient implements AutoCloseable {
         return new SessionEventDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
     }
 
-    private int turn() {
+    private int doWork() {
         final int server =
                 invoked == null ? 0 : Objects.requireNonNull(invoked.invoker()).invoke();
         return server + aeron.conductorAgentInvoker().invoke();

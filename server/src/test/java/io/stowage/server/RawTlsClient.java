@@ -50,18 +50,18 @@ public final class RawTlsClient implements AutoCloseable {
     public SessionEventDecoder open(final UUID cluster, final Role role, final int sender, final byte[] secret)
             throws IOException {
         send(frames.as(cluster, role, sender).connect(Protocol.VERSION, 0, ""));
-        DirectBuffer answer = next();
-        if (templateOf(answer) == ChallengeDecoder.TEMPLATE_ID) {
+        DirectBuffer reply = next();
+        if (templateOf(reply) == ChallengeDecoder.TEMPLATE_ID) {
             final ChallengeDecoder challenge =
-                    new ChallengeDecoder().wrapAndApplyHeader(answer, 0, new MessageHeaderDecoder());
+                    new ChallengeDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder());
             final byte[] nonce = new byte[SessionProof.NONCE_LENGTH];
             challenge.getNonce(nonce, 0, nonce.length);
             send(frames.challengeResponse(
                     challenge.sessionId(),
                     SessionProof.compute(secret, nonce, challenge.sessionId(), role.value(), sender)));
-            answer = next();
+            reply = next();
         }
-        return new SessionEventDecoder().wrapAndApplyHeader(answer, 0, new MessageHeaderDecoder());
+        return new SessionEventDecoder().wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder());
     }
 
     public static byte[] framed(final DirectBuffer frame) {
@@ -109,7 +109,7 @@ public final class RawTlsClient implements AutoCloseable {
     }
 
     /** Reads until the server closes the connection, and returns the number of bytes read. */
-    public long awaitEnd() throws IOException {
+    public long awaitClose() throws IOException {
         return in.transferTo(OutputStream.nullOutputStream());
     }
 

@@ -178,14 +178,14 @@ class RestartTest {
     }
 
     @Test
-    void shouldNotStartOnADiskWithoutRoomAndLoseNothing() {
+    void shouldRefuseToStartOnFullDiskAndKeepData() {
         // given
         TestServers.launch(directory).close();
-        final StandaloneServer.Context cramped = TestServers.context(directory);
-        cramped.journal().minFreeBytes(Long.MAX_VALUE);
+        final StandaloneServer.Context lowOnSpace = TestServers.context(directory);
+        lowOnSpace.journal().minFreeBytes(Long.MAX_VALUE);
 
         // when, then
-        assertThatThrownBy(() -> StandaloneServer.launch(cramped))
+        assertThatThrownBy(() -> StandaloneServer.launch(lowOnSpace))
                 .isInstanceOf(ServerException.class)
                 .hasMessageStartingWith("the disk of " + directory + " has ")
                 .hasMessageEndingWith(

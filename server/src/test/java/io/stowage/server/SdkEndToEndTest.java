@@ -153,7 +153,7 @@ class SdkEndToEndTest {
     }
 
     @Test
-    void shouldStartAfreshOnAnEmptyDirectoryWithWhatTheClientsKnow(@TempDir final Path empty) {
+    void shouldRebuildStateFromClientsAfterLosingDirectory(@TempDir final Path empty) {
         // given: an extent manager that holds space
         final long[] granted = new long[1];
         final List<SpaceRow> before;
@@ -209,7 +209,7 @@ class SdkEndToEndTest {
     }
 
     @Test
-    void shouldRepositionAndTellTheRestByDeltas() {
+    void shouldRepositionAndReportChangesAsDeltas() {
         try (StandaloneServer server = launch("localhost:0")) {
             final String endpoint = Objects.requireNonNull(server.endpoint());
             for (int i = 1; i <= CHUNKS + 1; i++) {
@@ -263,7 +263,7 @@ class SdkEndToEndTest {
                 assertThat(row(operator, extent.destination).thinNominal()).isEqualTo(SEGMENT_BYTES);
                 assertThat(extent.reports).isEqualTo(reports);
                 assertThat(extent.deltasFailed).isZero();
-                await(() -> extent.modesTold, "no heartbeat was answered");
+                await(() -> extent.hasReceivedModes, "no heartbeat was answered");
             }
         }
     }
@@ -281,7 +281,7 @@ class SdkEndToEndTest {
         int destination;
         int reports;
         int deltasFailed;
-        boolean modesTold;
+        boolean hasReceivedModes;
 
         @Override
         public ReserveAction onReserved(
@@ -315,7 +315,7 @@ class SdkEndToEndTest {
 
         @Override
         public void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
-            modesTold = true;
+            hasReceivedModes = true;
         }
     }
 
@@ -396,12 +396,12 @@ class SdkEndToEndTest {
     }
 
     /** Polls all clients until a condition holds. */
-    private void await(final BooleanSupplier condition, final String otherwise) {
+    private void await(final BooleanSupplier condition, final String failureMessage) {
         final IdleStrategy idle = new BackoffIdleStrategy();
         final long deadline = System.nanoTime() + DEADLINE_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(otherwise);
+                throw new AssertionError(failureMessage);
             }
             int workCount = 0;
             for (final Agent agent : agents) {

@@ -33,7 +33,7 @@ class ServerSettingsTest {
 
     /** Tools must find a data directory's server, whichever path to the directory they are given. */
     @Test
-    void shouldHaveTheSameMediaDriverByALink() throws IOException {
+    void shouldUseSameAeronDirectoryThroughSymlink() throws IOException {
         final Path link =
                 Files.createSymbolicLink(directory.resolve("link"), Files.createDirectory(directory.resolve("a")));
 
@@ -44,7 +44,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void shouldBeUsedOnceOnly() {
+    void shouldRefuseReuseOfContext() {
         final StandaloneServer.Context ctx = new StandaloneServer.Context().directory(directory);
         ctx.conclude();
         assertThatThrownBy(ctx::conclude)
@@ -56,7 +56,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void shouldSayWhatDoesNotFit() {
+    void shouldExplainInvalidSettings() {
         assertRefused(new StandaloneServer.Context(), "directory is not set: specify the data directory");
         assertRefused(context().tickIntervalMs(0), "tickIntervalMs must be positive: 0");
         assertRefused(context().maxBatchCommands(0), "maxBatchCommands must be positive: 0");

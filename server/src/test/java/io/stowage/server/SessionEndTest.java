@@ -28,7 +28,7 @@ class SessionEndTest {
     private Path directory;
 
     @Test
-    void shouldCloseASessionThatAsksForIt() {
+    void shouldCloseSessionOnRequest() {
         // given
         final long sessionId;
         try (StandaloneServer server = TestServers.launch(directory);
@@ -47,7 +47,7 @@ class SessionEndTest {
     }
 
     @Test
-    void shouldCloseASilentSession() {
+    void shouldTimeOutIdleSession() {
         // given
         final StandaloneServer.Context ctx = TestServers.context(directory);
         ctx.sessions().sessionTimeoutNs(300_000_000L);
@@ -69,7 +69,7 @@ class SessionEndTest {
     }
 
     @Test
-    void shouldKeepASessionThatKeepsAlive() {
+    void shouldKeepSessionThatSendsKeepalives() {
         // given: only keepalives, for more than two session timeouts
         final StandaloneServer.Context ctx = TestServers.context(directory);
         ctx.sessions().sessionTimeoutNs(2_000_000_000L);
@@ -121,7 +121,7 @@ class SessionEndTest {
     }
 
     @Test
-    void shouldTellItsClientsThatItStops() {
+    void shouldNotifyClientsOnShutdown() {
         final StandaloneServer server = TestServers.launch(directory);
         // The client shares the server's driver, so it must read the event while another thread closes the server.
         try (RawClient client = RawClient.ipc(server).open(server.clusterId())) {

@@ -27,14 +27,14 @@ class SlowClientTest {
             final UnsafeBuffer query = slow.frames.statusQuery();
 
             // when: both clients send queries, but the slow one never reads its replies
-            int asked = 0;
+            int queryCount = 0;
             while (fast.counter(ServerCounter.SESSIONS_CLOSED_SLOW) == 0) {
                 slow.trySend(query);
-                if (asked++ % 16 == 0) {
+                if (queryCount++ % 16 == 0) {
                     fast.send(fast.frames.statusQuery());
                     fast.await(StatusReplyDecoder.TEMPLATE_ID);
                 }
-                assertThat(asked).isLessThan(1_000_000);
+                assertThat(queryCount).isLessThan(1_000_000);
             }
 
             // then
@@ -53,16 +53,16 @@ class SlowClientTest {
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
             // when: the replies overflow the response channel, but fit in the reply queue
             final long first = client.frames.lastCorrelationId() + 1;
-            int asked = 0;
+            int queryCount = 0;
             while (client.counter(ServerCounter.BACK_PRESSURE) < 50) {
                 client.send(client.frames.statusQuery());
-                asked++;
-                final long sent = asked;
+                queryCount++;
+                final long sent = queryCount;
                 client.awaitUntil(() -> client.counter(ServerCounter.QUERIES) == sent, "the query was not answered");
             }
 
             // then
-            for (int i = 0; i < asked; i++) {
+            for (int i = 0; i < queryCount; i++) {
                 final StatusReplyDecoder reply = new StatusReplyDecoder()
                         .wrapAndApplyHeader(
                                 client.await(StatusReplyDecoder.TEMPLATE_ID), 0, new MessageHeaderDecoder());

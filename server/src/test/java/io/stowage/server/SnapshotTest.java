@@ -65,7 +65,7 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldLeaveASnapshotOfTheEndFromWhichTheNextStartGoesOn() {
+    void shouldSnapshotAtShutdownAndResumeFromIt() {
         final ServerSummary first = serve(TestServers.context(directory), NODES);
 
         assertThat(store().list()).extracting(SnapshotFile::position).containsExactly(first.position());
@@ -83,7 +83,7 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldDecideTheHistoryByTheLimitsOfItsTime() throws IOException {
+    void shouldReplayJournalWithItsOriginalLimits() throws IOException {
         // given: a server with forty nodes and no shutdown snapshot
         final Limits small = Limits.small();
         final Limits few = withNodes(NODES - 1);
@@ -106,10 +106,10 @@ class SnapshotTest {
     /** New limits need to cover only the actual state, not the old limits. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void shouldStartWithAnyLowerLimitsThatSuffice(final boolean stoppedInOrder) throws IOException {
+    void shouldStartWithAnyLowerLimitsThatSuffice(final boolean wasCleanShutdown) throws IOException {
         // given
         serve(TestServers.context(directory), 1);
-        if (!stoppedInOrder) {
+        if (!wasCleanShutdown) {
             Files.delete(store().list().getFirst().path());
         }
 
@@ -126,7 +126,7 @@ class SnapshotTest {
 
     /** Replaying older entries with the new limits could silently produce a different state. */
     @Test
-    void shouldNotGoOnFromBeforeAChangeOfTheLimits() throws IOException {
+    void shouldRefuseToReplayAcrossLimitsChange() throws IOException {
         // given
         final Limits small = Limits.small();
         final Limits more = withNodes(small.nodes() + 1);
@@ -162,7 +162,7 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldMakeSnapshotsWhileItServes() {
+    void shouldSnapshotWhileServing() {
         final StandaloneServer.Context context =
                 TestServers.context(directory).snapshots(new SnapshotSettings(1_000, 2, Long.MAX_VALUE, 0));
         try (StandaloneServer server = StandaloneServer.launch(context);
@@ -178,22 +178,22 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldMakeOneBesideARunningServerWithoutAskingIt() {
+    void shouldSnapshotExternallyWhileServerRuns() {
         try (StandaloneServer server = StandaloneServer.launch(TestServers.context(directory));
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
             register(client, NODES);
 
-            final SnapshotMaker.Made made = new SnapshotMaker(directory, Limits.small()).make(ReplayProgress.NONE);
+            final SnapshotMaker.Result result = new SnapshotMaker(directory, Limits.small()).make(ReplayProgress.NONE);
 
             try (Engine fromZero = new Engine(Limits.small())) {
-                JournalReplay.run(directory, fromZero, made.file().position(), ReplayProgress.NONE);
-                assertThat(fromZero.stateHash()).isEqualTo(made.stateHash());
+                JournalReplay.run(directory, fromZero, result.file().position(), ReplayProgress.NONE);
+                assertThat(fromZero.stateHash()).isEqualTo(result.stateHash());
             }
         }
     }
 
     @Test
-    void shouldMakeOneWhileTheJournalRolls() throws Exception {
+    void shouldSnapshotWhileJournalRolls() throws Exception {
         final StandaloneServer.Context context = TestServers.context(directory);
         context.journal().cycleBytes(300);
         try (StandaloneServer server = StandaloneServer.launch(context);
@@ -207,7 +207,7 @@ class SnapshotTest {
 
                 // when
                 final long before = cycleFiles();
-                final CompletableFuture<SnapshotMaker.Made> making =
+                final CompletableFuture<SnapshotMaker.Result> making =
                         CompletableFuture.supplyAsync(() -> maker.make(ReplayProgress.NONE));
                 while (!making.isDone()) {
                     register(client, 1);
@@ -215,10 +215,10 @@ class SnapshotTest {
                 }
 
                 // then
-                final SnapshotMaker.Made made = making.get();
+                final SnapshotMaker.Result result = making.get();
                 try (Engine fromZero = new Engine(Limits.small())) {
-                    JournalReplay.run(directory, fromZero, made.file().position(), ReplayProgress.NONE);
-                    assertThat(fromZero.stateHash()).isEqualTo(made.stateHash());
+                    JournalReplay.run(directory, fromZero, result.file().position(), ReplayProgress.NONE);
+                    assertThat(fromZero.stateHash()).isEqualTo(result.stateHash());
                 }
             }
         }
@@ -233,7 +233,7 @@ class SnapshotTest {
 
     @Test
     @Tag("slow")
-    void shouldNotUseASnapshotThatIsCutOrChangedAnywhere() throws IOException {
+    void shouldSkipTruncatedOrCorruptSnapshot() throws IOException {
         final ServerSummary summary = serve(TestServers.context(directory), 3);
         final Path file = store().list().getFirst().path();
         final byte[] good = Files.readAllBytes(file);
@@ -241,18 +241,18 @@ class SnapshotTest {
             final byte[] flipped = good.clone();
             flipped[at] = (byte) (flipped[at] ^ 1 << at % Byte.SIZE);
             Files.write(file, flipped);
-            assertLeftOut("byte " + at);
+            assertSkipped("byte " + at);
             Files.write(file, Arrays.copyOf(good, at));
-            assertLeftOut("cut at " + at);
+            assertSkipped("cut at " + at);
         }
         Files.write(file, Arrays.copyOf(good, good.length + 1));
-        assertLeftOut("one byte more");
+        assertSkipped("one byte more");
 
         // The journal is complete, so the server starts without the snapshot.
         assertThat(serve(TestServers.context(directory), 0).commands()).isGreaterThan(summary.commands());
     }
 
-    private void assertLeftOut(final String damage) {
+    private void assertSkipped(final String damage) {
         final SnapshotStore.Restored restored = store().restore(Limits.small());
         try (Engine engine = restored.engine()) {
             assertThat(engine.position()).as(damage).isZero();
@@ -265,7 +265,7 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldFallBackToTheOneBefore() throws IOException {
+    void shouldFallBackToPreviousSnapshot() throws IOException {
         final ServerSummary first = serve(TestServers.context(directory), 3);
         serve(TestServers.context(directory), 3);
         final Path newest = store().list().getFirst().path();
@@ -279,29 +279,29 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldKeepTheNewestAndDropWhatDeadProcessesLeft() throws IOException {
+    void shouldPruneOldSnapshotsAndOrphanedTempFiles() throws IOException {
         for (int i = 0; i < 3; i++) {
             serve(TestServers.context(directory), 1);
         }
-        final Path ofTheDead = directory.resolve("snapshots").resolve("snapshot-0000000000000000001.bin-999999999.tmp");
-        final Path ofTheLiving = directory
+        final Path deadProcessFile = directory.resolve("snapshots").resolve("snapshot-0000000000000000001.bin-999999999.tmp");
+        final Path liveProcessFile = directory
                 .resolve("snapshots")
                 .resolve("snapshot-0000000000000000001.bin-"
                         + ProcessHandle.current().pid() + ".tmp");
-        Files.write(ofTheDead, new byte[1]);
-        Files.write(ofTheLiving, new byte[1]);
+        Files.write(deadProcessFile, new byte[1]);
+        Files.write(liveProcessFile, new byte[1]);
         final long second = store().list().get(1).position();
 
         assertThat(store().prune(2)).isEqualTo(second);
 
         assertThat(store().list()).hasSize(2);
-        assertThat(ofTheDead).doesNotExist();
-        assertThat(ofTheLiving).exists();
+        assertThat(deadProcessFile).doesNotExist();
+        assertThat(liveProcessFile).exists();
         assertThat(store().prune(3)).isZero();
     }
 
     @Test
-    void shouldNotCountADamagedSnapshotAmongThoseThatAreKept() throws IOException {
+    void shouldNotCountDamagedSnapshotTowardRetention() throws IOException {
         for (int i = 0; i < 4; i++) {
             serve(TestServers.context(directory).snapshots(new SnapshotSettings(1 << 30, 10, 0, 0)), 1);
         }
@@ -319,7 +319,7 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldSetAsideWhatIsBeyondTheStateOfAMemberThatBeginsAnew() {
+    void shouldSetAsideSnapshotsBeyondAPosition() {
         for (int i = 0; i < 3; i++) {
             serve(TestServers.context(directory).snapshots(new SnapshotSettings(1 << 30, 10, 0, 0)), 1);
         }
@@ -343,7 +343,7 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldDropAtTheStartWhatAnOlderProcessOfTheSameNumberLeft() throws IOException {
+    void shouldDeleteTempFileOfEarlierProcessWithSamePid() throws IOException {
         // given: in a container every server has the same process id
         serve(TestServers.context(directory), 1);
         final Path unfinished = directory
@@ -361,7 +361,7 @@ class SnapshotTest {
     }
 
     @Test
-    void shouldLeaveNoMoreThanAreKeptHoweverOftenItStops() {
+    void shouldApplyRetentionToShutdownSnapshots() {
         for (int i = 0; i < 4; i++) {
             serve(TestServers.context(directory).snapshots(new SnapshotSettings(1 << 30, 2, 0, 0)), 1);
         }
@@ -373,21 +373,21 @@ class SnapshotTest {
      * A dangling link simulates a file that is deleted between listing the directory and reading the file's attributes.
      */
     @Test
-    void shouldPassOverWhatAServerRemovesMeanwhile() throws IOException {
+    void shouldIgnoreSnapshotDeletedWhileListing() throws IOException {
         final Path snapshots = Files.createDirectories(directory.resolve("snapshots"));
         Files.createSymbolicLink(snapshots.resolve("snapshot-0000000000000004096.bin"), Path.of("removed"));
         assertThat(new SnapshotStore(directory).list()).isEmpty();
     }
 
     @Test
-    void shouldMakeNoneWhereTheyAreOff() {
+    void shouldWriteNoSnapshotWhenDisabled() {
         serve(TestServers.context(directory).snapshots(new SnapshotSettings(0, 1, 0, 0)), 3);
 
         assertThat(store().list()).isEmpty();
     }
 
     @Test
-    void shouldBelongToTheClusterOfItsDirectory() {
+    void shouldRestoreClusterId() {
         final UUID cluster = new UUID(5, 7);
         StandaloneServer.launch(TestServers.context(directory).clusterId(cluster))
                 .close();

@@ -76,14 +76,14 @@ class UnsyncedRestartTest {
     }
 
     @Test
-    void shouldChangeNothingAfterAMereKill() {
+    void shouldNotRaiseChunkIdsAfterProcessKill() {
         try (StandaloneServer server = launch()) {
             assertThat(register(server, 4)).isEqualTo(4);
         }
     }
 
     @Test
-    void shouldRefuseDamageToWhatWasSyncedForASnapshot() throws IOException {
+    void shouldRefuseDamageBeforeTheSnapshot() throws IOException {
         erase("node-1");
 
         assertThatThrownBy(this::launch).isInstanceOf(JournalDamagedException.class);

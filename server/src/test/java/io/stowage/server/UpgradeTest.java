@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.journal.MarkFile;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -19,17 +19,17 @@ class UpgradeTest {
     private Path directory;
 
     @Test
-    void shouldRaiseTheLevelOnceItIsLetGoAndNeverLowerIt() {
+    void shouldRaiseLevelOnceHoldIsLiftedAndNeverLowerIt() {
         // a directory as version 0.1 leaves it
-        assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(RulesLevel.V0_1);
-        assertThat(marked()).isEqualTo(RulesLevel.V0_1);
-        assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(RulesLevel.V0_1);
+        assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(FeatureLevel.V0_1);
+        assertThat(levelInMarkFile()).isEqualTo(FeatureLevel.V0_1);
+        assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(FeatureLevel.V0_1);
 
-        assertThat(levelAfterStart(UpgradePolicy.AUTO)).isEqualTo(RulesLevel.NEWEST);
-        assertThat(marked()).isEqualTo(RulesLevel.NEWEST);
+        assertThat(levelAfterStart(UpgradePolicy.AUTO)).isEqualTo(FeatureLevel.NEWEST);
+        assertThat(levelInMarkFile()).isEqualTo(FeatureLevel.NEWEST);
 
-        assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(RulesLevel.NEWEST);
-        assertThat(marked()).isEqualTo(RulesLevel.NEWEST);
+        assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(FeatureLevel.NEWEST);
+        assertThat(levelInMarkFile()).isEqualTo(FeatureLevel.NEWEST);
     }
 
     private int levelAfterStart(final UpgradePolicy policy) {
@@ -40,12 +40,12 @@ class UpgradeTest {
             final StatusReplyDecoder status = new StatusReplyDecoder()
                     .wrapAndApplyHeader(client.await(StatusReplyDecoder.TEMPLATE_ID), 0, new MessageHeaderDecoder());
             final int level = status.level();
-            assertThat(status.levelHeldBy()).isEqualTo(level == RulesLevel.NEWEST ? 0 : Long.MIN_VALUE);
+            assertThat(status.levelHeldBy()).isEqualTo(level == FeatureLevel.NEWEST ? 0 : Long.MIN_VALUE);
             return level;
         }
     }
 
-    private int marked() {
+    private int levelInMarkFile() {
         return Objects.requireNonNull(MarkFile.read(directory)).level();
     }
 }

@@ -12,7 +12,7 @@ import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.MemberNet;
 import io.stowage.system.fixture.ReleasedProgram;
 import io.stowage.system.fixture.SettableClock;
-import io.stowage.system.standalone.Campaign;
+import io.stowage.system.standalone.CrashCampaign;
 import io.stowage.system.standalone.Fault;
 import io.stowage.system.standalone.PowerLoss;
 import io.stowage.system.standalone.ServerClockSteps;
@@ -40,11 +40,11 @@ final class FaultRuns {
     /** Exits with 0 if all guarantees held, and throws on a violation. */
     public static void main(final String[] args) throws Exception {
         final Path scratch = Files.createTempDirectory("stowage-faults-");
-        final String what = args.length > 1 ? args[0] : "";
-        switch (what) {
+        final String mode = args.length > 1 ? args[0] : "";
+        switch (mode) {
             case "kills" -> run(Fault.kill(scratch.resolve("server")), "process", args, 1);
             case "leader-kills" -> killLeaders(scratch, args);
-            case "members" -> harmMembers(scratch, args);
+            case "members" -> runMemberFaults(scratch, args);
             case "sessions" ->
                 System.out.println(new ManySessions(scratch, Integer.parseInt(args[1]), HEARTBEAT_SECONDS).run());
             case "member-power-losses" -> cutPowerOfMembers(scratch, args);
@@ -72,40 +72,40 @@ final class FaultRuns {
         }
     }
 
-    private static void harmMembers(final Path scratch, final String[] args) throws Exception {
+    private static void runMemberFaults(final Path scratch, final String[] args) throws Exception {
         if (args.length < 3) {
             throw new IllegalArgumentException(USAGE);
         }
         switch (args[1]) {
-            case "leaders" -> harm(new MemberFleet(scratch), MemberFault.killLeader(), args);
-            case "stopped-leaders" -> harm(new MemberFleet(scratch), MemberFault.stopLeader(), args);
-            case "followers" -> harm(new MemberFleet(scratch), MemberFault.killFollower(), args);
-            case "all" -> harm(new MemberFleet(scratch), MemberFault.killAll(), args);
+            case "leaders" -> runFault(new MemberFleet(scratch), MemberFault.killLeader(), args);
+            case "stopped-leaders" -> runFault(new MemberFleet(scratch), MemberFault.suspendLeader(), args);
+            case "followers" -> runFault(new MemberFleet(scratch), MemberFault.killFollower(), args);
+            case "all" -> runFault(new MemberFleet(scratch), MemberFault.killAll(), args);
             case "partition", "isolation" -> {
                 try (MemberNet net = MemberNet.create(MemberFleet.MEMBERS)) {
                     final boolean isPartition = args[1].equals("partition");
-                    harm(
-                            MemberFleet.in(net, scratch),
+                    runFault(
+                            MemberFleet.inNetwork(net, scratch),
                             isPartition ? MemberFault.partition(net) : MemberFault.isolation(net),
                             args);
                 }
             }
             case "full-disk" ->
-                harm(
+                runFault(
                         MemberFleet.withDisk(scratch, FULL_MEMBER, DISK_BYTES),
                         MemberFault.fillDisk(FULL_MEMBER, FREE_BYTES),
                         args);
             case "power" -> {
                 try (LoopFileSystem disk = LoopFileSystem.create(scratch, FILE_SYSTEM, MembersPowerLossIT.DISK_BYTES)) {
                     final MemberPowerLoss loss = new MemberPowerLoss(FULL_MEMBER, disk);
-                    harm(MemberFleet.on(scratch, FULL_MEMBER, disk), loss, args);
+                    runFault(MemberFleet.withLoopDisk(scratch, FULL_MEMBER, disk), loss, args);
                 }
             }
             default -> throw new IllegalArgumentException(USAGE);
         }
     }
 
-    private static void harm(final MemberFleet members, final MemberFault fault, final String[] args) {
+    private static void runFault(final MemberFleet members, final MemberFault fault, final String[] args) {
         final long seed = args.length > 3 ? Long.parseLong(args[3]) : System.nanoTime();
         System.out.println("seed " + seed);
         try (members) {
@@ -156,7 +156,7 @@ final class FaultRuns {
                         new ServerClockSteps(scratch.resolve("server"), clock, seed, System.out::println).run(steps)
                                 + " requests answered, none lost");
             case "members" ->
-                harm(MemberFleet.behind(clock.prefix(), scratch), MemberFault.setClocks(clock, new Random(seed)), args);
+                runFault(MemberFleet.withWrapper(clock.prefix(), scratch), MemberFault.stepClocks(clock, new Random(seed)), args);
             default -> throw new IllegalArgumentException(USAGE);
         }
     }
@@ -177,12 +177,12 @@ final class FaultRuns {
         if (args.length <= at) {
             throw new IllegalArgumentException(USAGE);
         }
-        final int strikes = Integer.parseInt(args[at]);
+        final int faultCount = Integer.parseInt(args[at]);
         final long seed = args.length > at + 1 ? Long.parseLong(args[at + 1]) : System.nanoTime();
         System.out.println("seed " + seed + ", directory " + fault.directory());
         try (fault) {
             System.out.println(
-                    String.join(" ", args) + ": " + new Campaign(fault, sync, seed, System.out::println).run(strikes));
+                    String.join(" ", args) + ": " + new CrashCampaign(fault, sync, seed, System.out::println).run(faultCount));
         }
     }
 }

@@ -37,7 +37,7 @@ class ModuleRulesTest {
             .importPackages("io.stowage");
 
     /** The contexts of Aeron clients, whose default error handler exits the process when the media driver is gone. */
-    private static final Set<String> ENDING_CONTEXTS = Set.of(
+    private static final Set<String> EXITING_CONTEXTS = Set.of(
             Aeron.Context.class.getName(), AeronArchive.Context.class.getName(), AeronCluster.Context.class.getName());
 
     /**
@@ -62,7 +62,7 @@ class ModuleRulesTest {
         "system,   codecs client scenario faults",
         "tools,    codecs probe engine client scenario server common api planner console agent sim",
     })
-    void shouldUseOnlyWhatIsBelow(final String module, final String below) {
+    void shouldDependOnlyOnLowerModules(final String module, final String below) {
         final String[] allowed = Stream.of((module + ' ' + below).strip().split(" ", -1))
                 .map(name -> "io.stowage." + name + "..")
                 .toArray(String[]::new);
@@ -112,7 +112,7 @@ class ModuleRulesTest {
      * resolves their names or copies their log.
      */
     @Test
-    void shouldUseTheSdkInAServerOnlyToTellOfTheStateAndAtTheDoor() {
+    void shouldUseTheSdkInAServerOnlyForMonitoringAndTls() {
         noClasses()
                 .that()
                 .resideInAPackage("io.stowage.server..")
@@ -123,7 +123,7 @@ class ModuleRulesTest {
                         "io.stowage.server.tls",
                         "io.stowage.server.door")
                 .and()
-                .haveNameNotMatching(".*\\.(LogCopy|MemberNames|MemberAddresses)")
+                .haveNameNotMatching(".*\\.(LogCopy|MemberNameResolver|MemberAddresses)")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.stowage.client..")
@@ -139,7 +139,7 @@ class ModuleRulesTest {
     }
 
     @Test
-    void shouldLeaveNoErrorToAeronWhichWouldEndTheProcess() {
+    void shouldSetAnErrorHandlerOnEveryAeronClientContext() {
         classes()
                 .that()
                 .resideInAPackage("io.stowage..")
@@ -151,14 +151,14 @@ class ModuleRulesTest {
         return new ArchCondition<>("set an error handler where they make a context of a client of Aeron") {
             @Override
             public void check(final JavaClass checked, final ConditionEvents events) {
-                for (final JavaConstructorCall made : checked.getConstructorCallsFromSelf()) {
-                    final String context = made.getTargetOwner().getName();
-                    if (ENDING_CONTEXTS.contains(context)) {
-                        final boolean isSet = made.getOrigin().getMethodCallsFromSelf().stream()
+                for (final JavaConstructorCall constructorCall : checked.getConstructorCallsFromSelf()) {
+                    final String context = constructorCall.getTargetOwner().getName();
+                    if (EXITING_CONTEXTS.contains(context)) {
+                        final boolean isSet = constructorCall.getOrigin().getMethodCallsFromSelf().stream()
                                 .anyMatch(
                                         call -> call.getTargetOwner().getName().equals(context)
                                                 && call.getName().equals("errorHandler"));
-                        events.add(new SimpleConditionEvent(made, isSet, made.getDescription()));
+                        events.add(new SimpleConditionEvent(constructorCall, isSet, constructorCall.getDescription()));
                     }
                 }
             }

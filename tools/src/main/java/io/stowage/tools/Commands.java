@@ -43,7 +43,7 @@ import picocli.CommandLine;
 
 /** The registry of top-level commands, in the order in which a new user is likely to need them. */
 final class Commands {
-    private static final String OF_ALL = "completion";
+    private static final String COMPLETION = "completion";
     private static final Set<String> VERSION = Set.of("-V", "--version");
 
     private static final List<Map.Entry<String, Supplier<Object>>> ALL = List.of(
@@ -82,9 +82,9 @@ final class Commands {
             Map.entry("completion", Stowage.Completion::new));
 
     /** The default subcommand of each command group that has one. */
-    private static final Map<String, String> ONLY = Map.of("topology", "show", "recover", "status", "licence", "show");
+    private static final Map<String, String> DEFAULT_SUBCOMMANDS = Map.of("topology", "show", "recover", "status", "licence", "show");
 
-    private static final List<String> ABOUT = List.of("-h", "--help", "-V", "--version");
+    private static final List<String> HELP_OPTIONS = List.of("-h", "--help", "-V", "--version");
 
     private Commands() {}
 
@@ -92,16 +92,16 @@ final class Commands {
      * Inserts a group's default subcommand if none is given, so that {@code topology --json} becomes
      * {@code topology show --json}.
      */
-    static String[] named(final String... args) {
+    static String[] withDefaultSubcommand(final String... args) {
         final List<String> words = new ArrayList<>(Arrays.asList(args));
         int group = 0;
         while (group < words.size() && words.get(group).startsWith("-")) {
             group += words.get(group).equals("-D") ? 2 : 1;
         }
-        final String only = group < words.size() ? ONLY.get(words.get(group)) : null;
+        final String defaultSubcommand = group < words.size() ? DEFAULT_SUBCOMMANDS.get(words.get(group)) : null;
         final String next = group + 1 < words.size() ? words.get(group + 1) : "-";
-        if (only != null && next.startsWith("-") && !ABOUT.contains(next)) {
-            words.add(group + 1, only);
+        if (defaultSubcommand != null && next.startsWith("-") && !HELP_OPTIONS.contains(next)) {
+            words.add(group + 1, defaultSubcommand);
         }
         return words.toArray(String[]::new);
     }
@@ -125,7 +125,7 @@ final class Commands {
                 .findFirst()
                 .flatMap(word ->
                         ALL.stream().filter(each -> each.getKey().equals(word)).findFirst())
-                .filter(each -> !each.getKey().equals(OF_ALL));
+                .filter(each -> !each.getKey().equals(COMPLETION));
         named.ifPresentOrElse(
                 each -> root.addSubcommand(each.getKey(), each.getValue().get()), () -> addTo(root));
     }

@@ -20,9 +20,9 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
     private static final Pattern LONG_WORD = Pattern.compile("(\\S{200})\\S{100,}+");
 
     /** The maximum length of a message. A longer one is cut in the middle, because the remedy is at its end. */
-    private static final int LONGEST = 1_500;
+    private static final int MAX_MESSAGE_LENGTH = 1_500;
 
-    private static final int END = 500;
+    private static final int KEPT_TAIL_LENGTH = 500;
 
     private final Terminal terminal;
 
@@ -37,21 +37,21 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
                 ? unknown(unmatched, command)
                 : firstLine(String.valueOf(exception.getMessage())).replaceFirst("^Error: ", "");
         terminal.error(
-                "stowage: " + cut(what) + " (try '" + command.getCommandSpec().qualifiedName() + " --help')");
+                "stowage: " + truncate(what) + " (try '" + command.getCommandSpec().qualifiedName() + " --help')");
         return ExitCode.USAGE;
     }
 
     private static String unknown(final UnmatchedArgumentException exception, final CommandLine command) {
         final String written = exception.getUnmatched().getFirst();
-        final String meant = Meant.by(written, command);
-        return "'" + written + "' is not known here" + (meant.isEmpty() ? "" : "; " + meant);
+        final String suggestion = CommandSuggestions.suggest(written, command);
+        return "'" + written + "' is not known here" + (suggestion.isEmpty() ? "" : "; " + suggestion);
     }
 
     @Override
     public int handleExecutionException(
             final Exception exception, final CommandLine command, final ParseResult parseResult) {
         final boolean verbose = command.getCommandSpec().root().userObject() instanceof Stowage root && root.verbose();
-        terminal.error("stowage: " + cut(text(exception, verbose)));
+        terminal.error("stowage: " + truncate(text(exception, verbose)));
         if (verbose) {
             exception.printStackTrace(terminal.err());
             terminal.err().flush();
@@ -65,7 +65,7 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
      */
     private static String text(final Exception exception, final boolean verbose) {
         final String message = exception.getMessage();
-        if (message != null && (isWorded(exception) || exception instanceof IllegalArgumentException)) {
+        if (message != null && (isStowageException(exception) || exception instanceof IllegalArgumentException)) {
             return firstLine(message);
         }
         if (exception instanceof UncheckedIOException && message != null) {
@@ -91,14 +91,14 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
         return ExitCode.FAILED;
     }
 
-    private static String cut(final String text) {
+    private static String truncate(final String text) {
         final String words = LONG_WORD.matcher(text).replaceAll("$1...");
-        return words.length() <= LONGEST
+        return words.length() <= MAX_MESSAGE_LENGTH
                 ? words
-                : words.substring(0, LONGEST - END) + " ... " + words.substring(words.length() - END);
+                : words.substring(0, MAX_MESSAGE_LENGTH - KEPT_TAIL_LENGTH) + " ... " + words.substring(words.length() - KEPT_TAIL_LENGTH);
     }
 
-    private static boolean isWorded(final Exception exception) {
+    private static boolean isStowageException(final Exception exception) {
         return exception.getClass().getName().startsWith("io.stowage.");
     }
 

@@ -4,7 +4,7 @@ import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.cli.Version;
-import io.stowage.tools.connect.OptionFigures;
+import io.stowage.tools.connect.OptionConverters;
 import io.stowage.tools.settings.KeyCandidates;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -68,8 +68,8 @@ public final class Stowage implements Runnable, Invocation {
     /** Runs one command and ends the process with its status. */
     public static void main(final String[] args) {
         final int status = run(Terminal.ofProcess(), args);
-        if (status == ExitCode.OK && Boolean.getBoolean(Lessons.PROPERTY)) {
-            Lessons.learn(args);
+        if (status == ExitCode.OK && Boolean.getBoolean(ClassCacheTraining.PROPERTY)) {
+            ClassCacheTraining.train(args);
         }
         System.exit(status);
     }
@@ -78,10 +78,10 @@ public final class Stowage implements Runnable, Invocation {
     public static int run(final Terminal terminal, final String... args) {
         int status;
         try {
-            final String[] named = Commands.named(args);
+            final String[] named = Commands.withDefaultSubcommand(args);
             final CommandLine line = new CommandLine(new Stowage(terminal));
             Commands.addTo(line, named);
-            status = ready(line, terminal).execute(named);
+            status = configure(line, terminal).execute(named);
         } catch (final VirtualMachineError error) {
             status = new Errors(terminal).handle(error);
         }
@@ -93,15 +93,15 @@ public final class Stowage implements Runnable, Invocation {
     public static CommandLine commandLine(final Terminal terminal) {
         final CommandLine line = new CommandLine(new Stowage(terminal));
         Commands.addTo(line);
-        return ready(line, terminal);
+        return configure(line, terminal);
     }
 
-    private static CommandLine ready(final CommandLine line, final Terminal terminal) {
+    private static CommandLine configure(final CommandLine line, final Terminal terminal) {
         // The parser warns about an unpaired quote in a list, although it splits the list correctly.
         if (System.getProperty("picocli.trace") == null) {
             CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         }
-        OptionFigures.addTo(line);
+        OptionConverters.addTo(line);
         final Errors errors = new Errors(terminal);
         return line.setOut(terminal.out())
                 .setErr(terminal.err())

@@ -35,11 +35,11 @@ class AddSecretsTest {
     private Path directory;
 
     @Test
-    void shouldWarnOfOtherUsersUntilTheCommandHasLockedThemOut() throws IOException {
+    void shouldWarnOfOtherUsersUntilSecretsAreAdded() throws IOException {
         try (StandaloneServer server = launch(ONE_USER + "bob:x:1001:1001::/home/bob:/bin/sh\n");
-                ServerConnection own = ServerConnection.of(server, TIMEOUT_NS)) {
+                ServerConnection inProcess = ServerConnection.of(server, TIMEOUT_NS)) {
             // given
-            connectWithoutASecret(own);
+            connectWithoutASecret(inProcess);
             assertThat(run("health"))
                     .contains("WARN NO_SECRETS: ", "each of the 2 users", "'stowage init --add-secrets'");
             assertThat(run("status")).doesNotContain("NO_SECRETS");
@@ -53,20 +53,20 @@ class AddSecretsTest {
 
             // then: the command line and the server's in-process clients can still connect
             assertThat(run("health")).doesNotContain("NO_SECRETS", "SECRET_REFUSED");
-            BlockingOperator.connect(own.newSession(Role.OPERATOR), TIMEOUT_NS).close();
-            assertThatThrownBy(() -> connectWithoutASecret(own)).isInstanceOf(StowageException.class);
+            BlockingOperator.connect(inProcess.newSession(Role.OPERATOR), TIMEOUT_NS).close();
+            assertThatThrownBy(() -> connectWithoutASecret(inProcess)).isInstanceOf(StowageException.class);
             assertThat(run("health"))
                     .contains(
                             "WARN SECRET_REFUSED: 1 client refused for a wrong or missing secret\n",
                             "    service manager 0: wrong secret, refused 1 time\n");
             assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .contains("has secrets already");
         }
     }
 
     @Test
-    void shouldNotWarnOnAMachineOfOnePerson() throws IOException {
+    void shouldNotWarnOnASingleUserMachine() throws IOException {
         try (StandaloneServer server = launch(ONE_USER)) {
             assertThat(server.context().sessions().secrets().isEmpty()).isTrue();
             assertThat(run("health")).doesNotContain("NO_SECRETS");
@@ -83,7 +83,7 @@ class AddSecretsTest {
                     "cluster.members = \"0=localhost:5710,1=localhost:5720,2=localhost:5730\"\n");
         }
         final Path first = directory.resolve("member-0");
-        assertThat(Cli.run("init", "--add-secrets", "--dir", first.toString()).complaint(ExitCode.FAILED))
+        assertThat(Cli.run("init", "--add-secrets", "--dir", first.toString()).errorLine(ExitCode.FAILED))
                 .contains("all 3 members need the same secrets");
 
         Cli.run("init", "--add-secrets", "--dir", directory.toString()).text();
@@ -94,13 +94,13 @@ class AddSecretsTest {
     }
 
     @Test
-    void shouldWriteTheMissingFileOfARoleFromTheSecretsThatAreThere() throws IOException {
+    void shouldRecreateAMissingRoleFileFromExistingSecrets() throws IOException {
         Cli.run("init", "--dir", directory.toString()).text();
         Files.createDirectory(directory.resolve("journal"));
-        final Path ofAgents = directory.resolve("secrets.agent");
-        final String before = Files.readString(ofAgents);
-        Files.delete(ofAgents);
-        assertThat(Cli.run("init", "--dir", directory.toString()).complaint(ExitCode.FAILED))
+        final Path agentSecrets = directory.resolve("secrets.agent");
+        final String before = Files.readString(agentSecrets);
+        Files.delete(agentSecrets);
+        assertThat(Cli.run("init", "--dir", directory.toString()).errorLine(ExitCode.FAILED))
                 .contains("--add-secrets");
 
         assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
@@ -108,13 +108,13 @@ class AddSecretsTest {
                 .contains("secrets.agent")
                 .doesNotContain("secrets.operator");
 
-        assertThat(ofAgents).hasContent(before);
+        assertThat(agentSecrets).hasContent(before);
     }
 
     @Test
     void shouldWriteNothingWhereNoServerHasRun() {
         assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .contains("no server has run on");
         assertThat(directory).isEmptyDirectory();
     }

@@ -71,7 +71,7 @@ class AgentCommandTest {
     }
 
     @Test
-    void shouldRefuseAnotherAddressWhileADiskDoesNotCarryItsId() throws IOException {
+    void shouldRefuseANewAddressWhileADiskHasNoIdentityFile() throws IOException {
         try (TestServer server = TestServer.launch(directory)) {
             // given a state file written by an agent older than 0.3
             Files.writeString(
@@ -81,13 +81,13 @@ class AgentCommandTest {
 
             // then
             assertThat(server.run("agent", "--seconds", "0.1", "--chunks", "1", "--data-ip", "127.0.0.6")
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .contains("has no chunk identity yet; start the agent once with --data-ip 127.0.0.7");
         }
     }
 
     @Test
-    void shouldNotDropChunksByCount() {
+    void shouldRefuseALowerChunkCount() {
         try (TestServer server = TestServer.launch(directory)) {
             assertThat(server.clusterId()).isNotEmpty();
             // given
@@ -97,7 +97,7 @@ class AgentCommandTest {
 
             // then
             assertThat(Cli.run("agent", "--dir", directory.toString(), "--seconds", "0.1", "--chunks", "1")
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .isEqualTo("stowage: 2 chunks of this node are registered already; remove one with 'stowage chunk"
                             + " remove', not with --chunks 1");
         }

@@ -14,7 +14,7 @@ final class BackgroundCommand implements AutoCloseable {
     private final StringWriter err = new StringWriter();
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
     private final Thread thread;
-    private int seen;
+    private int searchOffset;
 
     BackgroundCommand(final String... args) {
         final Terminal terminal =
@@ -24,9 +24,9 @@ final class BackgroundCommand implements AutoCloseable {
 
     /** Waits until standard output contains the text, after the end of the previously awaited text. */
     void await(final String text) {
-        KeeperFleet.await(() -> status.isDone() || out.toString().indexOf(text, seen) >= 0);
-        assertThat(out.toString().substring(seen)).as(err.toString()).contains(text);
-        seen = out.toString().indexOf(text, seen) + text.length();
+        KeeperFleet.await(() -> status.isDone() || out.toString().indexOf(text, searchOffset) >= 0);
+        assertThat(out.toString().substring(searchOffset)).as(err.toString()).contains(text);
+        searchOffset = out.toString().indexOf(text, searchOffset) + text.length();
     }
 
     /** Interrupts the command, as Ctrl-C would, and returns its result. */

@@ -28,7 +28,7 @@ public final class Cli {
         }
 
         /** Asserts the exit status and that standard error has exactly one line, and returns that line. */
-        public String complaint(final int expectedStatus) {
+        public String errorLine(final int expectedStatus) {
             assertThat(status).as("status; %s", err).isEqualTo(expectedStatus);
             final List<String> lines = err.lines().toList();
             assertThat(lines).hasSize(1);
@@ -45,11 +45,11 @@ public final class Cli {
 
     /** Runs a command with empty standard input. */
     public static Result run(final String... args) {
-        return answering("", args);
+        return runWithInput("", args);
     }
 
     /** Runs a command with the given text as standard input. */
-    public static Result answering(final String input, final String... args) {
+    public static Result runWithInput(final String input, final String... args) {
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
         final Terminal terminal =

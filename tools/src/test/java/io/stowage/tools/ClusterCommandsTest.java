@@ -40,7 +40,7 @@ class ClusterCommandsTest {
 
     @BeforeEach
     void launch() {
-        server = TestServer.launch(directory).fill();
+        server = TestServer.launch(directory).withThreeNodes();
     }
 
     @AfterEach
@@ -49,7 +49,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldTellWhatIsWrongAndWhomItConcerns() {
+    void shouldShowFindingsAndAffectedComponents() {
         assertThat(server.run("health", "--check").text()).isEqualTo("OK\n");
 
         server.run("chunk", "isolate", "2", "on").text();
@@ -71,7 +71,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldTellWhatCanBeLost() {
+    void shouldShowWhichLossesCanBeRebuilt() {
         final JsonNode headroom =
                 server.run("status", "--json").json().get("headroom").get(0);
 
@@ -134,21 +134,21 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldGiveNoNameTwiceAndNotGuessWhereTwoHaveOne() {
-        assertThat(server.run("node", "rename", "n3", "N2").complaint(ExitCode.FAILED))
+    void shouldRefuseDuplicateAndAmbiguousNodeNames() {
+        assertThat(server.run("node", "rename", "n3", "N2").errorLine(ExitCode.FAILED))
                 .contains("is already the name of node 2 (10.0.0.2)");
         server.run("node", "rename", "n3", "N3").text();
 
         server.run("node", "register", "10.0.0.9", "--name", "n2", "--zone", "z1", "--rack", "r2")
                 .text();
-        server.answering("""
+        server.runWithInput("""
                 {"command":"registerChunk","ip":"10.0.0.9","port":10201,"incarnation":1}
                 {"command":"keepAlive","chunk":4,"incarnation":1,"fence":"none","tiers":{"CAPACITY":{"total":1099511627776}}}
                 {"expect":{"result":"OK"}}
                 """, "scenario", "-", "--connect", "ipc").text();
 
         for (final String command : List.of("node show n2", "node may-stop n2", "chunk show n2:10201")) {
-            assertThat(server.run(command.split(" ")).complaint(ExitCode.FAILED))
+            assertThat(server.run(command.split(" ")).errorLine(ExitCode.FAILED))
                     .contains("which node?");
         }
         for (final String command : List.of("plan --lose n2", "plan --drain n2", "plan --add 1 disk to n2")) {
@@ -158,7 +158,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldWarnBeforeARemovalThatEndsNewData() {
+    void shouldWarnBeforeARemovalThatLeavesThePoolFull() {
         server.run("alloc", "--replicas", "2", "--count", "5", "--thick", "--segment-size", "100GiB")
                 .text();
         assertThat(server.run("chunk", "remove", "3", "--yes").text()).startsWith("chunk 3 is being removed");
@@ -193,7 +193,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldChooseAndSortTheRowsOfEachList() {
+    void shouldFilterAndSortLists() {
         server.run("chunk", "isolate", "2", "on").text();
 
         assertThat(chunks("--state", "SUBHEALTH")).containsExactly("2");
@@ -214,15 +214,15 @@ class ClusterCommandsTest {
                         "key"))
                 .containsExactly("BALANCE_PERIOD_MS");
         assertThat(server.run("chunk", "list", "--state", "LOST").text()).isEqualTo("none of 3 matches the filters\n");
-        assertThat(server.run("pool", "list", "--rack", "r1").complaint(ExitCode.USAGE))
+        assertThat(server.run("pool", "list", "--rack", "r1").errorLine(ExitCode.USAGE))
                 .isEqualTo("stowage: this list has no column 'RACK', but pool, name, chunks, state, used, usable, full,"
                         + " capacity, lost, kept, allocated (try 'stowage pool list --help')");
-        assertThat(server.run("chunk", "list", "--sort", "capcity").complaint(ExitCode.USAGE))
+        assertThat(server.run("chunk", "list", "--sort", "capcity").errorLine(ExitCode.USAGE))
                 .contains("; did you mean 'capacity'? (try");
     }
 
     @Test
-    void shouldTakeNamesAndAddressesWhereverItTakesIds() {
+    void shouldAcceptNamesAndAddressesInPlaceOfIds() {
         assertThat(server.run("chunk", "isolate", "n2:10201", "on").text()).startsWith("chunk 2 is isolated");
         assertThat(server.run("chunk", "isolate", "10.0.0.2:10201", "off").text())
                 .startsWith("chunk 2 is no longer");
@@ -273,19 +273,19 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldShowAndChangeWhatTheClusterAgreesOn() {
+    void shouldShowAndChangeClusterSettings() {
         assertThat(value("EXTENT_BYTES")).isEqualTo(SEGMENT);
 
         server.run("config", "set", "EXTENT_BYTES", "64MiB").text();
 
         assertThat(value("EXTENT_BYTES")).isEqualTo(64L << 20);
-        assertThat(server.run("config", "set", "EXTENT_BITES", "64MiB").complaint(ExitCode.USAGE))
+        assertThat(server.run("config", "set", "EXTENT_BITES", "64MiB").errorLine(ExitCode.USAGE))
                 .startsWith("stowage: ")
                 .contains("EXTENT_BITES", "EXTENT_BYTES", "(try 'stowage config set --help')");
     }
 
     @Test
-    void shouldDescribeKeysOfBothKindsAndTakeChangesBack() {
+    void shouldDescribeClusterAndProcessSettingsAndResetAChange() {
         server.run("config", "set", "high-water-ppm", "80%").text();
 
         assertThat(server.run("config", "describe", "high-water-ppm").text())
@@ -298,9 +298,9 @@ class ClusterCommandsTest {
                         .text())
                 .startsWith("server.endpoint, a key of the configuration file\n")
                 .contains("value     localhost:1 (command line)\n", "STOWAGE_SERVER_ENDPOINT in the environment");
-        assertThat(server.run("config", "set", "server.endpoint", "x").complaint(ExitCode.USAGE))
+        assertThat(server.run("config", "set", "server.endpoint", "x").errorLine(ExitCode.USAGE))
                 .startsWith("stowage: 'server.endpoint' is a process setting");
-        assertThat(server.run("config", "describe", "server.endpiont").complaint(ExitCode.USAGE))
+        assertThat(server.run("config", "describe", "server.endpiont").errorLine(ExitCode.USAGE))
                 .contains("the nearest one is server.endpoint");
     }
 
@@ -318,24 +318,24 @@ class ClusterCommandsTest {
             REBUILD_HEADROOM_MAX_PPM | 90%    | is 90 %          | this is the share that new data leaves free, not the one that it fills; write '10 %' if that is meant
             EXTENT_BYTES             | 1 TiB  | is 1 TiB         | no chunk is large enough for an extent of 1 TiB: the largest has 1 TiB
             """)
-    void shouldTakeWhatCanHardlyBeMeantWithAWarning(
-            final String key, final String value, final String answer, final String doubt) {
+    void shouldAcceptAnImplausibleSettingWithAWarning(
+            final String key, final String value, final String answer, final String warning) {
         final Cli.Result set = server.run("config", "set", key, value);
 
         assertThat(set.out()).isEqualTo(key + " " + answer + "\n");
-        assertThat(set.complaint(ExitCode.OK)).isEqualTo("warning: " + doubt);
+        assertThat(set.errorLine(ExitCode.OK)).isEqualTo("warning: " + warning);
     }
 
     @Test
-    void shouldNameTheUnitThatARefusedValueLacks() {
-        assertThat(server.run("config", "set", "EXTENT_BYTES", "256").complaint(ExitCode.FAILED))
+    void shouldSuggestAMissingUnit() {
+        assertThat(server.run("config", "set", "EXTENT_BYTES", "256").errorLine(ExitCode.FAILED))
                 .endsWith("; write '256 MiB' if that is meant");
-        assertThat(server.run("alloc", "--segment-size", "100").complaint(ExitCode.OK))
+        assertThat(server.run("alloc", "--segment-size", "100").errorLine(ExitCode.OK))
                 .isEqualTo("warning: the segment size is 100 B; write '100 MiB' if you meant that");
     }
 
     @Test
-    void shouldGiveBackWhatPowerShellWroteIntoAFile() throws IOException {
+    void shouldFreeFromAUtf16FileWrittenByPowerShell() throws IOException {
         final String allocated = server.run("alloc", "--json").text();
         final Path file = Files.write(
                 directory.resolve("allocated.json"),
@@ -345,7 +345,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldAllocateAndGiveBack() {
+    void shouldAllocateAndFree() {
         // when: ten extents are allocated
         final Cli.Result allocated = server.run("alloc", "--replicas", "3", "--thick", "--count", "10", "--json");
 
@@ -369,7 +369,7 @@ class ClusterCommandsTest {
         assertThat(values(em.get("reservations"), "segments")).containsExactly("30");
 
         // when: the space is released
-        final JsonNode freed = server.answering(allocated.out(), "free", "--from", "-", "--json")
+        final JsonNode freed = server.runWithInput(allocated.out(), "free", "--from", "-", "--json")
                 .json();
 
         // then
@@ -384,7 +384,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldGiveBackSingleSegments() {
+    void shouldFreeSingleSegments() {
         server.run("alloc", "--replicas", "3", "--thick").text();
 
         assertThat(server.run("free", "--thick", "--chunks", "2").text())
@@ -399,7 +399,7 @@ class ClusterCommandsTest {
         final Cli.Result refused = server.run("alloc", "--replicas", "4", "--thick");
 
         assertThat(refused.out()).isEmpty();
-        assertThat(refused.complaint(ExitCode.FAILED))
+        assertThat(refused.errorLine(ExitCode.FAILED))
                 .startsWith("stowage: nothing was reserved, ")
                 .contains("an extent needs 4 nodes with >= 256 MiB above the reserve of 5 %; 3 have it; add nodes, or"
                         + " ask for fewer replicas; for details, run 'stowage explain --position ");
@@ -411,9 +411,9 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldKeepNothingOfAnAllocationThatFitsOnlyInPart() {
+    void shouldRollBackAnAllocationThatOnlyPartlyFits() {
         // given: more extents than fit in one request, or in the cluster
-        letChunksBeSilent();
+        raiseChunkTimeouts();
         final String[] tooMuch = {"alloc", "--replicas", "3", "--count", "10000", "--segment-size", "128MiB"};
 
         // when
@@ -421,7 +421,7 @@ class ClusterCommandsTest {
 
         // then
         assertThat(refused.out()).isEmpty();
-        assertThat(refused.complaint(ExitCode.FAILED))
+        assertThat(refused.errorLine(ExitCode.FAILED))
                 .startsWith(
                         "stowage: nothing was reserved (5,461 of 10,000 extents fitted and were released), NO_SPACE: ")
                 .contains("the 10,000 extents of a request are granted all or nothing");
@@ -439,8 +439,8 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldKeepWhatFitsOfAnAllocationWhereAPartIsWanted() {
-        letChunksBeSilent();
+    void shouldKeepAPartialAllocationIfRequested() {
+        raiseChunkTimeouts();
 
         // when
         final Cli.Result part =
@@ -451,7 +451,7 @@ class ClusterCommandsTest {
         final int granted = json.get("granted").intValue();
         assertThat(granted).isBetween(5_462, 9_999);
         assertThat(json.get("extents")).hasSize(granted);
-        assertThat(part.complaint(ExitCode.FAILED))
+        assertThat(part.errorLine(ExitCode.FAILED))
                 .startsWith(
                         "stowage: only " + String.format(Locale.ROOT, "%,d", granted)
                                 + " of 10,000 extents were reserved, PARTIAL: after the preceding extents, an extent needs 3 nodes");
@@ -459,7 +459,7 @@ class ClusterCommandsTest {
                 .containsExactly(Long.toString(3L * granted * (128 << 20)));
 
         // when: the printed JSON is used to release everything
-        server.answering(part.out(), "free", "--from", "-").text();
+        server.runWithInput(part.out(), "free", "--from", "-").text();
 
         // then
         assertThat(values(server.run("em", "list", "--json").json(), "pendingBytes"))
@@ -467,12 +467,12 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldSayThatNoChunkIsUsableWhateverTheSpace() {
-        letChunksBeSilent();
+    void shouldExplainWhyNoChunkIsEligible() {
+        raiseChunkTimeouts();
         for (int node = 1; node <= 3; node++) {
             server.run("node", "maintenance", Integer.toString(node), "on").text();
         }
-        assertThat(server.run("alloc").complaint(ExitCode.FAILED))
+        assertThat(server.run("alloc").errorLine(ExitCode.FAILED))
                 .startsWith(
                         "stowage: nothing was reserved, no chunk is usable: all 3 are in maintenance; unavailable: chunk 1 is on node n1 in")
                 .contains(
@@ -480,21 +480,21 @@ class ClusterCommandsTest {
 
         server.run("node", "maintenance", "1", "off").text();
         server.run("chunk", "isolate", "1", "on").text();
-        assertThat(server.run("alloc").complaint(ExitCode.FAILED))
+        assertThat(server.run("alloc").errorLine(ExitCode.FAILED))
                 .startsWith("stowage: nothing was reserved, no chunk is usable: 2 are in maintenance, 1 is isolated; ");
 
         server.run("pool", "create", "flash").text();
-        assertThat(server.run("alloc", "--pool", "flash").complaint(ExitCode.FAILED))
+        assertThat(server.run("alloc", "--pool", "flash").errorLine(ExitCode.FAILED))
                 .startsWith(
                         "stowage: nothing was reserved, no chunk is usable: none of the 3 registered chunks is in the pool; ");
     }
 
     @Test
-    void shouldNameMaintenanceInTheWordsOfExplain() {
-        letChunksBeSilent();
+    void shouldDescribeMaintenanceAlikeInAllocAndExplain() {
+        raiseChunkTimeouts();
         server.run("node", "maintenance", "n3", "on").text();
 
-        final String refused = server.run("alloc", "--replicas", "3").complaint(ExitCode.FAILED);
+        final String refused = server.run("alloc", "--replicas", "3").errorLine(ExitCode.FAILED);
 
         final String[] both = {
             "extent needs 3 nodes with >= 256 MiB above the reserve of 5 %; 2 have it",
@@ -508,8 +508,8 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldShowOneFillEverywhereAndWithin80Columns() {
-        letChunksBeSilent();
+    void shouldShowTheSameUsageEverywhereAndFitStatusIn80Columns() {
+        raiseChunkTimeouts();
         server.run("alloc", "--replicas", "2", "--count", "4", "--segment-size", "220GiB", "--exclude", "3")
                 .text();
         server.run("node", "maintenance", "n3", "on").text();
@@ -536,9 +536,9 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldShowWhatEachChunkAndNodeHolds() {
-        letChunksBeSilent();
-        server.answering("""
+    void shouldShowUsagePerChunkAndNode() {
+        raiseChunkTimeouts();
+        server.runWithInput("""
                 {"command":"connectEm","em":7,"incarnation":1}
                 {"command":"reportSpace","em":7,"version":5,"rows":[{"chunk":2,"tier":"CAPACITY","provision":"THICK",\
                 "priority":"NORMAL","segments":1200,"bytes":322122547200}]}
@@ -561,9 +561,9 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldSayHowManyFit() {
+    void shouldSayHowManyExtentsFit() {
         final String refused =
-                server.run("alloc", "--count", "9000", "--replicas", "3").complaint(ExitCode.FAILED);
+                server.run("alloc", "--count", "9000", "--replicas", "3").errorLine(ExitCode.FAILED);
 
         final Matcher fitting =
                 Pattern.compile("ask for fewer \\(([0-9,]+) fit\\)").matcher(refused);
@@ -574,11 +574,11 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldSayWhatStaysFreeForRebuilds() {
+    void shouldExplainARefusalCausedByRebuildHeadroom() {
         final Cli.Result refused =
                 server.run("alloc", "--count", "22", "--replicas", "2", "--thick", "--segment-size", "64GiB");
 
-        assertThat(refused.complaint(ExitCode.FAILED))
+        assertThat(refused.errorLine(ExitCode.FAILED))
                 .startsWith("stowage: nothing was reserved, NO_SPACE: after the preceding extents, an extent needs 128"
                         + " GiB, but new data may use only 76.8 GiB more (51.2 GiB short); the rest ")
                 .contains("is reserved for rebuilds; free or add space, or lower REBUILD_HEADROOM_MAX_PPM or"
@@ -586,11 +586,11 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void shouldTellProgramsTheFunnelOfARefusal() {
+    void shouldIncludeTheFilterCountsOfARefusalInJson() {
         final Cli.Result refused =
                 server.run("alloc", "--replicas", "3", "--thick", "--segment-size", "2TiB", "--json");
 
-        assertThat(refused.complaint(ExitCode.FAILED))
+        assertThat(refused.errorLine(ExitCode.FAILED))
                 .contains("with >= 2 TiB above the reserve of 5 %; none has it; out of space: 3 chunks");
         final JsonNode json = Cli.parse(refused.out());
         assertThat(json.get("granted").intValue()).isZero();
@@ -617,7 +617,7 @@ class ClusterCommandsTest {
      * Raises the chunk timeouts. The chunks send no further keepalives, and would otherwise disconnect during a slow
      * test.
      */
-    private void letChunksBeSilent() {
+    private void raiseChunkTimeouts() {
         server.run("config", "set", "RECOVER_DELAY_MS", "2h").text();
         server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "3600000").text();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.log.LogEntry;
@@ -47,12 +47,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class ClusterMetricsTest {
     private static final Path MANUAL = Path.of("..", "docs", "scenarios");
-    private static final Path OWN = Path.of("src", "test", "resources", "metrics");
+    private static final Path TEST_SCENARIOS = Path.of("src", "test", "resources", "metrics");
     private static final long PAUSE_NS = 20_000;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final HostStatus status = new HostStatus();
-    private int answered;
+    private int queryCount;
 
     @AfterEach
     void close() {
@@ -61,11 +61,11 @@ class ClusterMetricsTest {
 
     @Test
     @Tag("slow")
-    void shouldTellOfEverythingThatHappens() throws IOException {
+    void shouldVaryEveryMetricAcrossTheScenarios() throws IOException {
         status.leadsWhen(() -> true);
         final Map<String, Set<String>> seen = new HashMap<>();
         int level =
-                RulesLevel.V0_1; // Only the first scenario, which needs no newer feature, runs at the old level. That is enough to vary the feature level metric.
+                FeatureLevel.V0_1; // Only the first scenario, which needs no newer feature, runs at the old level. That is enough to vary the feature level metric.
         for (final Path scenario : scenarios()) {
             // Use a new admin listener each time: it caches the pool metrics for 100 times as long as they took to
             // compute.
@@ -81,9 +81,9 @@ class ClusterMetricsTest {
                         .freeBytes(figure)
                         .flushMicros(figure));
                 status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
-                note(seen, page(engine, server.url() + "/metrics"));
-                note(seen, page(engine, server.url() + "/metrics/chunks"));
-                level = RulesLevel.NEWEST;
+                collectValues(seen, fetchPage(engine, server.url() + "/metrics"));
+                collectValues(seen, fetchPage(engine, server.url() + "/metrics/chunks"));
+                level = FeatureLevel.NEWEST;
             }
         }
 
@@ -100,20 +100,20 @@ class ClusterMetricsTest {
     }
 
     @Test
-    void shouldTellWhatHealthFindsAndAskTheEngineForEachListingOnce() throws IOException {
+    void shouldExportFindingsAndQueryEachListingOnce() throws IOException {
         status.leadsWhen(() -> true);
-        try (Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+        try (Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
                 AdminServer server =
                         Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
             logOf(MANUAL.resolve("silent-chunk.jsonl")).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
             status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
 
-            assertThat(page(engine, server.url() + "/metrics").lines())
+            assertThat(fetchPage(engine, server.url() + "/metrics").lines())
                     .contains(
                             "stowage_finding{code=\"CHUNK_LOST\",level=\"warn\"} 1.0",
                             "stowage_finding{code=\"POOL_FULL\",level=\"error\"} 0.0")
                     .noneMatch(line -> line.contains("MEMBER_SILENT"));
-            assertThat(answered)
+            assertThat(queryCount)
                     .as(
                             "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks, spread, stop lock, licence, members")
                     .isEqualTo(15);
@@ -122,7 +122,7 @@ class ClusterMetricsTest {
 
     @Test
     void shouldExportSurvivalOnlyWhileItIsKnown(@TempDir final Path scratch) throws IOException {
-        final Path reported = OWN.resolve("poor-spread.jsonl");
+        final Path reported = TEST_SCENARIOS.resolve("poor-spread.jsonl");
         final Path outdated = Files.writeString(
                 scratch.resolve("outdated.jsonl"),
                 Files.readString(reported) + "{\"command\":\"moveNode\",\"node\":1,\"zone\":\"z\",\"rack\":\"r3\"}\n");
@@ -175,17 +175,17 @@ class ClusterMetricsTest {
 
     private List<String> metricsAfter(final Path scenario) throws IOException {
         status.leadsWhen(() -> true);
-        try (Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+        try (Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
                 AdminServer server =
                         Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
             logOf(scenario).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
             status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
-            return page(engine, server.url() + "/metrics").lines().toList();
+            return fetchPage(engine, server.url() + "/metrics").lines().toList();
         }
     }
 
     @Test
-    void shouldCountALostSegmentOfWhichItsExtentManagerSaysNothing(@TempDir final Path scratch) throws IOException {
+    void shouldCountAMissingSegmentOfAnUnresponsiveExtentManager(@TempDir final Path scratch) throws IOException {
         final Path scenario = Files.writeString(scratch.resolve("no-manager.jsonl"), """
                 {"command":"registerChunk","ip":"10.0.0.1","port":10201}
                 {"command":"connectEm","em":21,"incarnation":1}
@@ -203,8 +203,8 @@ class ClusterMetricsTest {
 
     private static List<Path> scenarios() throws IOException {
         try (Stream<Path> manual = Files.list(MANUAL);
-                Stream<Path> own = Files.list(OWN)) {
-            return Stream.concat(manual, own)
+                Stream<Path> testScenarios = Files.list(TEST_SCENARIOS)) {
+            return Stream.concat(manual, testScenarios)
                     .filter(file -> file.toString().endsWith(".jsonl"))
                     .sorted()
                     .toList();
@@ -220,21 +220,21 @@ class ClusterMetricsTest {
     }
 
     /** Fetches a page from the admin listener, and runs the listener's queries on the engine while waiting. */
-    private String page(final Engine engine, final String url) {
+    private String fetchPage(final Engine engine, final String url) {
         final CompletableFuture<HttpResponse<String>> answer =
                 http.sendAsync(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
         while (!answer.isDone()) {
             if (status.queries().answer(engine) == 0) {
                 LockSupport.parkNanos(PAUSE_NS);
             } else {
-                answered++;
+                queryCount++;
             }
         }
         assertThat(answer.join().statusCode()).isEqualTo(200);
         return answer.join().body();
     }
 
-    private static void note(final Map<String, Set<String>> seen, final String page) {
+    private static void collectValues(final Map<String, Set<String>> seen, final String page) {
         page.lines().filter(line -> line.startsWith("stowage_")).forEach(line -> {
             final int labels = line.indexOf('{');
             final int value = line.lastIndexOf(' ');

@@ -41,7 +41,7 @@ class CommandReferenceTest {
     private final StringBuilder page = new StringBuilder();
 
     @Test
-    void shouldDocumentEveryCommandAsTheProgramDoes() throws IOException {
+    void shouldMatchTheHelpOfEveryCommand() throws IOException {
         root.setUsageHelpWidth(WIDTH).setUsageHelpAutoWidth(false);
         page.append("\n## Shared options\n\n")
                 .append(

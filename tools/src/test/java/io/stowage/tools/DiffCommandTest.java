@@ -60,7 +60,7 @@ class DiffCommandTest {
                 {"command":"maintenance","node":2,"on":true}
                 """;
         final ScenarioJournal log = ScenarioJournal.write(directory, START + RESERVE + node(3) + change);
-        final String before = Long.toString(log.fromEnd(6));
+        final String before = Long.toString(log.positionFromEnd(6));
 
         final String text =
                 Cli.run("journal", "diff", directory.toString(), before).text();
@@ -74,7 +74,7 @@ class DiffCommandTest {
                 .containsPattern("(?m)^ 1 CAPACITY +thickPending +0 B +512 MiB +\\+512 MiB$");
         final JsonNode json = Cli.run("journal", "diff", directory.toString(), before, "--json")
                 .json();
-        assertThat(json.get("to").get("position").longValue()).isEqualTo(log.last());
+        assertThat(json.get("to").get("position").longValue()).isEqualTo(log.lastPosition());
         assertThat(json.get("changes")
                         .get("space")
                         .get(0)
@@ -99,17 +99,17 @@ class DiffCommandTest {
                 {"command":"keepAlive","chunk":1,"incarnation":1,"fence":"none","tiers":{"CAPACITY":{"total":1099511627776}}}
                 """);
 
-        assertThat(Cli.run("journal", "diff", directory.toString(), Long.toString(log.fromEnd(1)))
+        assertThat(Cli.run("journal", "diff", directory.toString(), Long.toString(log.positionFromEnd(1)))
                         .text())
                 .endsWith("nothing changed except the last contact times of chunks and extent managers\n");
     }
 
     @Test
-    void shouldSayHowItIsUsed() throws IOException {
+    void shouldExplainInvalidArguments() throws IOException {
         final Path journal = journal(START);
-        assertThat(Cli.run("journal", "diff", journal.toString()).complaint(ExitCode.USAGE))
+        assertThat(Cli.run("journal", "diff", journal.toString()).errorLine(ExitCode.USAGE))
                 .contains("name either FROM (and TO)");
-        assertThat(Cli.run("journal", "diff", journal.toString(), "500", "100").complaint(ExitCode.FAILED))
+        assertThat(Cli.run("journal", "diff", journal.toString(), "500", "100").errorLine(ExitCode.FAILED))
                 .contains("TO is before FROM");
     }
 
@@ -149,7 +149,7 @@ class DiffCommandTest {
      */
     @Test
     @Tag("slow")
-    void shouldFindTheEntryAtWhichTheStatesPart() throws IOException {
+    void shouldFindTheEntryAtWhichTheStatesDiverge() throws IOException {
         final String scenario = START + RESERVE + node(3) + RESERVE;
         final Path one = journal(scenario);
         final Path other = journal(scenario);

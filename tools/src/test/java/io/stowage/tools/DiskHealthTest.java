@@ -19,8 +19,8 @@ class DiskHealthTest {
     private Path directory;
 
     @Test
-    void shouldSayWhatAilsEachDiskAndWhatHelps() throws IOException {
-        ScenarioJournal.ofToday(directory, Files.readString(SCENARIO));
+    void shouldShowEachDisksProblemAndRemedy() throws IOException {
+        ScenarioJournal.writeAtNewestLevel(directory, Files.readString(SCENARIO));
         try (TestServer server = TestServer.launch(directory)) {
             assertThat(server.run("health").out().replaceAll("\\s+", " "))
                     .contains(
@@ -38,7 +38,7 @@ class DiskHealthTest {
 
     @Test
     void shouldNameIoErrors() throws IOException {
-        ScenarioJournal.ofToday(directory, Files.readString(SCENARIO) + """
+        ScenarioJournal.writeAtNewestLevel(directory, Files.readString(SCENARIO) + """
                 {"command":"keepAlive","chunk":6,"fence":"last","diskName":"sdb","diskWarnings":128,"tiers":{"CAPACITY":{"total":4398046511104}}}
                 {"tick":10000}
                 """);
@@ -48,14 +48,14 @@ class DiskHealthTest {
     }
 
     @Test
-    void shouldExplainThatAnAilingChunkCountsLess() throws IOException {
-        final ScenarioJournal log = ScenarioJournal.ofToday(directory, Files.readString(SCENARIO) + """
+    void shouldExplainTheLowerWeightOfADegradedChunk() throws IOException {
+        final ScenarioJournal log = ScenarioJournal.writeAtNewestLevel(directory, Files.readString(SCENARIO) + """
                 {"command":"reserveForAllocation","em":21,"version":2,"items":[\
                 {"tier":"CAPACITY","provision":"THICK","replicas":4,"extents":1}]}
                 {"expect":{"result":"OK"}}
                 """);
 
-        assertThat(Cli.run("explain", "--position", Long.toString(log.last()), directory.toString())
+        assertThat(Cli.run("explain", "--position", Long.toString(log.lastPosition()), directory.toString())
                         .text()
                         .replaceAll("\\s+", " "))
                 .contains("chunk 2 is degraded and is weighted at 10 % of its capacity");

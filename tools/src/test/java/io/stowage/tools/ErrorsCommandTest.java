@@ -15,7 +15,7 @@ class ErrorsCommandTest {
     private Path directory;
 
     @Test
-    void shouldTellEachKindOfErrorOnceAndThoseOfTheRunBefore() {
+    void shouldListDistinctErrorsOfTheCurrentAndPreviousRun() {
         // given
         log(new IllegalStateException("port 7 is taken"), 3);
         log(new IllegalArgumentException("no such host"), 1);
@@ -33,7 +33,7 @@ class ErrorsCommandTest {
 
     @Test
     void shouldSayThatThereIsNoServer() {
-        assertThat(errors().complaint(ExitCode.FAILED)).contains("no server has run in " + directory, "--dir");
+        assertThat(errors().errorLine(ExitCode.FAILED)).contains("no server has run in " + directory, "--dir");
     }
 
     private Cli.Result errors(final String... options) {

@@ -34,7 +34,7 @@ class ExplainCommandTest {
     private Path directory;
 
     /** A first line that makes {@link #explain} run the scenario at the newest feature level. */
-    private static final String TODAY = "{\"comment\":\"by the rules of today\"}\n";
+    private static final String NEWEST_LEVEL = "{\"comment\":\"by the rules of today\"}\n";
 
     /**
      * Returns a scenario that creates two racks per zone, two nodes per rack and one chunk of the given size per node,
@@ -80,10 +80,10 @@ class ExplainCommandTest {
     private Cli.Result explain(final String scenario, final String... options) throws IOException {
         final Path journal = Files.createTempDirectory(directory, "journal");
         // Slots are not counted at the feature level of version 0.1.
-        final ScenarioJournal log = scenario.contains("takesSlots") || scenario.startsWith(TODAY)
-                ? ScenarioJournal.ofToday(journal, scenario)
+        final ScenarioJournal log = scenario.contains("takesSlots") || scenario.startsWith(NEWEST_LEVEL)
+                ? ScenarioJournal.writeAtNewestLevel(journal, scenario)
                 : ScenarioJournal.write(journal, scenario);
-        final List<String> args = new ArrayList<>(List.of("explain", "--position", Long.toString(log.last())));
+        final List<String> args = new ArrayList<>(List.of("explain", "--position", Long.toString(log.lastPosition())));
         // Use small tables: the command creates several engines, and each clears all its tables.
         args.addAll(
                 List.of("-Dlimits.space-rows=32768", "-Dlimits.staged-rows=16384", "-Dlimits.reservation-rows=32768"));
@@ -92,7 +92,7 @@ class ExplainCommandTest {
         return Cli.run(args.toArray(String[]::new));
     }
 
-    private void shouldPrint(final String name, final String scenario, final String... options) throws IOException {
+    private void assertMatchesGoldenFile(final String name, final String scenario, final String... options) throws IOException {
         final String text = explain(scenario, options).text();
         final Path file = GOLDEN.resolve(name + ".txt");
         if ("yes".equals(System.getenv("WRITE_GOLDEN"))) {
@@ -103,53 +103,53 @@ class ExplainCommandTest {
         assertThat(text.lines().mapToInt(String::length).max().orElse(0)).isLessThanOrEqualTo(120);
     }
 
-    private List<String> waysOut(final String scenario) throws IOException {
-        final List<String> ways = new ArrayList<>();
+    private List<String> remedies(final String scenario) throws IOException {
+        final List<String> texts = new ArrayList<>();
         final JsonNode items = explain(scenario, "--json").json().get("items");
         items.get(items.size() - 1)
                 .get("waysOut")
-                .forEach(way -> ways.add(way.get("text").stringValue()));
-        return ways;
+                .forEach(remedy -> texts.add(remedy.get("text").stringValue()));
+        return texts;
     }
 
     /** Runs a scenario that applies a suggested remedy, and asserts that the request on its last line is granted. */
-    private void shouldGrant(final String scenario) throws IOException {
+    private void assertGranted(final String scenario) throws IOException {
         final ScenarioJournal log = ScenarioJournal.write(Files.createTempDirectory(directory, "journal"), scenario);
         assertThat(log.lastReply().get("result").stringValue()).isEqualTo("OK");
     }
 
     @Test
-    void shouldTellWhyEachSegmentStandsWhereItStands() throws IOException {
-        shouldPrint("granted", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")) + reserve(2, item(3, 1, 16, "")));
+    void shouldExplainThePlacementOfEachSegment() throws IOException {
+        assertMatchesGoldenFile("granted", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")) + reserve(2, item(3, 1, 16, "")));
     }
 
     @Test
     @Tag("slow")
-    void shouldTellOneExtentOfMany() throws IOException {
-        shouldPrint("granted-extent", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")), "--extent", "4");
+    void shouldExplainOneExtentOfMany() throws IOException {
+        assertMatchesGoldenFile("granted-extent", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")), "--extent", "4");
     }
 
     @Test
-    void shouldTellOfAPreferredChunkAndZone() throws IOException {
-        shouldPrint("preferred", cluster(4, GIB) + reserve(1, item(3, 1, 16, ",\"prefer\":5,\"preferZone\":4")));
+    void shouldExplainAPreferredChunkAndZone() throws IOException {
+        assertMatchesGoldenFile("preferred", cluster(4, GIB) + reserve(1, item(3, 1, 16, ",\"prefer\":5,\"preferZone\":4")));
     }
 
     @Test
-    void shouldTellWhatAPartialGrantLacks() throws IOException {
-        shouldPrint("partial", small() + FILLED + reserve(2, item(2, 40, 16, ",\"partial\":true")));
+    void shouldExplainAPartialGrant() throws IOException {
+        assertMatchesGoldenFile("partial", small() + FILLED + reserve(2, item(2, 40, 16, ",\"partial\":true")));
     }
 
     @Test
-    void shouldTellADestinationAndItsSources() throws IOException {
-        shouldPrint("reposition", small() + """
+    void shouldExplainARepositionsDestinationAndSources() throws IOException {
+        assertMatchesGoldenFile("reposition", small() + """
                 {"command":"reserveForReposition","em":7,"version":2,"kind":"RECOVER","items":[{"tier":"CAPACITY",\
                 "provision":"THICK","replicas":3,"segmentBytes":16777216,"sources":[1,2],"replace":9}]}
                 """);
     }
 
     @Test
-    void shouldTellThatNoDestinationIsLeft() throws IOException {
-        shouldPrint("reposition-refused", small() + """
+    void shouldExplainThatNoDestinationIsLeft() throws IOException {
+        assertMatchesGoldenFile("reposition-refused", small() + """
                 {"command":"reserveForReposition","em":7,"version":2,"kind":"MIGRATE","items":[{"tier":"CAPACITY",\
                 "provision":"THICK","replicas":3,"segmentBytes":16777216,"sources":[1,2],"replace":3,"exclude":[4]}]}
                 """);
@@ -169,139 +169,139 @@ class ExplainCommandTest {
     }
 
     @Test
-    void shouldTellThatNoSourceHasAFreeSlot() throws IOException {
-        shouldPrint("no-slot-to-read", oneSlot() + rebuild("1", "4") + rebuild("1", ""));
+    void shouldExplainThatNoSourceHasAFreeSlot() throws IOException {
+        assertMatchesGoldenFile("no-slot-to-read", oneSlot() + rebuild("1", "4") + rebuild("1", ""));
     }
 
     @Test
-    void shouldTellThatNoDestinationHasAFreeSlot() throws IOException {
+    void shouldExplainThatNoDestinationHasAFreeSlot() throws IOException {
         final String busy = oneSlot() + rebuild("1", "2,4") + rebuild("2", "1,4");
 
-        shouldPrint("no-slot-to-write", busy);
-        assertThat(waysOut(busy)).containsExactly("letting chunks run more repositions at once");
+        assertMatchesGoldenFile("no-slot-to-write", busy);
+        assertThat(remedies(busy)).containsExactly("letting chunks run more repositions at once");
     }
 
     @Test
-    void shouldTellHowSpaceCouldBeHad() throws IOException {
+    void shouldSuggestRemediesForLackOfSpace() throws IOException {
         final String refused = small() + FILLED + reserve(2, item(3, 1, 16, ""));
 
-        shouldPrint("no-space", refused);
-        assertThat(waysOut(refused))
+        assertMatchesGoldenFile("no-space", refused);
+        assertThat(remedies(refused))
                 .containsExactly(
                         "asking for 2 replicas",
                         "asking for segments of at most 12 MiB",
                         "adding a chunk of 64 MiB on another node");
-        shouldGrant(small() + FILLED + reserve(2, item(2, 1, 16, "")));
-        shouldGrant(small() + FILLED + reserve(2, item(3, 1, 12, "")));
-        shouldGrant(
+        assertGranted(small() + FILLED + reserve(2, item(2, 1, 16, "")));
+        assertGranted(small() + FILLED + reserve(2, item(3, 1, 12, "")));
+        assertGranted(
                 small() + FILLED + chunk(5, "new", "10.0.1.1", "z1", "r1", 64 * MIB) + reserve(2, item(3, 1, 16, "")));
     }
 
     @Test
-    void shouldTellHowStrictSpreadCouldBeHad() throws IOException {
+    void shouldSuggestRemediesForStrictSpread() throws IOException {
         final String strict = ",\"strictSpread\":true";
         final String excluded = ",\"exclude\":[5,6,7,8]";
         final String refused = cluster(4, 64 * MIB) + reserve(1, item(3, 1, 16, strict + excluded));
 
-        shouldPrint("strict", refused);
-        assertThat(waysOut(refused))
+        assertMatchesGoldenFile("strict", refused);
+        assertThat(remedies(refused))
                 .containsExactly(
                         "asking for 1 replica",
                         "asking for preferred instead of strict spread",
                         "not excluding chunks 5, 6, 7 and 8",
                         "adding a chunk of 64 MiB in zone z2");
-        shouldGrant(cluster(4, 64 * MIB) + reserve(1, item(1, 1, 16, strict + excluded)));
-        shouldGrant(cluster(4, 64 * MIB) + reserve(1, item(3, 1, 16, excluded)));
-        shouldGrant(cluster(4, 64 * MIB) + reserve(1, item(3, 1, 16, strict)));
-        shouldGrant(cluster(4, 64 * MIB)
+        assertGranted(cluster(4, 64 * MIB) + reserve(1, item(1, 1, 16, strict + excluded)));
+        assertGranted(cluster(4, 64 * MIB) + reserve(1, item(3, 1, 16, excluded)));
+        assertGranted(cluster(4, 64 * MIB) + reserve(1, item(3, 1, 16, strict)));
+        assertGranted(cluster(4, 64 * MIB)
                 + chunk(9, "new", "10.0.1.1", "z2", "r9", 64 * MIB)
                 + reserve(1, item(3, 1, 16, strict + excluded)));
     }
 
     @Test
-    void shouldOfferFewerShards() throws IOException {
+    void shouldSuggestFewerShards() throws IOException {
         final String coded = "{\"tier\":\"CAPACITY\",\"provision\":\"THICK\",\"ec\":\"%s\",\"segmentBytes\":%d}";
 
-        assertThat(waysOut(small() + reserve(1, coded.formatted("4+2", 8 * MIB))))
+        assertThat(remedies(small() + reserve(1, coded.formatted("4+2", 8 * MIB))))
                 .contains("asking for EC 2+2, with shards of 16 MiB");
-        shouldGrant(small() + reserve(1, coded.formatted("2+2", 16 * MIB)));
-        assertThat(waysOut(small() + reserve(1, coded.formatted("3+2", 8 * MIB))))
+        assertGranted(small() + reserve(1, coded.formatted("2+2", 16 * MIB)));
+        assertThat(remedies(small() + reserve(1, coded.formatted("3+2", 8 * MIB))))
                 .contains("asking for EC 3+1");
-        shouldGrant(small() + reserve(1, coded.formatted("3+1", 8 * MIB)));
+        assertGranted(small() + reserve(1, coded.formatted("3+1", 8 * MIB)));
     }
 
     @Test
-    void shouldTellHowNodesCouldBeHad() throws IOException {
+    void shouldSuggestRemediesForTooFewNodes() throws IOException {
         final String maintenance = """
                 {"command":"maintenance","node":3,"on":true}
                 {"command":"maintenance","node":4,"on":true}
                 """;
         final String refused = small() + maintenance + reserve(1, item(3, 2, 16, ""));
 
-        shouldPrint("no-domain", refused);
-        assertThat(waysOut(refused))
+        assertMatchesGoldenFile("no-domain", refused);
+        assertThat(remedies(refused))
                 .containsExactly(
                         "asking for 2 replicas",
                         "ending the maintenance of node n3",
                         "adding a chunk of 64 MiB on another node");
-        shouldGrant(small() + maintenance + reserve(1, item(2, 2, 16, "")));
-        shouldGrant(small()
+        assertGranted(small() + maintenance + reserve(1, item(2, 2, 16, "")));
+        assertGranted(small()
                 + maintenance
                 + "{\"command\":\"maintenance\",\"node\":3,\"on\":false}\n"
                 + reserve(1, item(3, 2, 16, "")));
-        shouldGrant(small()
+        assertGranted(small()
                 + maintenance
                 + chunk(5, "new", "10.0.1.1", "z1", "r1", 64 * MIB)
                 + reserve(1, item(3, 2, 16, "")));
     }
 
     @Test
-    void shouldSayWaitWhereThinReservationsFillTheChunks() throws IOException {
+    void shouldSuggestWaitingIfThinReservationsFillTheChunks() throws IOException {
         final String burst = small()
                 + reserve(1, item(4, 3, 16, "").replace("THICK", "THIN"))
                 + reserve(1, item(3, 1, 16, "").replace("THICK", "THIN"));
 
-        for (final String rules : List.of("", TODAY)) {
-            assertThat(explain(rules + burst).text().replaceAll("\\s+", " "))
+        for (final String levelPrefix : List.of("", NEWEST_LEVEL)) {
+            assertThat(explain(levelPrefix + burst).text().replaceAll("\\s+", " "))
                     .contains("SPACE_UNSETTLED", "wait for the next report")
                     .doesNotContain("adding", "add space", "none of the changes that were tried");
         }
     }
 
     @Test
-    void shouldTellWhatStaysFreeForRebuilds() throws IOException {
+    void shouldExplainARefusalCausedByRebuildHeadroom() throws IOException {
         final String before = cluster(4, GIB) + set("REBUILD_HEADROOM", 4) + reserve(1, item(1, 23, 256, ""));
         final String refused = before + reserve(2, item(1, 1, 256, ""));
 
-        shouldPrint("headroom", refused);
-        assertThat(waysOut(refused))
+        assertMatchesGoldenFile("headroom", refused);
+        assertThat(remedies(refused))
                 .containsExactly(
                         "asking for segments of at most 194 MiB",
                         "reserving space to rebuild only a brick",
                         "adding a chunk of 1 GiB in another rack of zone z1");
-        shouldGrant(before + reserve(2, item(1, 1, 194, "")));
-        shouldGrant(before + set("REBUILD_HEADROOM", 3) + reserve(2, item(1, 1, 256, "")));
-        shouldGrant(before + chunk(9, "new", "10.0.1.1", "z1", "r9", GIB) + reserve(2, item(1, 1, 256, "")));
+        assertGranted(before + reserve(2, item(1, 1, 194, "")));
+        assertGranted(before + set("REBUILD_HEADROOM", 3) + reserve(2, item(1, 1, 256, "")));
+        assertGranted(before + chunk(9, "new", "10.0.1.1", "z1", "r9", GIB) + reserve(2, item(1, 1, 256, "")));
     }
 
     @Test
-    void shouldOfferToLeaveLessForRebuilds() throws IOException {
-        final String before = TODAY + cluster(4, GIB) + reserve(1, item(3, 153, 16, ""));
+    void shouldSuggestLessRebuildHeadroom() throws IOException {
+        final String before = NEWEST_LEVEL + cluster(4, GIB) + reserve(1, item(3, 153, 16, ""));
         final String refused = before + reserve(2, item(3, 1, 16, ""));
 
-        shouldPrint("price", refused);
-        assertThat(waysOut(refused))
+        assertMatchesGoldenFile("price", refused);
+        assertThat(remedies(refused))
                 .containsExactly(
                         "asking for 1 replica",
                         "asking for segments of at most 9 MiB",
                         "reserving at most 9 % of the pool for rebuilds",
                         "reserving no space for rebuilds",
                         "adding a chunk of 1 GiB on another node");
-        shouldGrant(before + set("REBUILD_HEADROOM_MAX_PPM", 90_000) + reserve(2, item(3, 1, 16, "")));
+        assertGranted(before + set("REBUILD_HEADROOM_MAX_PPM", 90_000) + reserve(2, item(3, 1, 16, "")));
     }
 
     @Test
-    void shouldTellWhatIsWrongWithARequest() throws IOException {
+    void shouldExplainAnInvalidRequest() throws IOException {
         assertThat(explain(small() + reserve(1, item(3, 1, 16, ",\"pool\":9"))).text())
                 .contains("CONFLICT / UNKNOWN_POOL", "there is no pool 9; the pools are 1 default");
         assertThat(explain(small() + reserve(1, item(3, 1, 16, ",\"preferZone\":9")))
@@ -319,19 +319,19 @@ class ExplainCommandTest {
     }
 
     @Test
-    void shouldTellTheItemsOfARequest() throws IOException {
+    void shouldExplainTheItemsOfARequest() throws IOException {
         final String scenario = small() + reserve(1, item(3, 1, 16, "") + "," + item(9, 1, 16, ""));
 
-        shouldPrint("items", scenario);
+        assertMatchesGoldenFile("items", scenario);
         assertThat(explain(scenario, "--item", "1").text()).contains("this is item 1, --item N shows another");
-        assertThat(explain(scenario, "--item", "3").complaint(ExitCode.FAILED))
+        assertThat(explain(scenario, "--item", "3").errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: there is no item 3; the request has 2 items");
-        assertThat(explain(scenario, "--item", "1", "--extent", "2").complaint(ExitCode.FAILED))
+        assertThat(explain(scenario, "--item", "1", "--extent", "2").errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: there is no extent 2 in item 1; 1 extent was tried");
     }
 
     @Test
-    void shouldTellProgramsAll() throws IOException {
+    void shouldIncludeAllDetailsInJson() throws IOException {
         final JsonNode json = explain(cluster(4, GIB) + reserve(1, item(3, 2, 16, "")), "--json")
                 .json();
 
@@ -361,61 +361,61 @@ class ExplainCommandTest {
                         + reserve(4, item(1, 1, 16, ""))
                         + reserve(4, item(9, 1, 16, "")));
 
-        assertThat(ofVersion("7", "3").text())
-                .startsWith("request   extent manager 7 under version 3, position " + log.fromEnd(2) + ",");
-        assertThat(ofVersion("7", "4").text())
-                .contains(log.fromEnd(1) + "  2026-01-01T00:00:00Z", "allocation", "OK", "NO_DOMAIN")
+        assertThat(explainVersion("7", "3").text())
+                .startsWith("request   extent manager 7 under version 3, position " + log.positionFromEnd(2) + ",");
+        assertThat(explainVersion("7", "4").text())
+                .contains(log.positionFromEnd(1) + "  2026-01-01T00:00:00Z", "allocation", "OK", "NO_DOMAIN")
                 .endsWith("2 requests under this version; --position POSITION explains one of them\n");
         final JsonNode rows = Cli.run("explain", "--em", "7", "--space-version", "4", "--json", directory.toString())
                 .json();
         assertThat(rows).hasSize(2);
         assertThat(rows.get(1).get("result").stringValue()).isEqualTo("NO_DOMAIN");
-        assertThat(ofVersion("7", "5").complaint(ExitCode.FAILED))
+        assertThat(explainVersion("7", "5").errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: extent manager 7 has reserved nothing under version 5; its versions are 3, 4");
-        assertThat(ofVersion("8", "4").complaint(ExitCode.FAILED))
+        assertThat(explainVersion("8", "4").errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: extent manager 8 has no reservations; extent managers with reservations: 7");
     }
 
-    private Cli.Result ofVersion(final String em, final String version) {
+    private Cli.Result explainVersion(final String em, final String version) {
         return Cli.run("explain", "--em", em, "--space-version", version, "--dir", directory.toString());
     }
 
     @Test
-    void shouldSayWhatStandsAtAPositionThatIsNone() throws IOException {
+    void shouldNameNearbyEntriesIfAPositionHasNoReservation() throws IOException {
         final ScenarioJournal log =
                 ScenarioJournal.write(directory, small() + reserve(1, item(3, 1, 16, "")) + set("REBUILD_HEADROOM", 1));
 
-        assertThat(complaint(log.last()))
-                .isEqualTo("stowage: position " + log.last()
-                        + " holds a SetConfig, not a reservation; the last one before it is at " + log.fromEnd(1));
-        assertThat(complaint(log.last() - 1))
-                .isEqualTo("stowage: there is no entry at position " + (log.last() - 1) + "; the nearest are "
-                        + log.fromEnd(1) + " (ReserveForAllocation) and " + log.last() + " (SetConfig)");
-        assertThat(complaint(99_999))
-                .isEqualTo("stowage: there is no entry at position 99999; the journal ends with " + log.last()
+        assertThat(errorAt(log.lastPosition()))
+                .isEqualTo("stowage: position " + log.lastPosition()
+                        + " holds a SetConfig, not a reservation; the last one before it is at " + log.positionFromEnd(1));
+        assertThat(errorAt(log.lastPosition() - 1))
+                .isEqualTo("stowage: there is no entry at position " + (log.lastPosition() - 1) + "; the nearest are "
+                        + log.positionFromEnd(1) + " (ReserveForAllocation) and " + log.lastPosition() + " (SetConfig)");
+        assertThat(errorAt(99_999))
+                .isEqualTo("stowage: there is no entry at position 99999; the journal ends with " + log.lastPosition()
                         + " (SetConfig)");
     }
 
     @Test
     void shouldSayThatAJournalIsEmptyOrMissing() throws IOException {
-        assertThat(complaint(1))
+        assertThat(errorAt(1))
                 .isEqualTo("stowage: there is no journal in " + directory + "; name the data directory of a server");
-        assertThat(Cli.run("explain", directory.toString()).complaint(ExitCode.USAGE))
+        assertThat(Cli.run("explain", directory.toString()).errorLine(ExitCode.USAGE))
                 .startsWith("stowage: specify the request with --position, or with --em and --space-version");
         assertThat(Cli.run("explain", "--position", "1", "-d", directory.toString(), directory.toString())
-                        .complaint(ExitCode.USAGE))
+                        .errorLine(ExitCode.USAGE))
                 .startsWith("stowage: specify the data directory once, as DIR or with --dir");
 
         ScenarioJournal.write(directory, "");
 
         final String empty = "stowage: the journal in " + directory + " is empty: nothing was reserved yet";
-        assertThat(complaint(1)).isEqualTo(empty);
-        assertThat(ofVersion("1", "1").complaint(ExitCode.FAILED)).isEqualTo(empty);
+        assertThat(errorAt(1)).isEqualTo(empty);
+        assertThat(explainVersion("1", "1").errorLine(ExitCode.FAILED)).isEqualTo(empty);
     }
 
     @Test
     void shouldExplainConversions() throws IOException {
-        final StringBuilder fleet = new StringBuilder(TODAY + small());
+        final StringBuilder fleet = new StringBuilder(NEWEST_LEVEL + small());
         for (int chunk = 1; chunk <= 4; chunk++) {
             fleet.append(
                     "{\"command\":\"keepAlive\",\"chunk\":%d,\"incarnation\":1,\"fence\":\"none\",\"tiers\":{\"PERFORMANCE\":{\"total\":%d}}}\n"
@@ -424,9 +424,9 @@ class ExplainCommandTest {
         final String pin = ",\"purpose\":\"RECLASSIFY\",\"priority\":\"PRIORITIZED\",\"existing\":[2,1]";
         final String items =
                 String.join(",", item(2, 9, 20, ",\"purpose\":\"ELEVATE\""), item(2, 1, 60, pin), item(2, 1, 20, pin));
-        final long position = ScenarioJournal.ofToday(
+        final long position = ScenarioJournal.writeAtNewestLevel(
                         directory, fleet + reserve(1, items.replace("CAPACITY", "PERFORMANCE")))
-                .last();
+                .lastPosition();
 
         assertThat(explainItem(position, 1))
                 .contains(
@@ -455,7 +455,7 @@ class ExplainCommandTest {
         final ScenarioJournal log = ScenarioJournal.write(directory, small() + reserve(1, item(3, 1, 16, "")));
         damage("n3");
 
-        assertThat(complaint(log.last()))
+        assertThat(errorAt(log.lastPosition()))
                 .startsWith("stowage: journal is damaged at position ")
                 .endsWith("; restore the directory from a snapshot, a replica or a backup");
     }
@@ -478,11 +478,11 @@ class ExplainCommandTest {
 
     @Test
     void shouldExplainWhatARunningServerGranted() {
-        try (TestServer server = TestServer.launch(directory).fill()) {
+        try (TestServer server = TestServer.launch(directory).withThreeNodes()) {
             final JsonNode allocated =
                     server.run("alloc", "--replicas", "3", "--thick", "--json").json();
 
-            final Cli.Result explained = ofVersion(
+            final Cli.Result explained = explainVersion(
                     allocated.get("em").asString(), allocated.get("version").asString());
 
             assertThat(explained.text())
@@ -494,8 +494,8 @@ class ExplainCommandTest {
         }
     }
 
-    private String complaint(final long position) {
+    private String errorAt(final long position) {
         return Cli.run("explain", "--position", Long.toString(position), directory.toString())
-                .complaint(ExitCode.FAILED);
+                .errorLine(ExitCode.FAILED);
     }
 }

@@ -49,8 +49,8 @@ class FullDiskHealthTest {
     void mount() {
         try {
             disk = SmallDisk.mount(scratch, DISK_BYTES);
-        } catch (final IOException cannot) {
-            abort("no full disk can be made here: " + cannot.getMessage());
+        } catch (final IOException mountFailure) {
+            abort("no full disk can be made here: " + mountFailure.getMessage());
         }
     }
 
@@ -62,7 +62,7 @@ class FullDiskHealthTest {
     }
 
     @Test
-    void shouldNameTheDiskOfAServer() throws IOException {
+    void shouldReportTheFullDiskOfAServer() throws IOException {
         final int port = FreePorts.inARow(2);
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(disk.root().resolve("data"))
@@ -72,7 +72,7 @@ class FullDiskHealthTest {
                 .admin(ADMIN);
         shrink(context.journal());
         try (StandaloneServer server = StandaloneServer.launch(context)) {
-            assertTold(
+            assertFullDiskReported(
                     server.adminUrl(),
                     "localhost:" + port,
                     "all commands are refused",
@@ -81,7 +81,7 @@ class FullDiskHealthTest {
     }
 
     @Test
-    void shouldNameTheDiskOfAMember() throws IOException {
+    void shouldReportTheFullDiskOfAMember() throws IOException {
         final String members = "0=localhost:" + FreePorts.inARow(10);
         final ClusterMemberContext context = new ClusterMemberContext()
                 .directory(disk.root().resolve("data"))
@@ -97,7 +97,7 @@ class FullDiskHealthTest {
         context.sessions().maxSessions(64).responseTermBufferLength(256 << 10);
         shrink(context.journal());
         try (ClusterMember member = ClusterMember.launch(context)) {
-            assertTold(
+            assertFullDiskReported(
                     member.adminUrl(),
                     "cluster:" + members,
                     "member 0 is about to stop",
@@ -105,11 +105,11 @@ class FullDiskHealthTest {
         }
     }
 
-    private void assertTold(final @Nullable String admin, final String address, final String effect, final String room)
+    private void assertFullDiskReported(final @Nullable String admin, final String address, final String effect, final String freeSpaceText)
             throws IOException {
         final String finding = "stowage_finding{code=\"SERVER_DISK_FULL\",level=\"error\"} ";
         assertThat(Cli.run("status", "--timeout", "60", "--connect", address).text())
-                .doesNotContain(effect, room);
+                .doesNotContain(effect, freeSpaceText);
         awaitMetric(admin, finding + "0.0");
 
         // when
@@ -130,7 +130,7 @@ class FullDiskHealthTest {
         assertThat(Cli.run("status", "--timeout", "60", "--connect", address)
                         .out()
                         .replaceAll("\\s+", " "))
-                .contains(effect, room.replaceAll("\\s+", " "));
+                .contains(effect, freeSpaceText.replaceAll("\\s+", " "));
 
         // when
         disk.free();

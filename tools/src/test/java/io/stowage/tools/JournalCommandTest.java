@@ -26,7 +26,7 @@ class JournalCommandTest {
     @Test
     void shouldVerifyDumpAndMeasureAJournal() {
         // given
-        try (TestServer server = TestServer.launch(directory).fill()) {
+        try (TestServer server = TestServer.launch(directory).withThreeNodes()) {
             server.run("alloc", "--replicas", "3", "--thick", "--count", "2").text();
         }
 
@@ -59,7 +59,7 @@ class JournalCommandTest {
     }
 
     @Test
-    void shouldNotVerifyAJournalThatNoServerCanStartFrom() throws IOException {
+    void shouldFailVerificationIfNoServerCanStartFromTheJournal() throws IOException {
         // given a journal that has lost its beginning, and no snapshot
         TestServer.launch(directory).close();
         TestServer.launch(directory).close();
@@ -70,16 +70,16 @@ class JournalCommandTest {
         final Cli.Result verified = Cli.run("journal", "verify", directory.toString());
 
         // then
-        assertThat(verified.complaint(1))
+        assertThat(verified.errorLine(1))
                 .contains("no later snapshot can be loaded: no server can start from this")
                 .contains("restore older files or a snapshot from a backup");
     }
 
-    private void delete(final String folder, final String suffix, final int most) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve(folder))) {
+    private void delete(final String subdirectory, final String suffix, final int maxFiles) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve(subdirectory))) {
             for (final Path file : files.filter(path -> path.toString().endsWith(suffix))
                     .sorted()
-                    .limit(most)
+                    .limit(maxFiles)
                     .toList()) {
                 Files.delete(file);
             }
@@ -89,7 +89,7 @@ class JournalCommandTest {
     @Test
     @Tag("slow")
     void shouldVerifyTheJournalOfARunningServer() {
-        try (TestServer server = TestServer.launch(directory).fill()) {
+        try (TestServer server = TestServer.launch(directory).withThreeNodes()) {
             final JsonNode verified =
                     Cli.run("journal", "verify", directory.toString(), "--json").json();
 
@@ -101,7 +101,7 @@ class JournalCommandTest {
 
     @Test
     void shouldDumpSpreadReportsAndStopChecks() throws IOException {
-        ScenarioJournal.ofToday(directory, Files.readString(Path.of("src/test/resources/metrics/poor-spread.jsonl")));
+        ScenarioJournal.writeAtNewestLevel(directory, Files.readString(Path.of("src/test/resources/metrics/poor-spread.jsonl")));
 
         assertThat(Cli.run("journal", "dump", directory.toString(), "--command", "ReportSpread")
                         .json()
@@ -112,9 +112,9 @@ class JournalCommandTest {
     }
 
     @Test
-    void shouldRefuseToDumpACommandThatIsNone() {
+    void shouldRefuseToDumpAnUnknownCommand() {
         assertThat(Cli.run("journal", "dump", directory.toString(), "--command", "RegisterChunks")
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: the schema has no command 'RegisterChunks'; the nearest one is RegisterChunk, and"
                         + " docs/reference/messages.md lists them");
     }
@@ -150,7 +150,7 @@ class JournalCommandTest {
     }
 
     @Test
-    void shouldDumpWhatAnExtentManagerSentOrWhatNamesIt() throws IOException {
+    void shouldFilterTheDumpByExtentManager() throws IOException {
         ScenarioJournal.write(directory, SCENARIO);
 
         assertThat(commands("--em", "8")).containsExactly("ConnectEm", "ReserveForAllocation", "RemoveEm");
@@ -162,7 +162,7 @@ class JournalCommandTest {
     }
 
     @Test
-    void shouldDumpWhatAChunkSentOrWhatNamesItInAListWithinAList() throws IOException {
+    void shouldFilterTheDumpByChunkIncludingNestedLists() throws IOException {
         ScenarioJournal.write(directory, SCENARIO);
 
         assertThat(commands("--chunk", "2")).containsExactly("KeepAlive", "ReserveForAllocation");
@@ -177,9 +177,9 @@ class JournalCommandTest {
         final List<String> all = commands();
         final String ticked = "2026-01-01T00:00:01Z";
 
-        assertThat(commands("--from", Long.toString(log.fromEnd(3))))
+        assertThat(commands("--from", Long.toString(log.positionFromEnd(3))))
                 .isEqualTo(all.subList(all.size() - 3, all.size()));
-        assertThat(commands("--to", Long.toString(log.fromEnd(3)))).isEqualTo(all.subList(0, all.size() - 3));
+        assertThat(commands("--to", Long.toString(log.positionFromEnd(3)))).isEqualTo(all.subList(0, all.size() - 3));
         assertThat(commands("--from", ticked)).startsWith("Tick").endsWith("RemoveEm");
         assertThat(commands("--to", "2026-01-01T00:00:00.999Z"))
                 .startsWith("ClusterStart")
@@ -189,7 +189,7 @@ class JournalCommandTest {
     }
 
     @Test
-    void shouldDumpLinesForPeople() throws IOException {
+    void shouldDumpAsText() throws IOException {
         final ScenarioJournal log = ScenarioJournal.write(directory, SCENARIO);
 
         assertThat(Cli.run(
@@ -215,11 +215,11 @@ class JournalCommandTest {
                                 "1")
                         .text())
                 .endsWith("dataIp=10.0.0.1 name=n1 zone=z1 rack=r1\n");
-        assertThat(log.last()).isPositive();
+        assertThat(log.lastPosition()).isPositive();
     }
 
     @Test
-    void shouldTellWhatAJournalHolds() throws IOException {
+    void shouldShowJournalStatistics() throws IOException {
         ScenarioJournal.write(directory, SCENARIO);
 
         final JsonNode stat =

@@ -30,10 +30,10 @@ class LauncherOptionsTest {
                 .filter(line -> !line.startsWith("#"))
                 .toList();
 
-        final List<String> ofTheBuild = List.of(flags.group(1).strip().split("\\s+"));
-        assertThat(ofTheBuild).doesNotContain(UNCHECKED);
-        assertThat(options).startsWith(ofTheBuild.toArray(String[]::new));
-        assertThat(options.subList(ofTheBuild.size(), options.size()))
+        final List<String> buildFlags = List.of(flags.group(1).strip().split("\\s+"));
+        assertThat(buildFlags).doesNotContain(UNCHECKED);
+        assertThat(options).startsWith(buildFlags.toArray(String[]::new));
+        assertThat(options.subList(buildFlags.size(), options.size()))
                 .startsWith(UNCHECKED)
                 .endsWith(COMPILER.toArray(String[]::new))
                 .hasSize(UNCHECKED.length + COMPILER.size());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.common.connect.ServerConnection;
-import io.stowage.common.status.Glance;
+import io.stowage.common.status.StatusSnapshot;
 import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,7 +25,7 @@ class LicenceCommandTest {
     private TestServer launch() {
         final TestServer server = TestServer.launch(directory);
         server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "1h").out();
-        return server.fill();
+        return server.withThreeNodes();
     }
 
     private static List<String> findings(final TestServer server) {
@@ -35,7 +35,7 @@ class LicenceCommandTest {
     }
 
     @Test
-    void shouldChangeOnlyWhatIsGiven() {
+    void shouldChangeOnlyTheGivenLimits() {
         try (TestServer server = launch()) {
             assertThat(server.run("licence", "show").text()).contains("never expires", "nodes     3, no limit");
 
@@ -53,12 +53,12 @@ class LicenceCommandTest {
             assertThat(server.run("licence").text()).contains("chunks    3 of 12, 25.0 %");
             assertThat(findings(server)).isEmpty();
 
-            assertThat(server.run("licence", "set").complaint(ExitCode.USAGE)).contains("give --nodes");
-            assertThat(server.run("licence", "set", "--capacity", "500").complaint(ExitCode.USAGE))
+            assertThat(server.run("licence", "set").errorLine(ExitCode.USAGE)).contains("give --nodes");
+            assertThat(server.run("licence", "set", "--capacity", "500").errorLine(ExitCode.USAGE))
                     .contains("only 500 bytes");
-            assertThat(server.run("licence", "set", "--nodes", "5000000000").complaint(ExitCode.USAGE))
+            assertThat(server.run("licence", "set", "--nodes", "5000000000").errorLine(ExitCode.USAGE))
                     .contains("too large");
-            assertThat(server.run("licence", "set", "--expires", "2020-01-01").complaint(ExitCode.FAILED))
+            assertThat(server.run("licence", "set", "--expires", "2020-01-01").errorLine(ExitCode.FAILED))
                     .contains("--force");
             assertThat(server.run("licence", "show", "--json").json()).isEqualTo(licence);
         }
@@ -88,7 +88,7 @@ class LicenceCommandTest {
             try (ServerConnection connection = server.connect();
                     BlockingOperator operator = BlockingOperator.connect(
                             connection.newSession(Role.OPERATOR), TimeUnit.MINUTES.toNanos(1))) {
-                assertThat(new Glance(operator, List.of()).pools().toString())
+                assertThat(new StatusSnapshot(operator, List.of()).pools().toString())
                         .as("the console")
                         .contains("until the licence is renewed")
                         .doesNotContain("raw for new data");
@@ -111,7 +111,7 @@ class LicenceCommandTest {
             assertThat(server.run("health").out()).contains("LICENCE_FULL", "3 of 3 nodes");
 
             server.run("licence", "set", "--nodes", "4").text();
-            server.answering("""
+            server.runWithInput("""
                     {"command":"keepAlive","chunk":2,"incarnation":1,"fence":"none",\
                     "tiers":{"CAPACITY":{"total":4398046511104}}}
                     {"expect":{"result":"PARTIAL"}}

@@ -35,15 +35,15 @@ class LoadCommandTest {
     }
 
     @Test
-    void shouldSumWhatIsKnown() {
+    void shouldSumKnownLoadsAndCountUnknownOnes() {
         try (TestServer server = TestServer.launch(directory)) {
             server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "1h").out();
-            server.fill()
+            server.withThreeNodes()
                     .run("node", "move", "n3", "--zone", "z2", "--rack", "r3")
                     .text();
             server.run("pool", "create", "other").text();
             server.run("chunk", "move", "2", "--pool", "other").text();
-            server.answering(KEEP_ALIVES, "scenario", "-", "--connect", "ipc").text();
+            server.runWithInput(KEEP_ALIVES, "scenario", "-", "--connect", "ipc").text();
 
             assertThat(reads(server, "chunk")).containsExactly("900 0/1", "300 0/1", "null 1/1");
             assertThat(reads(server, "node")).containsExactly("900 0/1", "300 0/1", "null 1/1");

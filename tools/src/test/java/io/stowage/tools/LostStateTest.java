@@ -44,7 +44,7 @@ class LostStateTest {
     private final Deque<String> steps = new ArrayDeque<>();
 
     @Test
-    void shouldPlaceAgainAfterTheStepsOfThePage() throws IOException {
+    void shouldAllocateAgainAfterTheDocumentedRecoverySteps() throws IOException {
         final String cluster = UUID.randomUUID().toString();
         Files.readAllLines(PAGE).stream()
                 .filter(line -> line.startsWith("       stowage "))
@@ -61,21 +61,21 @@ class LostStateTest {
             }
             step("config set").text();
             step("pool create").text();
-            play(CHUNK.replace("@", "1") + CHUNK.replace("@", "2"));
+            runScenario(CHUNK.replace("@", "1") + CHUNK.replace("@", "2"));
             assertThat(step("chunk list").text()).contains("10.0.0.1", "10.0.0.2");
 
             // The third chunk registers too early, without its former ID.
-            final int newcomer = run("chunk", "register", "10.0.0.3:10201", "--pool", "fast", "--json")
+            final int newChunk = run("chunk", "register", "10.0.0.3:10201", "--pool", "fast", "--json")
                     .json()
                     .get("chunk")
                     .intValue();
-            play(report(1, "UNKNOWN_CHUNK"));
+            runScenario(report(1, "UNKNOWN_CHUNK"));
             final Cli.Result registered = step("chunk register");
             assertThat(registered.out()).contains("chunk 3 is registered");
-            assertThat(registered.err()).contains("stowage chunk remove " + newcomer);
-            play(CHUNK.replace("@", "3") + report(2, "OK"));
+            assertThat(registered.err()).contains("stowage chunk remove " + newChunk);
+            runScenario(CHUNK.replace("@", "3") + report(2, "OK"));
             for (final String removal : List.of("remove", "complete-removal")) {
-                assertThat(run("chunk", removal, "" + newcomer, "--yes").status())
+                assertThat(run("chunk", removal, "" + newChunk, "--yes").status())
                         .isZero();
             }
 
@@ -85,7 +85,7 @@ class LostStateTest {
             assertThat(run("alloc", "--pool", "fast", "--replicas", "2").text()).contains("64");
             assertThat(steps).isEmpty();
 
-            assertThat(run("chunk", "register", "10.0.0.3:10201", "--id", "9").complaint(ExitCode.FAILED))
+            assertThat(run("chunk", "register", "10.0.0.3:10201", "--id", "9").errorLine(ExitCode.FAILED))
                     .contains("the address of chunk 3, which holds data");
         } finally {
             server.interrupt();
@@ -95,17 +95,17 @@ class LostStateTest {
     }
 
     @Test
-    void shouldLeaveNoChunkWhereOlderRulesGiveAnotherId() {
+    void shouldRegisterNothingIfAnOlderFeatureLevelAssignsAnotherId() {
         try (TestServer server =
-                TestServer.launch(directory, UpgradePolicy.HOLD).fill()) {
+                TestServer.launch(directory, UpgradePolicy.HOLD).withThreeNodes()) {
             assertThat(server.run("chunk", "register", "10.0.0.9:10201", "--id", "1")
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .contains("nothing was registered", "chunk 1 keeps its address");
             assertThat(server.run("chunk", "register", "10.0.0.1:10202", "--id", "77")
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .contains("nothing was registered", "--afresh");
             assertThat(server.run("chunk", "register", "10.0.0.1:10201", "--id", "77")
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .contains("the address of chunk 1");
 
             assertThat(server.run("chunk", "list", "--json").json()).hasSize(3);
@@ -127,15 +127,15 @@ class LostStateTest {
     }
 
     private Cli.Result run(final String... args) {
-        return answering("", args);
+        return runWithInput("", args);
     }
 
-    private void play(final String scenario) {
-        answering(scenario, "scenario", "-", "--connect", "ipc").text();
+    private void runScenario(final String scenario) {
+        runWithInput(scenario, "scenario", "-", "--connect", "ipc").text();
     }
 
-    private Cli.Result answering(final String input, final String... args) {
-        return Cli.answering(
+    private Cli.Result runWithInput(final String input, final String... args) {
+        return Cli.runWithInput(
                 input,
                 Stream.concat(Stream.of(args), Stream.of("--dir", directory.toString(), "--timeout", "60"))
                         .toArray(String[]::new));

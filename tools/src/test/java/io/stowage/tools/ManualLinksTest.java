@@ -54,7 +54,7 @@ class ManualLinksTest {
     }
 
     @Test
-    void shouldShowEveryPicture() throws IOException {
+    void shouldHaveNoUnusedImage() throws IOException {
         final List<Path> shown = Stream.concat(files(DOCS, ".md").stream(), Stream.of(ROOT.resolve("README.md")))
                 .flatMap(page -> links(page).map(link -> target(page, link)))
                 .toList();

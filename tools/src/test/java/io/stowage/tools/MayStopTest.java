@@ -82,25 +82,25 @@ class MayStopTest {
         final Cli.Result zone = mayStop("--zone", "z1");
         assertThat(zone.status()).isEqualTo(ExitCode.NO);
         assertThat(zone.out()).containsIgnoringWhitespaces("12 extents that would become unreadable, such as extent");
-        assertThat(mayStop("--zone", "z9").complaint(ExitCode.FAILED)).contains("no zone 'z9'");
+        assertThat(mayStop("--zone", "z9").errorLine(ExitCode.FAILED)).contains("no zone 'z9'");
         assertThat(runningChecks()).isZero();
     }
 
     @Test
-    void shouldHoldForOneOperatorUntilItIsReleased() {
+    void shouldGrantTheStopLockToOneOperatorUntilReleased() {
         final String lock = hold("r1");
         assertThat(server.nodesInMaintenance()).containsExactly("n1", "n2");
 
-        assertThat(mayStop("--rack", "r2", "--hold", "5m").complaint(ExitCode.FAILED))
+        assertThat(mayStop("--rack", "r2", "--hold", "5m").errorLine(ExitCode.FAILED))
                 .contains(System.getProperty("user.name") + '@', ": node may-stop --hold' until 20", "2 nodes")
                 .doesNotContain(lock);
         assertThat(mayStop("--rack", "r2,r3").out())
                 .startsWith("no")
                 .containsIgnoringWhitespaces("n1:10201 (in maintenance)", "the stop lock is held by");
-        assertThat(server.run("node", "unlock").complaint(ExitCode.FAILED)).contains("--force");
-        assertThat(server.run("node", "unlock", "12ab").complaint(ExitCode.FAILED))
+        assertThat(server.run("node", "unlock").errorLine(ExitCode.FAILED)).contains("--force");
+        assertThat(server.run("node", "unlock", "12ab").errorLine(ExitCode.FAILED))
                 .contains("has ended, or never existed");
-        assertThat(mayStop("--rack", "r2", "--hold", "2h", "--lock", lock).complaint(ExitCode.FAILED))
+        assertThat(mayStop("--rack", "r2", "--hold", "2h", "--lock", lock).errorLine(ExitCode.FAILED))
                 .contains("holds other nodes");
 
         assertThat(mayStop("--rack", "r1", "--hold", "2h", "--lock", lock).text())
@@ -109,7 +109,7 @@ class MayStopTest {
 
         assertThat(server.run("node", "unlock", lock).text()).contains("its hold on 2 nodes");
         assertThat(server.nodesInMaintenance()).isEmpty();
-        assertThat(mayStop("--rack", "r1", "--hold", "2h", "--lock", lock).complaint(ExitCode.FAILED))
+        assertThat(mayStop("--rack", "r1", "--hold", "2h", "--lock", lock).errorLine(ExitCode.FAILED))
                 .contains("the stop lock is free");
 
         hold("r2");
@@ -118,19 +118,19 @@ class MayStopTest {
     }
 
     @Test
-    void shouldLeaveNothingOfAHoldWithoutAYes() {
+    void shouldLeaveNoLockOrMaintenanceIfTheAnswerIsNo() {
         final Cli.Result result = mayStop("--zone", "z1", "--hold", "30m", "--json");
 
         assertThat(result.status()).isEqualTo(ExitCode.NO);
         assertThat(Cli.parse(result.out()).get("held").booleanValue()).isFalse();
         assertThat(server.stopLock()).isEmpty();
         assertThat(server.nodesInMaintenance()).isEmpty();
-        assertThat(mayStop("n1", "--hold", "8d").complaint(ExitCode.USAGE)).contains("7 days");
+        assertThat(mayStop("n1", "--hold", "8d").errorLine(ExitCode.USAGE)).contains("7 days");
     }
 
     @Test
-    void shouldNotTrustAYesWhileAReportIsRefused() {
-        server.answering("""
+    void shouldAnswerNotKnownWhileAReportIsRefused() {
+        server.runWithInput("""
                 {"command":"connectEm","em":21,"incarnation":1}
                 {"command":"reportSpace","em":21,"incarnation":1,"version":1,"rows":[]}
                 {"expect":{"result":"OK"}}
@@ -153,15 +153,15 @@ class MayStopTest {
                 BackgroundCommand hold = server.start("node", "may-stop", "--rack", "r2", "--hold", "30m")) {
             KeeperFleet.await(() -> runningChecks() == 2);
 
-            assertThat(check.interrupt().complaint(ExitCode.FAILED)).contains("interrupted");
-            assertThat(hold.interrupt().complaint(ExitCode.FAILED)).contains("interrupted");
+            assertThat(check.interrupt().errorLine(ExitCode.FAILED)).contains("interrupted");
+            assertThat(hold.interrupt().errorLine(ExitCode.FAILED)).contains("interrupted");
         }
         assertThat(runningChecks()).isZero();
         assertThat(server.nodesInMaintenance()).isEmpty();
     }
 
     @Test
-    void shouldAnswerFromSumsWhileAllChecksAreTaken() {
+    void shouldFallBackToTotalsWhileTooManyChecksRun() {
         server.operate(operator -> LongStream.rangeClosed(1, 7)
                 .mapToObj(owner ->
                         operator.safety().checkStop(new StopRequest(owner, StopMode.CHECK, 60_000, "", 0, List.of(1))))

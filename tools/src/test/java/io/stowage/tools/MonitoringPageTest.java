@@ -57,7 +57,7 @@ class MonitoringPageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dashboard.json", "alerts.yml", "alerts-test.yml"})
-    void shouldAskForMetricsThatExist(final String file) throws IOException {
+    void shouldReferenceOnlyExistingMetrics(final String file) throws IOException {
         final Set<String> known = new HashSet<>();
         metrics().forEach(metric -> {
             known.add(exposed(metric));
@@ -66,17 +66,17 @@ class MonitoringPageTest {
             }
         });
 
-        final Set<String> asked = NAME.matcher(Files.readString(FILES.resolve(file)))
+        final Set<String> referenced = NAME.matcher(Files.readString(FILES.resolve(file)))
                 .results()
                 .map(found -> found.group())
                 .collect(Collectors.toSet());
 
-        assertThat(asked).isNotEmpty().isSubsetOf(known);
+        assertThat(referenced).isNotEmpty().isSubsetOf(known);
     }
 
     /** Validates the configuration and alerts with {@code promtool}. Skipped if it is not installed. */
     @Test
-    void shouldHaveAlertsThatPrometheusUnderstands() throws IOException {
+    void shouldPassPromtoolChecks() throws IOException {
         Subprocess.assumeInstalled("promtool");
         Subprocess.of("promtool", "check", "config", "prometheus.yml").in(FILES).runChecked();
         Subprocess.of("promtool", "test", "rules", "alerts-test.yml").in(FILES).runChecked();

@@ -20,7 +20,7 @@ class RecoveryCommandsTest {
 
     @BeforeEach
     void launch() {
-        server = TestServer.launch(directory).fill();
+        server = TestServer.launch(directory).withThreeNodes();
     }
 
     @AfterEach
@@ -28,13 +28,13 @@ class RecoveryCommandsTest {
         server.close();
     }
 
-    private void tell(final String scenario) {
-        server.answering(scenario, "scenario", "-", "--connect", "ipc").text();
+    private void runScenario(final String scenario) {
+        server.runWithInput(scenario, "scenario", "-", "--connect", "ipc").text();
     }
 
     @Test
-    void shouldShowWhatIsMissingAndWhatRuns() {
-        tell("""
+    void shouldShowMissingSegmentsAndRunningRepositions() {
+        runScenario("""
                 {"command":"connectEm","em":7,"incarnation":1}
                 {"command":"reserveForReposition","em":7,"version":1,"kind":"RECOVER","takesSlots":true,"items":[\
                 {"tier":"CAPACITY","provision":"THICK","replicas":2,"segmentBytes":16777216,"sources":[1],"replace":9}]}
@@ -58,8 +58,8 @@ class RecoveryCommandsTest {
     }
 
     @Test
-    void shouldHoldACapabilityAndLetItGo() {
-        tell("""
+    void shouldHoldAndReleaseACapability() {
+        runScenario("""
                 {"command":"connectEm","em":7,"incarnation":1,"capabilities":10}
                 """);
 
@@ -75,14 +75,14 @@ class RecoveryCommandsTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoCapability() {
+    void shouldRefuseAnInvalidCapability() {
         assertThat(server.run("capability", "hold", "64").err())
                 .contains("'64' is not a capability: give its number, 0 to 63");
         assertThat(server.run("capability", "hold", "snapshots").err()).contains("'snapshots' is not a capability");
     }
 
     @Test
-    void shouldSayThatNobodyProbesYet() {
+    void shouldReportThatAChunkHasNoPeersYet() {
         assertThat(server.run("chunk", "peers", "1").text()).startsWith("no peers to probe yet");
         assertThat(server.run("chunk", "peers", "77").err()).contains("no such chunk");
     }

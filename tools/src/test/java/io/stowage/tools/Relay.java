@@ -14,7 +14,7 @@ public final class Relay implements AutoCloseable {
     private static final int ENCRYPTED_RECORD = 23;
 
     private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-    private final AtomicInteger cutLength = new AtomicInteger(Integer.MAX_VALUE);
+    private final AtomicInteger truncateThresholdBytes = new AtomicInteger(Integer.MAX_VALUE);
     private volatile int answeredRecords = Integer.MAX_VALUE;
 
     public Relay(final int serverPort) throws IOException {
@@ -36,23 +36,23 @@ public final class Relay implements AutoCloseable {
     /**
      * Forwards only the first half of the next response of at least {@code length} bytes, then closes its connection.
      */
-    public void cutAnswerOf(final int length) {
-        cutLength.set(length);
+    public void truncateNextResponse(final int length) {
+        truncateThresholdBytes.set(length);
     }
 
     /** Drops all responses on a connection once its client has sent more than this many encrypted TLS records. */
-    public void loseAnswersAfter(final int records) {
+    public void dropResponsesAfter(final int records) {
         answeredRecords = records;
     }
 
     private void connect(final Socket client, final int serverPort) throws IOException {
         final Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
         final AtomicInteger records = new AtomicInteger();
-        Thread.ofVirtual().start(() -> passRequests(client, server, records));
-        Thread.ofVirtual().start(() -> passAnswers(server, client, records));
+        Thread.ofVirtual().start(() -> forwardRequests(client, server, records));
+        Thread.ofVirtual().start(() -> forwardResponses(server, client, records));
     }
 
-    private static void passRequests(final Socket from, final Socket to, final AtomicInteger records) {
+    private static void forwardRequests(final Socket from, final Socket to, final AtomicInteger records) {
         try (from;
                 to) {
             to.setTcpNoDelay(true);
@@ -72,7 +72,7 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    private void passAnswers(final Socket from, final Socket to, final AtomicInteger records) {
+    private void forwardResponses(final Socket from, final Socket to, final AtomicInteger records) {
         try (from;
                 to) {
             to.setTcpNoDelay(true);
@@ -80,8 +80,8 @@ public final class Relay implements AutoCloseable {
             for (int count = from.getInputStream().read(bytes);
                     count > 0;
                     count = from.getInputStream().read(bytes)) {
-                if (count >= cutLength.get()) {
-                    cutLength.set(Integer.MAX_VALUE);
+                if (count >= truncateThresholdBytes.get()) {
+                    truncateThresholdBytes.set(Integer.MAX_VALUE);
                     to.getOutputStream().write(bytes, 0, count / 2);
                     return;
                 }

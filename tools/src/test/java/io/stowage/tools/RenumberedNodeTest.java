@@ -57,7 +57,7 @@ class RenumberedNodeTest {
     }
 
     @Test
-    void shouldKeepTheIdOnTheDiskWhereOlderRulesGoByTheAddress() throws IOException, InterruptedException {
+    void shouldKeepTheIdOnDiskIfAnOlderFeatureLevelMatchesByAddress() throws IOException, InterruptedException {
         try (TestServer server = TestServer.launch(directory.resolve("server"), UpgradePolicy.HOLD)) {
             final Path data = Files.createDirectory(directory.resolve("a"));
             runAgent(server, "store1", "127.0.0.11", "a");
@@ -95,7 +95,7 @@ class RenumberedNodeTest {
         agent.start();
         try {
             final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-            while (!areAt(ip, disks) || healthyAt(server, ip) < disks.length) {
+            while (!identitiesHaveIp(ip, disks) || healthyAt(server, ip) < disks.length) {
                 assertThat(ended).isEmpty();
                 assertThat(System.nanoTime() - deadlineNs)
                         .as("%s at %s", name, ip)
@@ -108,7 +108,7 @@ class RenumberedNodeTest {
         }
     }
 
-    private boolean areAt(final String ip, final String... disks) throws IOException {
+    private boolean identitiesHaveIp(final String ip, final String... disks) throws IOException {
         for (final String disk : disks) {
             final ChunkIdentity identity = ChunkIdentity.read(directory.resolve(disk));
             if (identity == null || !identity.ip().equals(ip)) {

@@ -25,18 +25,18 @@ class ReplaceMemberCommandTest {
     private Path scratch;
 
     @Test
-    void shouldAskForTheFilesOfTheMember() {
+    void shouldRequireTheMembersConfiguration() {
         assertThat(replace(2, scratch)).contains("has no stowage.conf", "put the files of member 2 there first");
     }
 
     @Test
-    void shouldRefuseTheFolderOfAnotherMember() {
+    void shouldRefuseTheDirectoryOfAnotherMember() {
         assertThat(replace(1, member(2, "0=127.0.0.1:21990,1=127.0.0.1:21980,2=127.0.0.1:21970")))
                 .contains("cluster.member", "this is not the data directory of member 1");
     }
 
     @Test
-    void shouldLeaveAStateThatIsThereAsItIs() throws IOException {
+    void shouldNotOverwriteExistingState() throws IOException {
         final Path directory = member(2, "0=127.0.0.1:21990,1=127.0.0.1:21980,2=127.0.0.1:21970");
         Files.createDirectories(directory.resolve("archive"));
 
@@ -45,14 +45,14 @@ class ReplaceMemberCommandTest {
     }
 
     @Test
-    void shouldSayWhereTheNameOfTheMemberHasToLead() {
+    void shouldRefuseAMemberAddressThatIsNotLocal() {
         // 192.0.2.1 is reserved for documentation, so it is never a local address.
         assertThat(replace(2, member(2, "0=127.0.0.1:21990,1=127.0.0.1:21980,2=192.0.2.1:21970")))
                 .contains("resolves to 192.0.2.1, which is not this machine", "point the name to this machine");
     }
 
     @Test
-    void shouldNoticeAMemberThatRunsHere() throws IOException {
+    void shouldRefuseIfTheMembersPortIsInUse() throws IOException {
         final Path directory = member(2, "0=127.0.0.1:21990,1=127.0.0.1:21980,2=127.0.0.1:21970");
         try (DatagramChannel archive = DatagramChannel.open()) {
             archive.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 21_974));
@@ -62,8 +62,8 @@ class ReplaceMemberCommandTest {
     }
 
     @Test
-    void shouldWantToKnowThatTheOldMemberIsStopped() {
-        final Cli.Result asked = Cli.run(
+    void shouldRequireConfirmationThatTheOldMemberIsStopped() {
+        final Cli.Result result = Cli.run(
                 "cluster",
                 "replace-member",
                 "2",
@@ -71,11 +71,11 @@ class ReplaceMemberCommandTest {
                 member(2, "0=127.0.0.1:21990,1=127.0.0.1:21980,2=127.0.0.1:21970")
                         .toString());
 
-        assertThat(asked.complaint(ExitCode.USAGE)).contains("Is it stopped permanently?", "add --yes");
+        assertThat(result.errorLine(ExitCode.USAGE)).contains("Is it stopped permanently?", "add --yes");
     }
 
     @Test
-    void shouldSayThatNobodyAnswersABackup() {
+    void shouldFailABackupIfNoMemberResponds() {
         final Cli.Result failed = Cli.run(
                 "cluster",
                 "backup",
@@ -100,6 +100,6 @@ class ReplaceMemberCommandTest {
 
     private static String replace(final int member, final Path directory) {
         return Cli.run("cluster", "replace-member", Integer.toString(member), "--yes", "--dir", directory.toString())
-                .complaint(ExitCode.FAILED);
+                .errorLine(ExitCode.FAILED);
     }
 }

@@ -29,23 +29,23 @@ class RestoreTest {
     private Path scratch;
 
     @Test
-    void shouldRestoreAServerAndLeaveTheBackupAsItIs() throws IOException {
+    void shouldRestoreAServerWithoutChangingTheBackup() throws IOException {
         final Path backup = scratch.resolve("backup");
         final Path restored = scratch.resolve("restored");
         final String[] restore = {"cluster", "restore", "--from", backup.toString(), "--dir", restored.toString()};
         final String cluster;
-        try (TestServer server = TestServer.launch(backup).fill()) {
+        try (TestServer server = TestServer.launch(backup).withThreeNodes()) {
             cluster = server.clusterId();
-            script(server, """
+            runScenario(server, """
                     {"command":"connectEm","em":7,"incarnation":1}
                     {"command":"reportSpace","em":7,"version":1,"rows":[]}
                     {"command":"connectEm","em":8,"incarnation":1}
                     """);
             assertThat(health(server)).doesNotContain("STATE_RESTORED");
             assertThat(Cli.run("cluster", "backup", "--once", "--dir", backup.toString(), "--to", restored.toString())
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .contains("standalone server", "cp -aL " + backup + ' ' + restored);
-            assertThat(Cli.run(restore).complaint(ExitCode.FAILED)).contains("is in use: stop the server");
+            assertThat(Cli.run(restore).errorLine(ExitCode.FAILED)).contains("is in use: stop the server");
         }
         Files.writeString(backup.resolve("stowage.conf"), "server.endpoint = \"localhost:6001\"\n");
         final List<String> before = files(backup);
@@ -60,7 +60,7 @@ class RestoreTest {
                 .isEqualTo(SecretsFile.read(restored.resolve("secrets")).of(Role.CHUNK));
 
         assertThat(files(backup)).isEqualTo(before);
-        assertThat(Cli.run(restore).complaint(ExitCode.FAILED)).contains("already exists and was not changed");
+        assertThat(Cli.run(restore).errorLine(ExitCode.FAILED)).contains("already exists and was not changed");
         assertThat(Settings.load(restored.resolve("stowage.conf"), Map.of()).string(Key.SERVER_ENDPOINT))
                 .isEqualTo("localhost:6001");
         try (TestServer server = TestServer.launch(restored)) {
@@ -73,12 +73,12 @@ class RestoreTest {
                             .get("chunk")
                             .intValue())
                     .isGreaterThan(100);
-            requireToldUntilAllHaveSpoken(server);
+            assertWarnsUntilAllClientsHaveReported(server);
         }
-        requireFilesOfRolesComeBack(restored);
+        assertRoleSecretsAreRestored(restored);
     }
 
-    private void requireFilesOfRolesComeBack(final Path backup) throws IOException {
+    private void assertRoleSecretsAreRestored(final Path backup) throws IOException {
         final Path again = scratch.resolve("again");
         final Set<PosixFilePermission> readOnly = Set.of(PosixFilePermission.OWNER_READ);
         Files.setPosixFilePermissions(backup.resolve("secrets.agent"), readOnly);
@@ -96,14 +96,14 @@ class RestoreTest {
      * server does not wait for extent manager 8, which has never reported, like the one that {@code stowage alloc}
      * uses.
      */
-    private static void requireToldUntilAllHaveSpoken(final TestServer server) {
+    private static void assertWarnsUntilAllClientsHaveReported(final TestServer server) {
         assertThat(health(server))
                 .contains(
                         "WARN STATE_RESTORED", "1 extent manager has not reported and 3 chunks have sent no keepalive")
                 .contains("extent manager 7", "chunk 2 (n2:10201)", "allocations and rebuilds wait")
                 .doesNotContain("extent manager 8");
 
-        script(server, """
+        runScenario(server, """
                 {"command":"setConfig","key":"RESTORE_WAIT_MS","value":1000}
                 {"expect":{"result":"OK"}}
                 """);
@@ -112,19 +112,19 @@ class RestoreTest {
                 .doesNotContain("have not reported");
         assertThat(health(server)).contains("space is granted on outdated totals");
 
-        script(server, """
+        runScenario(server, """
                 {"command":"reportSpace","em":7,"incarnation":1,"version":2,"rows":[\
                 {"chunk":4,"tier":"CAPACITY","provision":"THICK","segments":1,"bytes":4096}]}
                 """);
         assertThat(health(server)).contains("extent manager 7: has segments on chunk 4, which joined after the backup");
 
-        script(server, """
+        runScenario(server, """
                 {"command":"reportSpace","em":7,"incarnation":1,"version":3,"rows":[]}
                 """);
         assertThat(health(server)).contains("since then 3 chunks have sent no keepalive");
 
         for (int chunk = 1; chunk <= 3; chunk++) {
-            script(server, """
+            runScenario(server, """
                     {"command":"keepAlive","chunk":%d,"incarnation":1,"fence":"none",\
                     "tiers":{"CAPACITY":{"total":1099511627776}}}
                     {"expect":{"result":"OK"}}
@@ -137,12 +137,12 @@ class RestoreTest {
         return server.run("health", "detail", "--connect", "ipc").out();
     }
 
-    private static void script(final TestServer server, final String lines) {
-        server.answering(lines, "scenario", "-", "--connect", "ipc").text();
+    private static void runScenario(final TestServer server, final String lines) {
+        server.runWithInput(lines, "scenario", "-", "--connect", "ipc").text();
     }
 
-    private static List<String> files(final Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
+    private static List<String> files(final Path directory) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
             return all.map(file -> file + " " + file.toFile().lastModified())
                     .sorted()
                     .toList();

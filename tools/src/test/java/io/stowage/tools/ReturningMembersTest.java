@@ -49,8 +49,8 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class ReturningMembersTest {
     private static final int MEMBERS = 3;
-    private static final int PORTS_APART = MemberEndpoints.PORTS + 1;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final int PORTS_PER_MEMBER = MemberEndpoints.PORTS + 1;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
     private static final Map<String, String> SMALL = Map.of(
             "server.idle", "sleep",
             "server.max-command-bytes", "64KiB",
@@ -68,17 +68,17 @@ class ReturningMembersTest {
             "limits.staged-rows", "1024",
             "limits.reservation-rows", "1024");
 
-    private final int port = FreePorts.inARow(MEMBERS * PORTS_APART);
+    private final int port = FreePorts.inARow(MEMBERS * PORTS_PER_MEMBER);
     private final String endpoints = IntStream.range(0, MEMBERS)
-            .mapToObj(id -> id + "=127.0.0.1:" + (port + PORTS_APART * id))
+            .mapToObj(id -> id + "=127.0.0.1:" + (port + PORTS_PER_MEMBER * id))
             .collect(Collectors.joining(","));
     private final List<ClusterMember> members = new ArrayList<>();
     private final HttpClient http = HttpClient.newHttpClient();
     private Path scratch = Path.of("");
 
     @BeforeAll
-    void start(@TempDir final Path folder) {
-        scratch = folder;
+    void start(@TempDir final Path tempDirectory) {
+        scratch = tempDirectory;
         Cli.run("init", "--dir", scratch.resolve("old").toString(), "--members", endpoints)
                 .text();
         IntStream.range(0, MEMBERS).forEach(id -> members.add(launch(id)));
@@ -93,7 +93,7 @@ class ReturningMembersTest {
 
     @Test
     @Order(1)
-    void shouldBeReadyAndKnowItsLeaderAfterAStartFromASnapshotOfTheRunningTerm() {
+    void shouldBeReadyAndKnowTheLeaderAfterRestartFromACurrentTermSnapshot() {
         // given
         final ClusterMember leader =
                 members.stream().filter(ClusterMember::isLeader).findFirst().orElseThrow();
@@ -147,7 +147,7 @@ class ReturningMembersTest {
 
     @Test
     @Order(3)
-    void shouldTellWhoIsSilentAndSinceWhenOnceTheMajorityIsGone() {
+    void shouldReportUnresponsiveMembersAndWhenTheMajorityWasLost() {
         // when
         final Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         members.get(1).close();
@@ -176,7 +176,7 @@ class ReturningMembersTest {
 
     @Test
     @Order(4)
-    void shouldNameAllMembersWhereNoneRuns() {
+    void shouldReportAllMembersUnresponsiveIfNoneRuns() {
         CloseHelper.closeAll(members);
 
         final JsonNode finding = finding();
@@ -208,7 +208,7 @@ class ReturningMembersTest {
         assertThat(written)
                 .map(settings -> settings.string(Key.ADMIN_ENDPOINT))
                 .containsExactly("alpha:9707", "beta:9707", "gamma:9707");
-        assertThat(written).noneMatch(settings -> settings.isTold(Key.AGENT_NODE_NAME));
+        assertThat(written).noneMatch(settings -> settings.isSet(Key.AGENT_NODE_NAME));
     }
 
     private boolean isReady(final int id) {
@@ -230,7 +230,7 @@ class ReturningMembersTest {
                 "0.2",
                 "--dir",
                 directory("old", 0).toString());
-        assertThat(health.complaint(ExitCode.FAILED)).startsWith("stowage: no answer from cluster:");
+        assertThat(health.errorLine(ExitCode.FAILED)).startsWith("stowage: no answer from cluster:");
         final JsonNode page = Cli.parse(health.out());
         assertThat(page.path("health").asString()).isEqualTo("error");
         return page.get("findings").get(0);
@@ -238,10 +238,10 @@ class ReturningMembersTest {
 
     private ClusterMember launch(final int id) {
         final Path directory = directory("old", id);
-        final Map<String, String> told = small();
-        told.put("admin.endpoint", "127.0.0.1:0");
+        final Map<String, String> overrides = small();
+        overrides.put("admin.endpoint", "127.0.0.1:0");
         return ClusterMember.launch(
-                ServerSettings.memberContext(Settings.load(directory.resolve("stowage.conf"), told), directory, id));
+                ServerSettings.memberContext(Settings.load(directory.resolve("stowage.conf"), overrides), directory, id));
     }
 
     private static Map<String, String> small() {
@@ -254,12 +254,12 @@ class ReturningMembersTest {
         return scratch.resolve(cluster).resolve("member-" + id);
     }
 
-    private void await(final BooleanSupplier condition, final String otherwise) {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+    private void await(final BooleanSupplier condition, final String failureMessage) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         final IdleStrategy idle = new SleepingMillisIdleStrategy(50);
         while (!condition.getAsBoolean()) {
             members.forEach(member -> assertThat(member.failure()).isNull());
-            assertThat(System.nanoTime() - deadlineNs).as(otherwise).isNegative();
+            assertThat(System.nanoTime() - deadlineNs).as(failureMessage).isNegative();
             idle.idle();
         }
     }

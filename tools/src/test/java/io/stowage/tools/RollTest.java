@@ -32,7 +32,7 @@ class RollTest {
     private TestServer server;
     private KeeperFleet fleet;
     private Path log;
-    private String record;
+    private String logCommand;
 
     @BeforeEach
     void launch() {
@@ -40,7 +40,7 @@ class RollTest {
         fleet = new KeeperFleet(server, "r1", "r1", "r2", "r2", "r3", "r3");
         fleet.allocate(6, 3);
         log = directory.resolve("log");
-        record = "echo \"$ROLL_GROUP|$ROLL_NODES|$ROLL_ADDRESSES|$ROLL_NODE_IDS\" >>'" + log + "'";
+        logCommand = "echo \"$ROLL_GROUP|$ROLL_NODES|$ROLL_ADDRESSES|$ROLL_NODE_IDS\" >>'" + log + "'";
     }
 
     @AfterEach
@@ -50,10 +50,10 @@ class RollTest {
 
     @Test
     void shouldWaitForRestartsRepairsAndSpreadBeforeTheNextRack() throws IOException {
-        try (BackgroundCommand roll = server.start("node", "roll", "--by", "rack", "--run", record)) {
+        try (BackgroundCommand roll = server.start("node", "roll", "--by", "rack", "--run", logCommand)) {
             roll.await("rack z1/r1: waiting for chunks n1:10201 (not restarted), n2:10201 (not restarted)");
             assertThat(server.nodesInMaintenance()).containsExactly("n1", "n2");
-            assertThat(roll("--from", "r2").complaint(ExitCode.FAILED)).contains("node roll, pid");
+            assertThat(roll("--from", "r2").errorLine(ExitCode.FAILED)).contains("node roll, pid");
 
             // Meanwhile a write misses rack 1, and new extents get two replicas in one rack.
             final Runnable finishCopies = fleet.blockCopies();
@@ -65,7 +65,7 @@ class RollTest {
             fleet.restart(2);
             roll.await("waiting for the repair of 1 degraded extent");
             assertThat(server.nodesInMaintenance()).isEmpty();
-            assertThat(server.run("node", "may-stop", "n3", "--hold", "5m").complaint(ExitCode.FAILED))
+            assertThat(server.run("node", "may-stop", "n3", "--hold", "5m").errorLine(ExitCode.FAILED))
                     .contains("the stop lock is held");
 
             finishCopies.run();
@@ -89,7 +89,7 @@ class RollTest {
     }
 
     @Test
-    void shouldKeepTheHoldAfterAFailureAndResumePastIt() throws IOException {
+    void shouldKeepTheStopLockAfterAFailureAndResume() throws IOException {
         final Cli.Result failed = server.run(
                 "node",
                 "roll",
@@ -101,12 +101,12 @@ class RollTest {
                 "--run",
                 "[ $ROLL_GROUP != z1/r2 ]");
 
-        assertThat(failed.complaint(ExitCode.FAILED)).contains("exit status 1", "stay in maintenance", "--from z1/r2");
+        assertThat(failed.errorLine(ExitCode.FAILED)).contains("exit status 1", "stay in maintenance", "--from z1/r2");
         final JsonNode last = Cli.parse(failed.out().lines().toList().getLast());
         assertThat(last.get("event").asString()).isEqualTo("STOPPED");
         assertThat(last.get("resumeFrom").asString()).isEqualTo("z1/r2");
         assertThat(server.nodesInMaintenance()).containsExactly("n3", "n4");
-        assertThat(roll().complaint(ExitCode.FAILED)).contains("node roll (stopped)");
+        assertThat(roll().errorLine(ExitCode.FAILED)).contains("node roll (stopped)");
 
         // Copies are blocked, so a roll that first released the stop lock would wait for the repair forever.
         final Runnable finishCopies = fleet.blockCopies();
@@ -122,7 +122,7 @@ class RollTest {
     }
 
     @Test
-    void shouldNotTakeAKilledDaemonForHealthy() {
+    void shouldWaitForAKilledDaemonThatIsStillListedHealthy() {
         fleet.kill(2);
 
         try (BackgroundCommand roll = start()) {
@@ -135,10 +135,10 @@ class RollTest {
     }
 
     @Test
-    void shouldGiveUpAWaitAtItsTimeout() {
+    void shouldFailAtTheWaitTimeout() {
         fleet.freeze();
 
-        assertThat(roll("--wait-timeout", "1s").complaint(ExitCode.FAILED))
+        assertThat(roll("--wait-timeout", "1s").errorLine(ExitCode.FAILED))
                 .contains("timed out after 1 s waiting for a spread report of extent manager 7");
         assertThat(server.stopLock()).isEmpty();
     }
@@ -150,7 +150,7 @@ class RollTest {
         };
         try (BackgroundCommand roll = server.start(endless)) {
             KeeperFleet.await(() -> log.toFile().length() > 0);
-            assertThat(roll.interrupt().complaint(ExitCode.FAILED)).contains("interrupted", "--from z1/r1");
+            assertThat(roll.interrupt().errorLine(ExitCode.FAILED)).contains("interrupted", "--from z1/r1");
         }
         assertThat(server.nodesInMaintenance()).containsExactly("n1", "n2");
 
@@ -158,12 +158,12 @@ class RollTest {
         try (BackgroundCommand roll = server.start(endless)) {
             KeeperFleet.await(() -> log.toFile().length() > logged);
             server.run("node", "unlock", "--force").text();
-            assertThat(roll.result().complaint(ExitCode.FAILED)).contains("was lost");
+            assertThat(roll.result().errorLine(ExitCode.FAILED)).contains("was lost");
         }
         assertThat(server.stopLock()).isEmpty();
         assertThat(server.nodesInMaintenance()).isEmpty();
         assertThat(server.run("node", "roll", "--by", "node", "--run", "exec sleep 600", "--run-timeout", "100ms")
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .contains("the command was terminated", "--from z1/r1/n1");
         assertThat(Files.readAllLines(log))
                 .hasSize(2)
@@ -171,17 +171,17 @@ class RollTest {
     }
 
     @Test
-    void shouldEndWhereNoWaitingCanHelp() {
-        final Cli.Result result = server.run("node", "roll", "--by", "zone", "--run", record);
+    void shouldStopIfWaitingCannotHelp() {
+        final Cli.Result result = server.run("node", "roll", "--by", "zone", "--run", logCommand);
 
-        assertThat(result.complaint(ExitCode.NO)).contains("waiting will not change that", "6 extents", "--by node");
+        assertThat(result.errorLine(ExitCode.NO)).contains("waiting will not change that", "6 extents", "--by node");
         assertThat(log).doesNotExist();
         assertThat(server.stopLock()).isEmpty();
     }
 
     @Test
-    void shouldGoByTheHeartbeatsOfAnExtentManagerThatDoesNotCount() {
-        script("""
+    void shouldUseHeartbeatsOfAnExtentManagerWithoutSpreadReports() {
+        runScenario("""
                 {"command":"setConfig","key":"EM_SESSION_TIMEOUT_MS","value":240000}
                 {"command":"connectEm","em":21,"incarnation":1}
                 {"command":"reserveForAllocation","em":21,"version":1,"items":[{"tier":"CAPACITY","provision":"THICK","replicas":6}]}
@@ -191,11 +191,11 @@ class RollTest {
                 """;
         try (BackgroundCommand roll = start()) {
             roll.await("waiting for a heartbeat of extent manager 21");
-            script(heartbeat.formatted(1));
+            runScenario(heartbeat.formatted(1));
             roll.await("waiting for the repair of missing or stale segments of extent manager 21");
-            script(heartbeat.formatted(0));
+            runScenario(heartbeat.formatted(0));
 
-            assertThat(roll.result().complaint(ExitCode.NOT_KNOWN))
+            assertThat(roll.result().errorLine(ExitCode.NOT_KNOWN))
                     .contains("waiting will not change that", "several segments there");
         }
         assertThat(log).doesNotExist();
@@ -207,27 +207,27 @@ class RollTest {
                 .isEqualTo("yes       rack z1/r2: n3, n4\nyes       rack z1/r3: n5, n6\n");
         assertThat(server.run("node", "roll", "--by", "zone", "--dry-run").status())
                 .isEqualTo(ExitCode.NO);
-        assertThat(roll("--from", "r9").complaint(ExitCode.FAILED)).contains("z1/r1, z1/r2, z1/r3");
-        assertThat(server.run("node", "roll", "--by", "rack").complaint(ExitCode.USAGE))
+        assertThat(roll("--from", "r9").errorLine(ExitCode.FAILED)).contains("z1/r1, z1/r2, z1/r3");
+        assertThat(server.run("node", "roll", "--by", "rack").errorLine(ExitCode.USAGE))
                 .contains("--run");
         assertThat(log).doesNotExist();
     }
 
     @Test
-    void shouldGiveTheAddressOfANodeWhoseNameIsNoHostName() throws IOException {
+    void shouldPassTheAddressIfANodeNameIsNotAHostName() throws IOException {
         server.run("node", "move", "n5", "--zone", "z1", "--rack", "r3", "--brick", "$(b 1)")
                 .text();
         server.run("node", "rename", "n5", "n1 n2").text();
 
-        server.run("node", "roll", "--by", "brick", "--from", "$(b 1)", "--wait-for", "keepalive", "--run", record)
+        server.run("node", "roll", "--by", "brick", "--from", "$(b 1)", "--wait-for", "keepalive", "--run", logCommand)
                 .text();
 
         assertThat(Files.readAllLines(log))
                 .containsExactly("z1/r3/$(b 1)|10.0.0.5|10.0.0.5|5", "z1/r3/n6|n6|10.0.0.6|6");
     }
 
-    private void script(final String lines) {
-        server.answering(lines, "scenario", "-", "--connect", "ipc").text();
+    private void runScenario(final String lines) {
+        server.runWithInput(lines, "scenario", "-", "--connect", "ipc").text();
     }
 
     private Cli.Result roll(final String... more) {
@@ -238,7 +238,7 @@ class RollTest {
 
     private BackgroundCommand start(final String... more) {
         return server.start(Stream.concat(
-                        Stream.of("node", "roll", "--by", "rack", "--wait-for", "keepalive", "--run", record),
+                        Stream.of("node", "roll", "--by", "rack", "--wait-for", "keepalive", "--run", logCommand),
                         Stream.of(more))
                 .toArray(String[]::new));
     }

@@ -30,7 +30,7 @@ class ScenarioFilesTest {
     }
 
     @Test
-    void shouldFailWithWhatWasExpectedAndFound() throws IOException {
+    void shouldFailWithExpectedAndActualValues() throws IOException {
         final Path file = Files.writeString(scratch.resolve("wrong.jsonl"), """
                 {"command":"status"}
                 {"expect":{"chunks":0}}
@@ -40,20 +40,20 @@ class ScenarioFilesTest {
 
         final Cli.Result failed = Cli.run("scenario", file.toString());
 
-        assertThat(failed.complaint(ExitCode.FAILED))
+        assertThat(failed.errorLine(ExitCode.FAILED))
                 .startsWith("stowage: " + file + ": line 3: expected nodes 7, found 0 in {");
         assertThat(failed.out().lines()).hasSize(2);
     }
 
     @Test
-    void shouldNameTheLineThatIsNoCommand() {
-        assertThat(Cli.answering("\n{\"command\":\"statu\"}\n", "scenario", "-").complaint(ExitCode.FAILED))
+    void shouldNameTheLineWithAnUnknownCommand() {
+        assertThat(Cli.runWithInput("\n{\"command\":\"statu\"}\n", "scenario", "-").errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: line 2: unknown command 'statu'; did you mean 'status'?");
     }
 
     @Test
     void shouldAnswerStandardInputLineByLine() {
-        final Cli.Result answered = Cli.answering("{\"command\":\"status\"}\n{\"tick\":1000}\n", "scenario", "-");
+        final Cli.Result answered = Cli.runWithInput("{\"command\":\"status\"}\n{\"tick\":1000}\n", "scenario", "-");
 
         final List<String> lines = answered.text().lines().toList();
         assertThat(lines).hasSize(2);
@@ -79,7 +79,7 @@ class ScenarioFilesTest {
                 scratch.resolve("windows.jsonl"),
                 "{\"command\":\"status\"}\n{\"comment\":\"Z\u00FCrich\"}\n".getBytes(StandardCharsets.ISO_8859_1));
 
-        assertThat(Cli.run("scenario", file.toString()).complaint(ExitCode.FAILED))
+        assertThat(Cli.run("scenario", file.toString()).errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: the scenario file " + file
                         + " cannot be read: line 2 is not in UTF-8; save the text as UTF-8");
     }
@@ -88,7 +88,7 @@ class ScenarioFilesTest {
     void shouldSayThatThereIsNoSuchFile() {
         final Path missing = scratch.resolve("missing.jsonl");
 
-        assertThat(Cli.run("scenario", missing.toString()).complaint(ExitCode.FAILED))
+        assertThat(Cli.run("scenario", missing.toString()).errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: there is no scenario file " + missing + "; name one, or '-' for standard input");
     }
 }

@@ -3,7 +3,7 @@ package io.stowage.tools;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RaiseLevelEncoder;
 import io.stowage.engine.Limits;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.log.LogEntry;
@@ -42,7 +42,7 @@ final class ScenarioJournal {
      * Runs a scenario and writes its log as a journal that first raises the feature level to the newest, as a current
      * server does.
      */
-    static ScenarioJournal ofToday(final Path directory, final String scenario) throws IOException {
+    static ScenarioJournal writeAtNewestLevel(final Path directory, final String scenario) throws IOException {
         return write(directory, scenario, true);
     }
 
@@ -54,7 +54,7 @@ final class ScenarioJournal {
                 final UnsafeBuffer frame = new UnsafeBuffer(new byte[64]);
                 final RaiseLevelEncoder raise =
                         new RaiseLevelEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
-                raise.release(0).level(RulesLevel.NEWEST);
+                raise.release(0).level(FeatureLevel.NEWEST);
                 target.append(frame, MessageHeaderEncoder.ENCODED_LENGTH + raise.encodedLength());
             }
             new ScenarioRunner(target).run(new StringReader(scenario), new PrintWriter(out));
@@ -87,12 +87,12 @@ final class ScenarioJournal {
     }
 
     /** Returns the log position of the last entry. */
-    long last() {
+    long lastPosition() {
         return entries.getLast().position();
     }
 
     /** Returns the log position of an entry counted from the end, where 0 is the last. */
-    long fromEnd(final int count) {
+    long positionFromEnd(final int count) {
         return entries.get(entries.size() - 1 - count).position();
     }
 

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 /** Checks that every security claim about a listener in {@code docs/internals/threats.md} cites an existing test. */
 class SecurityPageTest {
     private static final Path PAGE = Path.of("..", "docs", "internals", "threats.md");
-    private static final Pattern NAMED = Pattern.compile("`(\\w+(?:Test|IT)(\\.\\w+)?)`");
+    private static final Pattern TEST_REFERENCE = Pattern.compile("`(\\w+(?:Test|IT)(\\.\\w+)?)`");
     private static final Pattern METHOD = Pattern.compile("void (should\\w+)\\(");
     private static final String HEADING = "| client | can see | can request | can exhaust | tests |";
-    private static final int DOORS = 6;
+    private static final int LISTENERS = 6;
 
     @Test
     void shouldNameTestsThatExist() throws IOException {
-        final Set<String> missing = new HashSet<>(NAMED.matcher(Files.readString(PAGE))
+        final Set<String> missing = new HashSet<>(TEST_REFERENCE.matcher(Files.readString(PAGE))
                 .results()
                 .map(found -> found.group(1))
                 .toList());
@@ -47,14 +47,14 @@ class SecurityPageTest {
     }
 
     @Test
-    void shouldNameATestInEachRowOfEachDoor() throws IOException {
+    void shouldNameATestInEachRowOfEachListener() throws IOException {
         final List<String> rows = new ArrayList<>();
         final List<String> tables = Stream.of(Files.readString(PAGE).split("\n\n", -1))
                 .filter(block -> block.startsWith(HEADING))
                 .toList();
         tables.forEach(table -> table.lines().skip(2).forEach(rows::add));
 
-        assertThat(tables).hasSize(DOORS);
-        assertThat(rows).allMatch(row -> NAMED.matcher(row).find());
+        assertThat(tables).hasSize(LISTENERS);
+        assertThat(rows).allMatch(row -> TEST_REFERENCE.matcher(row).find());
     }
 }

@@ -45,7 +45,7 @@ class ServeTest {
 
     /** The Debian package creates such symbolic links, from the data directory to /etc. */
     @Test
-    void shouldPrepareTheFilesThatLinksLeadTo() throws IOException {
+    void shouldWriteInitialFilesThroughSymbolicLinks() throws IOException {
         // given
         final Path directory = Files.createDirectory(scratch.resolve("data"));
         final Path etc = Files.createDirectory(scratch.resolve("etc"));
@@ -71,7 +71,7 @@ class ServeTest {
         final Path directory = scratch.resolve("data");
         Cli.run("init", "--dir", directory.toString()).text();
 
-        assertThat(Cli.run("init", "--dir", directory.toString()).complaint(ExitCode.FAILED))
+        assertThat(Cli.run("init", "--dir", directory.toString()).errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: " + directory.resolve("stowage.conf")
                         + " already exists and was not changed; choose another directory with --dir, or move it away");
     }
@@ -81,7 +81,7 @@ class ServeTest {
         try (TestServer first = TestServer.launch(scratch)) {
             for (final String command : new String[] {"serve", "up"}) {
                 assertThat(Cli.run(command, "--dir", scratch.toString(), "--port", "0", "--seconds", "1")
-                                .complaint(ExitCode.FAILED))
+                                .errorLine(ExitCode.FAILED))
                         .matches("stowage: \\Q" + scratch + "\\E is in use by process \\d+ since \\S+;"
                                 + " stop it, or choose another --dir");
             }
@@ -98,7 +98,7 @@ class ServeTest {
             final String second = scratch.resolve("second").toString();
 
             assertThat(Cli.run("serve", "--dir", second, "--port", port, "--seconds", "1")
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .startsWith("stowage: UDP port " + port + " of ")
                     .contains(" is in use; stop what uses it (another server?), or choose another port")
                     .endsWith("takes this one for datagrams, unless its server.datagram-port names another");
@@ -111,7 +111,7 @@ class ServeTest {
         final Path file = Files.writeString(scratch.resolve("file"), "not a directory");
 
         assertThat(Cli.run("serve", "--dir", file.resolve("data").toString(), "--port", "0", "--seconds", "1")
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .startsWith("stowage: the data directory " + file.resolve("data") + " cannot be created (")
                 .endsWith("); choose another with --dir, or make its parent writable");
         assertThat(file).hasContent("not a directory");
@@ -125,22 +125,22 @@ class ServeTest {
         final String other = "00000000-0000-0001-0000-000000000002";
 
         assertThat(Cli.run("serve", "--dir", scratch.toString(), "--port", "0", "-D", "server.cluster-id=" + other)
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .startsWith("stowage: the directory " + scratch + " belongs to cluster ")
                 .contains(", not " + other);
     }
 
     @Test
-    void shouldTellProgramsThatNoServerRuns() {
+    void shouldReportInJsonThatNoServerRuns() {
         final Cli.Result health = Cli.run("health", "--json", "--dir", scratch.toString(), "--connect", "ipc");
 
-        assertThat(health.complaint(ExitCode.FAILED)).startsWith("stowage: no server runs on ");
+        assertThat(health.errorLine(ExitCode.FAILED)).startsWith("stowage: no server runs on ");
         assertThat(Cli.parse(health.out()).at("/health").asString()).isEqualTo("error");
         assertThat(Cli.parse(health.out()).at("/findings/0/code").asString()).isEqualTo("NO_ANSWER");
     }
 
     @Test
-    void shouldNotTakeAnotherServerForThatOfTheDirectory() throws IOException {
+    void shouldNotMistakeAnotherServerForTheDirectorysOwn() throws IOException {
         final Path stopped = scratch.resolve("stopped");
         final Path client = Files.createDirectory(scratch.resolve("client"));
         final String cluster;
@@ -148,25 +148,25 @@ class ServeTest {
             cluster = own.clusterId();
         }
         try (TestServer other = TestServer.launch(scratch.resolve("other"))) {
-            final String itsPort = "server.endpoint = \"" + other.endpoint() + "\"\n";
-            Files.writeString(stopped.resolve("stowage.conf"), itsPort);
-            Files.writeString(client.resolve("stowage.conf"), itsPort);
+            final String endpointSetting = "server.endpoint = \"" + other.endpoint() + "\"\n";
+            Files.writeString(stopped.resolve("stowage.conf"), endpointSetting);
+            Files.writeString(client.resolve("stowage.conf"), endpointSetting);
             final String[] status = {"status", "--timeout", "60", "--dir", client.toString()};
 
-            assertThat(Cli.run("status", "--dir", stopped.toString()).complaint(ExitCode.FAILED))
+            assertThat(Cli.run("status", "--dir", stopped.toString()).errorLine(ExitCode.FAILED))
                     .startsWith("stowage: the server of " + stopped + " is not running; start it");
             // A directory without a server of its own, such as an agent's, may connect to the other server.
             assertThat(Cli.run(status).text()).contains(other.clusterId());
 
-            Files.writeString(client.resolve("stowage.conf"), itsPort + "server.cluster-id = \"" + cluster + '"');
-            assertThat(Cli.run(status).complaint(ExitCode.FAILED)).contains(cluster);
+            Files.writeString(client.resolve("stowage.conf"), endpointSetting + "server.cluster-id = \"" + cluster + '"');
+            assertThat(Cli.run(status).errorLine(ExitCode.FAILED)).contains(cluster);
         }
     }
 
     @Test
     void shouldSayThatNoServerRuns() {
         assertThat(Cli.run("status", "--dir", scratch.toString(), "--connect", "ipc")
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .isEqualTo(
                         "stowage: no server runs on " + scratch + "; start one with 'stowage up' or 'stowage serve'");
     }

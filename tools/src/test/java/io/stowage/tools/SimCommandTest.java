@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 @Timeout(120)
 class SimCommandTest {
     @Test
-    void shouldPrintOneSeedForPrograms() {
+    void shouldPrintOneSeedAsJson() {
         // given
         final SimulationResult expected = Simulation.run(SimulationOptions.of(5, 300));
 
@@ -49,7 +49,7 @@ class SimCommandTest {
     }
 
     @Test
-    void shouldRunHistoriesOfDisks() {
+    void shouldRunDiskSimulations() {
         // when
         final JsonNode json =
                 Cli.parse(Cli.run("sim", "--disks", "--seeds", "5", "--json").out());
@@ -61,7 +61,7 @@ class SimCommandTest {
     }
 
     @Test
-    void shouldRunHistoriesOfSafety() {
+    void shouldRunSafetySimulations() {
         // when
         final JsonNode json =
                 Cli.parse(Cli.run("sim", "--safety", "--seeds", "2", "--json").out());
@@ -70,12 +70,12 @@ class SimCommandTest {
         assertThat(json.get("steps").longValue()).isEqualTo(2 * 800);
         assertThat(json.get("faults").propertyNames()).contains("missed write");
         assertThat(json.get("violations").isEmpty()).isTrue();
-        assertThat(Cli.run("sim", "--safety", "--ems", "7").complaint(ExitCode.USAGE))
+        assertThat(Cli.run("sim", "--safety", "--ems", "7").errorLine(ExitCode.USAGE))
                 .contains("--safety takes at most");
     }
 
     @Test
-    void shouldNameAFreshSeed() {
+    void shouldPrintAGeneratedSeed() {
         // when
         final String text = Cli.run("sim", "--steps", "20").text();
 
@@ -88,7 +88,7 @@ class SimCommandTest {
 
     @Test
     @Tag("slow")
-    void shouldFailWhereALawIsBroken() {
+    void shouldFailIfAnInvariantIsViolated() {
         // given
         final SimulationOptions broken =
                 SimulationOptions.of(1, 3_000).with(io.stowage.sim.simulation.Mistake.FORGOTTEN_SEGMENT);
@@ -111,7 +111,7 @@ class SimCommandTest {
     }
 
     @Test
-    void shouldNotShrinkWhereItIsNotWanted() {
+    void shouldSkipShrinkingIfDisabled() {
         // when
         final Cli.Result failed =
                 Cli.run("sim", "--seeds", "2", "--steps", "3000", "--mistake", "FORGOTTEN_SEGMENT", "--no-shrink");
@@ -142,7 +142,7 @@ class SimCommandTest {
 
     @Test
     @Tag("slow")
-    void shouldSumUpARange() {
+    void shouldSummariseARangeOfSeeds() {
         // given
         long grants = 0;
         long lost = 0;
@@ -188,7 +188,7 @@ class SimCommandTest {
     }
 
     @Test
-    void shouldSwarmUntilTheTimeIsOver() {
+    void shouldRunASwarmUntilTheTimeLimit() {
         // when
         final Cli.Result result = Cli.run("sim", "--swarm", "0.01", "--steps", "50", "--seed", "7");
 
@@ -215,7 +215,7 @@ class SimCommandTest {
                     sim --ems 0                    | stowage: --ems must be between 1 and 30, not 0 (try 'stowage sim --help')
                     sim --threads 0                | stowage: --threads must be between 1 and 1024, not 0 (try 'stowage sim --help')
                     """)
-    void shouldHelpInOneLine(final String command, final String complaint) {
-        assertThat(Cli.run(command.split(" ", -1)).complaint(ExitCode.USAGE)).isEqualTo(complaint);
+    void shouldExplainAUsageErrorInOneLine(final String command, final String message) {
+        assertThat(Cli.run(command.split(" ", -1)).errorLine(ExitCode.USAGE)).isEqualTo(message);
     }
 }

@@ -19,14 +19,14 @@ class SnapshotCommandTest {
     private Path directory;
 
     private void serve() {
-        try (TestServer server = TestServer.launch(directory).fill()) {
+        try (TestServer server = TestServer.launch(directory).withThreeNodes()) {
             server.run("alloc", "--replicas", "3", "--thick", "--count", "2").text();
         }
     }
 
     @Test
-    void shouldSaveTheStateBesideARunningServer() {
-        try (TestServer server = TestServer.launch(directory).fill()) {
+    void shouldTakeASnapshotWhileTheServerRuns() {
+        try (TestServer server = TestServer.launch(directory).withThreeNodes()) {
             server.run("alloc", "--replicas", "3", "--thick", "--count", "2").text();
 
             final JsonNode saved =
@@ -71,7 +71,7 @@ class SnapshotCommandTest {
                         .intValue())
                 .isZero();
         assertThat(Cli.run("journal", "replay", directory.toString(), "--to", "yesterday")
-                        .complaint(ExitCode.USAGE))
+                        .errorLine(ExitCode.USAGE))
                 .contains("'yesterday' is neither a position nor a time; write a time like");
     }
 
@@ -85,13 +85,13 @@ class SnapshotCommandTest {
 
         assertThat(Files.size(file)).isEqualTo(exported.get("bytes").longValue());
         assertThat(Cli.run("journal", "export-snapshot", directory.toString(), "--out", file.toString())
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .contains("already exists");
     }
 
     @Test
     void shouldSayThatThereIsNoJournal() {
-        assertThat(Cli.run("snapshot", "--dir", directory.toString(), SMALL).complaint(ExitCode.FAILED))
+        assertThat(Cli.run("snapshot", "--dir", directory.toString(), SMALL).errorLine(ExitCode.FAILED))
                 .contains("there is no journal in");
     }
 }

@@ -51,7 +51,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     /** Registers nodes n1 to n3 in racks r1 to r3 of zone z1, each with one healthy 1 TiB chunk. */
-    public TestServer fill() {
+    public TestServer withThreeNodes() {
         final StringBuilder scenario = new StringBuilder();
         for (int n = 1; n <= 3; n++) {
             final String chunk = """
@@ -64,19 +64,19 @@ public final class TestServer implements AutoCloseable {
                     """;
             scenario.append(chunk.replace("@", Integer.toString(n)));
         }
-        answering(scenario.toString(), "scenario", "-", "--connect", "ipc").text();
+        runWithInput(scenario.toString(), "scenario", "-", "--connect", "ipc").text();
         return this;
     }
 
     public Cli.Result run(final String... args) {
-        return answering("", args);
+        return runWithInput("", args);
     }
 
-    Cli.Result answering(final String input, final String... args) {
-        final Stream<String> patient = args[0].equals("journal")
+    Cli.Result runWithInput(final String input, final String... args) {
+        final Stream<String> commonOptions = args[0].equals("journal")
                 ? Stream.of(directory.toString())
                 : Stream.of("--dir", directory.toString(), "--timeout", "60");
-        return Cli.answering(input, Stream.concat(Stream.of(args), patient).toArray(String[]::new));
+        return Cli.runWithInput(input, Stream.concat(Stream.of(args), commonOptions).toArray(String[]::new));
     }
 
     public BackgroundCommand start(final String... args) {

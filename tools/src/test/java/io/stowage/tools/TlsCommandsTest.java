@@ -41,16 +41,16 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TlsCommandsTest {
     private Path data;
-    private Path elsewhere;
-    private Authority other;
+    private Path clientDirectory;
+    private Authority otherAuthority;
     private StandaloneServer server;
-    private String door;
+    private String tlsEndpoint;
 
     @BeforeAll
     void launch(@TempDir final Path scratch) throws IOException, InterruptedException {
-        other = new Authority(scratch.resolve("other"));
+        otherAuthority = new Authority(scratch.resolve("other"));
         data = scratch.toRealPath().resolve("data");
-        elsewhere = Files.createDirectory(scratch.resolve("elsewhere"));
+        clientDirectory = Files.createDirectory(scratch.resolve("elsewhere"));
         Cli.run("init", "--dir", data.toString()).text();
         final Matcher blocks = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("../docs/operating/tls.md")));
@@ -59,7 +59,7 @@ class TlsCommandsTest {
                     .in(data)
                     .runChecked();
         }
-        Files.copy(data.resolve("ca.crt"), elsewhere.resolve("ca.crt"));
+        Files.copy(data.resolve("ca.crt"), clientDirectory.resolve("ca.crt"));
         final Settings settings = Settings.load(
                 null,
                 Map.of(
@@ -72,7 +72,7 @@ class TlsCommandsTest {
                         "session.handshake-timeout", "30s",
                         "media.liveness-timeout", "60s"));
         server = StandaloneServer.launch(ServerSettings.context(settings, data).limits(Limits.small()));
-        door = "localhost:" + server.tlsPort();
+        tlsEndpoint = "localhost:" + server.tlsPort();
     }
 
     @AfterAll
@@ -86,7 +86,7 @@ class TlsCommandsTest {
                 "agent",
                 "--tls",
                 "--connect",
-                door,
+                tlsEndpoint,
                 "--secrets",
                 data.resolve("secrets.agent").toString(),
                 "--chunks",
@@ -98,12 +98,12 @@ class TlsCommandsTest {
         agent.start();
         try {
             final IdleStrategy idle = new SleepingMillisIdleStrategy(200);
-            while (asAda("chunk", "list").text().split("HEALTHY", -1).length <= 3
+            while (runAsOperator("chunk", "list").text().split("HEALTHY", -1).length <= 3
                     || !metrics().contains("\nstowage_tls_connections 1.0\n")) {
                 assertThat(agent.isAlive() && !Thread.interrupted()).isTrue();
                 idle.idle();
             }
-            assertThat(asAda("alloc", "--replicas", "1", "--thick").text()).contains("reserved for extent manager");
+            assertThat(runAsOperator("alloc", "--replicas", "1", "--thick").text()).contains("reserved for extent manager");
         } finally {
             agent.interrupt();
             agent.join();
@@ -111,40 +111,40 @@ class TlsCommandsTest {
     }
 
     @Test
-    void shouldWarnBeforeTheCertificateEnds() throws IOException {
-        assertThat(asAda("health").out()).contains("WARN CERTIFICATE_ENDS: the server's certificate expires in ");
+    void shouldWarnBeforeTheServerCertificateExpires() throws IOException {
+        assertThat(runAsOperator("health").out()).contains("WARN CERTIFICATE_ENDS: the server's certificate expires in ");
         assertThat(metrics())
                 .contains("stowage_finding{code=\"CERTIFICATE_ENDS\",level=\"warn\"} 1.0")
                 .containsPattern("\nstowage_tls_certificate_expiry_timestamp_seconds [1-9]");
     }
 
     @Test
-    void shouldWarnBeforeItsOwnCertificateExpires() {
-        other.openssl(
+    void shouldWarnBeforeTheClientCertificateExpires() {
+        otherAuthority.openssl(
                 "req -x509 -key %1$s/ada.key -days 2 -subj /OU=operator/CN=ada -CA %1$s/ca.crt -CAkey %1$s/ca.key -out brief.crt"
                         .formatted(data));
         final Cli.Result health = run(
                 "health",
                 "--connect",
-                door,
+                tlsEndpoint,
                 "--tls-cert",
-                other.ca().resolveSibling("brief.crt").toString(),
+                otherAuthority.ca().resolveSibling("brief.crt").toString(),
                 "--tls-key",
                 data.resolve("ada.key").toString());
 
-        assertThat(health.complaint(ExitCode.OK)).contains("warning: the client certificate", "brief.crt expires in ");
-        assertThat(asAda("health").err()).isEmpty();
+        assertThat(health.errorLine(ExitCode.OK)).contains("warning: the client certificate", "brief.crt expires in ");
+        assertThat(runAsOperator("health").err()).isEmpty();
     }
 
     @Test
     void shouldSayThatThePortNeedsTls() {
-        final String directory = elsewhere.toString();
-        assertThat(run("pool", "list", "--connect", door).complaint(ExitCode.FAILED))
-                .contains(door + ": this port needs --tls");
-        assertThat(Cli.run("pool", "list", "--connect", "cluster:0=" + door, "--timeout", "1", "--dir", directory)
-                        .complaint(ExitCode.FAILED))
+        final String directory = clientDirectory.toString();
+        assertThat(run("pool", "list", "--connect", tlsEndpoint).errorLine(ExitCode.FAILED))
+                .contains(tlsEndpoint + ": this port needs --tls");
+        assertThat(Cli.run("pool", "list", "--connect", "cluster:0=" + tlsEndpoint, "--timeout", "1", "--dir", directory)
+                        .errorLine(ExitCode.FAILED))
                 .contains("this port needs --tls");
-        assertThat(run("pool", "list", "--connect", door + ',' + door).complaint(ExitCode.FAILED))
+        assertThat(run("pool", "list", "--connect", tlsEndpoint + ',' + tlsEndpoint).errorLine(ExitCode.FAILED))
                 .contains("--tls");
         // The admin listener accepts TCP connections too.
         assertThat(run(
@@ -152,15 +152,15 @@ class TlsCommandsTest {
                                 "list",
                                 "--connect",
                                 URI.create(server.adminUrl()).getAuthority())
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .contains("no server listens");
     }
 
     @Test
-    void shouldTakeTheServerAsPeopleWriteIt() {
+    void shouldAcceptCommonEndpointNotations() {
         final String secrets = data.resolve("secrets.operator").toString();
         final String dead = "localhost:" + FreePorts.inARow(1);
-        for (final String written : List.of("tls:" + door, " HTTPS://" + door + "/ ", "TLS:" + dead + ", " + door)) {
+        for (final String written : List.of("tls:" + tlsEndpoint, " HTTPS://" + tlsEndpoint + "/ ", "TLS:" + dead + ", " + tlsEndpoint)) {
             assertThat(run("pool", "list", "--connect", written, "--secrets", secrets)
                             .status())
                     .as(written)
@@ -172,62 +172,62 @@ class TlsCommandsTest {
     }
 
     @Test
-    void shouldSayWhatIsWrong() throws IOException {
-        assertThat(run("status", "--connect", door, "--tls-ca", other.ca().toString())
-                        .complaint(ExitCode.FAILED))
-                .contains(door, "not signed by a CA that this client trusts", "--tls-ca");
+    void shouldExplainTlsConnectionErrors() throws IOException {
+        assertThat(run("status", "--connect", tlsEndpoint, "--tls-ca", otherAuthority.ca().toString())
+                        .errorLine(ExitCode.FAILED))
+                .contains(tlsEndpoint, "not signed by a CA that this client trusts", "--tls-ca");
         assertThat(run("status", "--tls", "--connect", "127.0.0.1:" + server.tlsPort())
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .contains("not match this host name");
-        assertThat(run("status", "--tls", "--connect", door).complaint(ExitCode.FAILED))
+        assertThat(run("status", "--tls", "--connect", tlsEndpoint).errorLine(ExitCode.FAILED))
                 .contains("the proof does not match the secret of OPERATOR");
-        assertThat(run("status", "--connect", door, "--tls-ca", "missing.crt").complaint(ExitCode.FAILED))
+        assertThat(run("status", "--connect", tlsEndpoint, "--tls-ca", "missing.crt").errorLine(ExitCode.FAILED))
                 .contains("there is no file missing.crt");
-        assertThat(run("status", "--tls", "--connect", "cluster:0=a:5710").complaint(ExitCode.FAILED))
+        assertThat(run("status", "--tls", "--connect", "cluster:0=a:5710").errorLine(ExitCode.FAILED))
                 .contains("is not a TLS endpoint");
-        assertThat(run("status", "--tls").complaint(ExitCode.FAILED)).contains("add --connect HOST:PORT");
+        assertThat(run("status", "--tls").errorLine(ExitCode.FAILED)).contains("add --connect HOST:PORT");
         assertThat(metrics()).containsPattern("\nstowage_tls_refused_total [1-9]");
     }
 
     @Test
-    void shouldReadKeysAsToolsWriteThemAndEditorsSaveThem() throws IOException {
-        final Path folder = other.ca().resolveSibling("");
+    void shouldReadCommonKeyFormatsAndEncodings() throws IOException {
+        final Path directory = otherAuthority.ca().resolveSibling("");
         for (final String kind : List.of("rsa:2048", "ed25519", "ec -pkeyopt ec_paramgen_curve:P-384")) {
-            other.openssl("req -x509 -newkey " + kind + " -nodes -subj /CN=a -keyout a.key -out a.crt");
-            other.openssl("pkey -in a.key -out old.key" + (kind.equals("ed25519") ? "" : " -traditional"));
-            new TlsFiles(null, folder.resolve("a.crt"), folder.resolve("old.key")).read();
+            otherAuthority.openssl("req -x509 -newkey " + kind + " -nodes -subj /CN=a -keyout a.key -out a.crt");
+            otherAuthority.openssl("pkey -in a.key -out old.key" + (kind.equals("ed25519") ? "" : " -traditional"));
+            new TlsFiles(null, directory.resolve("a.crt"), directory.resolve("old.key")).read();
         }
-        final String both = "Bag Attributes\n" + Files.readString(folder.resolve("a.key"))
-                + Files.readString(folder.resolve("a.crt"));
+        final String both = "Bag Attributes\n" + Files.readString(directory.resolve("a.key"))
+                + Files.readString(directory.resolve("a.crt"));
         for (final Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             final Path file =
-                    Files.writeString(folder.resolve("both.pem"), '\uFEFF' + both.replace("\n", " \r\n"), charset);
+                    Files.writeString(directory.resolve("both.pem"), '\uFEFF' + both.replace("\n", " \r\n"), charset);
             assertThat(new TlsFiles(file, file, null).read()).isNotNull();
         }
 
-        other.openssl("pkey -in a.key -out locked.key -aes128 -passout pass:word");
-        other.openssl("x509 -in a.crt -outform DER -out a.der");
-        assertThatThrownBy(new TlsFiles(null, folder.resolve("a.crt"), folder.resolve("locked.key"))::read)
+        otherAuthority.openssl("pkey -in a.key -out locked.key -aes128 -passout pass:word");
+        otherAuthority.openssl("x509 -in a.crt -outform DER -out a.der");
+        assertThatThrownBy(new TlsFiles(null, directory.resolve("a.crt"), directory.resolve("locked.key"))::read)
                 .hasMessageContaining("has a passphrase");
-        assertThatThrownBy(new TlsFiles(null, folder.resolve("a.crt"), null)::read)
+        assertThatThrownBy(new TlsFiles(null, directory.resolve("a.crt"), null)::read)
                 .hasMessageContaining("contains no private key");
-        assertThatThrownBy(new TlsFiles(folder.resolve("a.der"), null, null)::read)
+        assertThatThrownBy(new TlsFiles(directory.resolve("a.der"), null, null)::read)
                 .hasMessageContaining("a.der")
                 .hasMessageContaining("-inform DER");
     }
 
-    private Cli.Result asAda(final String... args) {
+    private Cli.Result runAsOperator(final String... args) {
         return run(Stream.concat(
                         Stream.of(args),
                         Stream.of(
-                                "--connect", door,
+                                "--connect", tlsEndpoint,
                                 "--tls-cert", data.resolve("ada.crt").toString(),
                                 "--tls-key", data.resolve("ada.key").toString()))
                 .toArray(String[]::new));
     }
 
     private Cli.Result run(final String... args) {
-        return Cli.run(Stream.concat(Stream.of(args), Stream.of("--dir", elsewhere.toString(), "--timeout", "60"))
+        return Cli.run(Stream.concat(Stream.of(args), Stream.of("--dir", clientDirectory.toString(), "--timeout", "60"))
                 .toArray(String[]::new));
     }
 

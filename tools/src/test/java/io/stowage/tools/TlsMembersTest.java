@@ -50,7 +50,7 @@ import tools.jackson.databind.JsonNode;
 @Timeout(600)
 class TlsMembersTest {
     private static final int MEMBERS = 3;
-    private static final int PORTS_APART = 10;
+    private static final int PORTS_PER_MEMBER = 10;
 
     /**
      * The encrypted records that a client sends to open a session: the end of the TLS handshake, the connect request,
@@ -58,10 +58,10 @@ class TlsMembersTest {
      */
     private static final int HANDSHAKE_RECORDS = 3;
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(Long.getLong("tests.patience", 120));
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(Long.getLong("tests.patience", 120));
 
     private final List<ClusterMember> members = new ArrayList<>();
-    private final int firstPort = FreePorts.inARow(MEMBERS * PORTS_APART);
+    private final int firstPort = FreePorts.inARow(MEMBERS * PORTS_PER_MEMBER);
     private Path root;
     private Authority authority;
 
@@ -95,8 +95,8 @@ class TlsMembersTest {
         final Path secrets = directory(id).resolve("secrets");
 
         // when: a new certificate is installed without its key, and the secrets file becomes world-readable
-        final Authority.Issued brief = authority.issue("brief", "/CN=server", "DNS:localhost", 3);
-        copy(brief.certificate(), id, "tls.crt");
+        final Authority.Issued shortLived = authority.issue("brief", "/CN=server", "DNS:localhost", 3);
+        copy(shortLived.certificate(), id, "tls.crt");
         Files.setPosixFilePermissions(secrets, PosixFilePermissions.fromString("rw-r--r--"));
         Files.writeString(secrets, Files.readString(secrets));
         awaitHealth(
@@ -107,7 +107,7 @@ class TlsMembersTest {
 
         // when: both problems are fixed, but the certificate and its CA expire soon
         Files.setPosixFilePermissions(secrets, PosixFilePermissions.fromString("rw-------"));
-        copy(brief.key(), id, "tls.key");
+        copy(shortLived.key(), id, "tls.key");
         authority.openssl("req -x509 -key ca.key -out brief-ca.crt -days 5 -subj /CN=ca");
         copy(authority.ca().resolveSibling("brief-ca.crt"), id, "ca.crt");
         awaitHealth(
@@ -172,7 +172,7 @@ class TlsMembersTest {
     }
 
     @Test
-    void shouldHandOverWhenTheLeadersCertificateHasExpired() throws IOException {
+    void shouldTransferLeadershipIfTheLeadersCertificateHasExpired() throws IOException {
         final int first = leader();
 
         install(authority.issue("expired", "/CN=server", "DNS:localhost", -1), first);
@@ -186,7 +186,7 @@ class TlsMembersTest {
     void shouldReportALeadershipTransferWhoseReplyIsLost() throws IOException {
         final int from = leader();
         try (Relay relay = new Relay(tlsPort(from))) {
-            relay.loseAnswersAfter(HANDSHAKE_RECORDS);
+            relay.dropResponsesAfter(HANDSHAKE_RECORDS);
             final String connect = "tls:localhost:%d,localhost:%d,localhost:%d"
                     .formatted(relay.port(), tlsPort((from + 1) % MEMBERS), tlsPort((from + 2) % MEMBERS));
 
@@ -200,12 +200,12 @@ class TlsMembersTest {
     }
 
     @Test
-    void shouldSayNoMajorityOnALeaderThatIsLeftAlone() {
+    void shouldReportNoMajorityIfOnlyTheLeaderRemains() {
         assertNoMajority(leader());
     }
 
     @Test
-    void shouldSayNoMajorityOnAFollowerThatIsLeftAlone() {
+    void shouldReportNoMajorityIfOnlyAFollowerRemains() {
         final int follower = (leader() + 1) % MEMBERS;
         await(() -> https(follower), answer -> answer.startsWith("307 "));
         assertNoMajority(follower);
@@ -230,8 +230,8 @@ class TlsMembersTest {
         await(
                 () -> run(0, "pool", "list", "--connect", listeners(), "--timeout", "3")
                         .err(),
-                complaint -> complaint.contains(tlsPort(survivor) + ": no majority"));
-        assertThat(overTls("cluster", "snapshot").complaint(ExitCode.FAILED)).contains("no majority");
+                error -> error.contains(tlsPort(survivor) + ": no majority"));
+        assertThat(overTls("cluster", "snapshot").errorLine(ExitCode.FAILED)).contains("no majority");
 
         // when: one member restarts, which restores the majority
         final int other = (survivor + 1) % MEMBERS;
@@ -282,9 +282,9 @@ class TlsMembersTest {
                         .toArray(String[]::new));
     }
 
-    private Cli.Result run(final int filesOf, final String... words) {
+    private Cli.Result run(final int memberId, final String... words) {
         return Cli.run(Stream.concat(
-                        Stream.of(words), Stream.of("--dir", directory(filesOf).toString()))
+                        Stream.of(words), Stream.of("--dir", directory(memberId).toString()))
                 .toArray(String[]::new));
     }
 
@@ -350,7 +350,7 @@ class TlsMembersTest {
     }
 
     private int tlsPort(final int id) {
-        return firstPort + 1 + id * PORTS_APART;
+        return firstPort + 1 + id * PORTS_PER_MEMBER;
     }
 
     private String listeners() {
@@ -360,7 +360,7 @@ class TlsMembersTest {
     }
 
     private static <T> T await(final Supplier<T> value, final Predicate<T> condition) {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         T last = value.get();
         while (!condition.test(last)) {
             assertThat(System.nanoTime() - deadlineNs).as("still: %s", last).isNegative();

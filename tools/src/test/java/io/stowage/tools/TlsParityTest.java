@@ -138,7 +138,7 @@ class TlsParityTest {
         final CommandLine root = new CommandLine(CommandLine.Model.CommandSpec.create());
         Commands.addTo(root);
         final List<String> remote = new ArrayList<>();
-        leaves(root).forEach(command -> {
+        leafCommands(root).forEach(command -> {
             final String name = command.getCommandSpec().qualifiedName().replaceFirst("^<main class> ", "");
             final boolean isLocal = LOCAL.contains(name) || LOCAL.contains(name.split(" ", -1)[0]);
             assertThat(command.getCommandSpec().findOption("--tls-ca") == null)
@@ -158,7 +158,7 @@ class TlsParityTest {
 
     @Test
     @Tag("slow")
-    void shouldGiveTheSameAnswers(@TempDir final Path scratch) throws IOException {
+    void shouldGiveTheSameOutputOverTlsAndAeron(@TempDir final Path scratch) throws IOException {
         final Path fleet = Files.writeString(scratch.resolve("fleet.jsonl"), fleet());
         try (StandaloneServer one = launch(scratch.resolve("one"));
                 StandaloneServer other = launch(scratch.resolve("other"))) {
@@ -179,10 +179,10 @@ class TlsParityTest {
         }
     }
 
-    private static Stream<CommandLine> leaves(final CommandLine command) {
+    private static Stream<CommandLine> leafCommands(final CommandLine command) {
         return command.getSubcommands().isEmpty()
                 ? Stream.of(command)
-                : command.getSubcommands().values().stream().distinct().flatMap(TlsParityTest::leaves);
+                : command.getSubcommands().values().stream().distinct().flatMap(TlsParityTest::leafCommands);
     }
 
     private static StandaloneServer launch(final Path directory) {

@@ -40,8 +40,8 @@ import tools.jackson.databind.JsonNode;
 class TransferLeaderTest {
     private static final UUID CLUSTER = new UUID(0x57, 0x0A);
     private static final int MEMBERS = 3;
-    private static final int PORTS_APART = 10;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final int PORTS_PER_MEMBER = 10;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
 
     @TempDir
     private Path directory;
@@ -52,9 +52,9 @@ class TransferLeaderTest {
 
     @BeforeEach
     void start() {
-        final int port = FreePorts.inARow(MEMBERS * PORTS_APART);
+        final int port = FreePorts.inARow(MEMBERS * PORTS_PER_MEMBER);
         for (int id = 0; id < MEMBERS; id++) {
-            endpoints += (id == 0 ? "" : ",") + id + "=localhost:" + (port + PORTS_APART * id);
+            endpoints += (id == 0 ? "" : ",") + id + "=localhost:" + (port + PORTS_PER_MEMBER * id);
         }
         for (int id = 0; id < MEMBERS; id++) {
             members.add(ClusterMember.launch(context(id)));
@@ -69,15 +69,15 @@ class TransferLeaderTest {
     }
 
     @Test
-    void shouldHaveAnotherMemberLeadAndShowTheClusterInTheConsoleOfAFollower() {
+    void shouldTransferLeadershipAndShowTheClusterInAFollowersConsole() {
         // when
         final int first = leader();
-        final JsonNode told = transfer("--json").json();
+        final JsonNode result = transfer("--json").json();
 
         // then
-        final int second = told.get("to").intValue();
-        assertThat(told.get("from").intValue()).isEqualTo(first);
-        assertThat(told.get("milliseconds").longValue()).isPositive();
+        final int second = result.get("to").intValue();
+        assertThat(result.get("from").intValue()).isEqualTo(first);
+        assertThat(result.get("milliseconds").longValue()).isPositive();
         assertThat(second).isNotEqualTo(first);
         await(() -> leader() == second, "member " + second + " does not lead");
 
@@ -89,7 +89,7 @@ class TransferLeaderTest {
         final Cli.Result refused = transfer();
 
         // then
-        assertThat(refused.complaint(ExitCode.FAILED))
+        assertThat(refused.errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: member " + second
                         + " remains the leader, CONFLICT: only 1 of the other members are reachable, but electing another"
                         + " leader takes 2; start the others first");
@@ -155,12 +155,12 @@ class TransferLeaderTest {
         return context;
     }
 
-    private static void await(final BooleanSupplier condition, final String otherwise) {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+    private static void await(final BooleanSupplier condition, final String failureMessage) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         final IdleStrategy idle = new SleepingMillisIdleStrategy(100);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError(otherwise);
+                throw new AssertionError(failureMessage);
             }
             idle.idle();
         }

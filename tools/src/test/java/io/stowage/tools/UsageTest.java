@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 /** Tests commands that need no server, and usage errors, which must exit with status 2 and print one helpful line. */
 @Timeout(120)
 class UsageTest {
-    private static final Terminal SILENT = new Terminal(
+    private static final Terminal NULL_TERMINAL = new Terminal(
             new PrintWriter(Writer.nullWriter()),
             new PrintWriter(Writer.nullWriter()),
             new StringReader(""),
@@ -54,10 +54,10 @@ class UsageTest {
                     serve --seconds -5            | stowage: --seconds must be above 0, not -5.0 (try 'stowage serve --help')
                     journal verify                | stowage: Missing required parameter: 'DIR' (try 'stowage journal verify --help')
                     """)
-    void shouldHelpInOneLine(final String command, final String complaint) {
+    void shouldExplainAUsageErrorInOneLine(final String command, final String message) {
         final Cli.Result wrong = Cli.run(command.split(" "));
 
-        assertThat(wrong.complaint(ExitCode.USAGE)).isEqualTo(complaint);
+        assertThat(wrong.errorLine(ExitCode.USAGE)).isEqualTo(message);
         assertThat(wrong.out()).isEmpty();
     }
 
@@ -66,32 +66,32 @@ class UsageTest {
                     localhost:x           | stowage: 'localhost:x' is not a server: it has a port that is not a number from 1 to 65535; write ipc, HOST:PORT as in localhost:5707, or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710
                     cluster:0=localhost   | stowage: 'cluster:0=localhost' does not name a cluster: '0=localhost' has no port; write it like cluster:0=host0:5710,1=host1:5710,2=host2:5710
                     """)
-    void shouldSayWhatIsWrongWithTheServer(final String server, final String complaint) {
+    void shouldExplainAnInvalidServerAddress(final String server, final String message) {
         final Cli.Result failed = Cli.run("status", "--timeout", "0.5", "--connect", server);
 
-        assertThat(failed.complaint(ExitCode.FAILED)).isEqualTo(complaint);
+        assertThat(failed.errorLine(ExitCode.FAILED)).isEqualTo(message);
     }
 
     @Test
     void shouldSayThatAServerDoesNotAnswer() throws IOException {
-        try (DatagramSocket mute = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            final String server = "cluster:0=127.0.0.1:" + mute.getLocalPort();
+        try (DatagramSocket unresponsive = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            final String server = "cluster:0=127.0.0.1:" + unresponsive.getLocalPort();
 
             final Cli.Result failed = Cli.run("status", "--timeout", "0.5", "--connect", server);
 
-            assertThat(failed.complaint(ExitCode.FAILED))
+            assertThat(failed.errorLine(ExitCode.FAILED))
                     .isEqualTo("stowage: no answer from " + server
                             + " within 500 ms; check that it runs and can reach this machine, or raise --timeout");
         }
     }
 
     @Test
-    void shouldLookNowhereElseForTheServerOfADirectoryThatIsNotThere(@TempDir final Path scratch) {
+    void shouldFailIfTheDataDirectoryDoesNotExist(@TempDir final Path scratch) {
         final Path missing = scratch.resolve("missing");
 
         final Cli.Result failed = Cli.run("status", "--dir", missing.toString());
 
-        assertThat(failed.complaint(ExitCode.FAILED))
+        assertThat(failed.errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: there is no data directory " + missing
                         + "; name one with --dir or $STOWAGE_DIR, or a server with --connect");
     }
@@ -100,7 +100,7 @@ class UsageTest {
     @ValueSource(
             strings = {"@", "status --@", "status --connect @", "alloc --purpose @", "alloc --count @", "config set @ 1"
             })
-    void shouldNotRepeatALongArgumentWhole(final String command) {
+    void shouldTruncateALongArgumentInErrorMessages(final String command) {
         final Cli.Result wrong =
                 Cli.run(command.replace("@", "x".repeat(100_000)).split(" "));
 
@@ -113,20 +113,20 @@ class UsageTest {
         final Path file = Files.writeString(scratch.resolve("stowage.conf"), "a=" + "[".repeat(500_000));
 
         assertThat(Cli.run("config", "show", "--effective", "--config", file.toString(), "--dir", scratch.toString())
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: the input is nested too deeply; check that it is the right file");
     }
 
     @Test
-    void shouldReserveNoMoreThanItCanTell() {
-        assertThat(Cli.run("alloc", "--count", "2147483647").complaint(ExitCode.USAGE))
+    void shouldRefuseAnExcessiveAllocCount() {
+        assertThat(Cli.run("alloc", "--count", "2147483647").errorLine(ExitCode.USAGE))
                 .startsWith("stowage: --count must be at most 1398101, not 2147483647: ");
     }
 
     @Test
-    void shouldSayHowMembersAreWritten(@TempDir final Path scratch) {
+    void shouldExplainTheMemberListSyntax(@TempDir final Path scratch) {
         assertThat(Cli.run("init", "--dir", scratch.toString(), "--members", "0=a:1;1=b:1")
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .isEqualTo(
                         "stowage: '0=a:1;1=b:1' in the members '0=a:1;1=b:1' is not ID=HOST:PORT: it has a host that is neither"
                                 + " a name nor an address (write IPv6 in brackets); write them like"
@@ -135,14 +135,14 @@ class UsageTest {
     }
 
     @Test
-    void shouldAskForACommand() {
-        assertThat(Cli.run().complaint(ExitCode.USAGE))
+    void shouldRequireACommand() {
+        assertThat(Cli.run().errorLine(ExitCode.USAGE))
                 .isEqualTo("stowage: a command is required; on a new machine, start with 'stowage up'"
                         + " (try 'stowage --help')");
     }
 
     @Test
-    void shouldTellItsVersion() {
+    void shouldPrintTheVersion() {
         assertThat(Cli.run("--version").text()).matches("(?s)stowage \\d+\\.\\d+.*");
     }
 
@@ -154,7 +154,7 @@ class UsageTest {
     }
 
     @Test
-    void shouldTellWhatThisMachineIsMadeOf(@TempDir final Path directory) {
+    void shouldProbeTheLocalHardware(@TempDir final Path directory) {
         final JsonNode machine =
                 Cli.run("probe", "--json", "--latency", directory.toString()).json();
 
@@ -169,7 +169,7 @@ class UsageTest {
     }
 
     @Test
-    void shouldAdviseForTheSettingsOfAServer(@TempDir final Path directory) throws IOException {
+    void shouldAdviseOnAServersSettings(@TempDir final Path directory) throws IOException {
         Files.writeString(directory.resolve("stowage.conf"), "server.cpus = \"8000\"\n");
 
         assertThat(Cli.run("probe", "--advise", "--dir", directory.toString()).text())
@@ -194,8 +194,8 @@ class UsageTest {
      * annotation. The two must match.
      */
     @Test
-    void shouldCallEachCommandWhatItCallsItself() {
-        Stowage.commandLine(SILENT)
+    void shouldRegisterEachCommandUnderItsAnnotatedName() {
+        Stowage.commandLine(NULL_TERMINAL)
                 .getSubcommands()
                 .forEach((name, command) -> assertThat(name)
                         .isEqualTo(command.getCommand()
@@ -205,21 +205,21 @@ class UsageTest {
     }
 
     @Test
-    void shouldNotAskForTheOnlyCommandOfAGroup() {
-        assertThat(Commands.named("topology")).containsExactly("topology", "show");
-        assertThat(Commands.named("--verbose", "topology", "--json"))
+    void shouldDefaultToTheOnlySubcommandOfAGroup() {
+        assertThat(Commands.withDefaultSubcommand("topology")).containsExactly("topology", "show");
+        assertThat(Commands.withDefaultSubcommand("--verbose", "topology", "--json"))
                 .containsExactly("--verbose", "topology", "show", "--json");
-        assertThat(Commands.named("-D", "client.timeout=1s", "topology"))
+        assertThat(Commands.withDefaultSubcommand("-D", "client.timeout=1s", "topology"))
                 .containsExactly("-D", "client.timeout=1s", "topology", "show");
-        assertThat(Commands.named("topology", "show", "--json")).containsExactly("topology", "show", "--json");
-        assertThat(Commands.named("topology", "shwo")).containsExactly("topology", "shwo");
-        assertThat(Commands.named("recover", "--help")).containsExactly("recover", "--help");
-        assertThat(Commands.named("chunk")).containsExactly("chunk");
-        assertThat(Commands.named()).isEmpty();
+        assertThat(Commands.withDefaultSubcommand("topology", "show", "--json")).containsExactly("topology", "show", "--json");
+        assertThat(Commands.withDefaultSubcommand("topology", "shwo")).containsExactly("topology", "shwo");
+        assertThat(Commands.withDefaultSubcommand("recover", "--help")).containsExactly("recover", "--help");
+        assertThat(Commands.withDefaultSubcommand("chunk")).containsExactly("chunk");
+        assertThat(Commands.withDefaultSubcommand()).isEmpty();
     }
 
     @Test
-    void shouldFindACommandBehindOptionsOfTheRoot() {
+    void shouldFindACommandAfterGlobalOptions() {
         assertThat(Cli.run("--verbose", "status", "--help").text()).startsWith("Usage: stowage status");
         assertThat(Cli.run("-D", "client.connect=ipc", "status", "--help").text())
                 .startsWith("Usage: stowage status");
@@ -227,7 +227,7 @@ class UsageTest {
     }
 
     @Test
-    void shouldHeedKeysBeforeAndBehindTheCommand() {
+    void shouldApplySettingsGivenBeforeAndAfterTheCommand() {
         final String shown = Cli.run(
                         "-D",
                         "upgrade.level=hold",

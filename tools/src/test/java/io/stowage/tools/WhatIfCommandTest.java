@@ -33,12 +33,12 @@ class WhatIfCommandTest {
             scenario.append("""
                     {"command":"registerNode","name":"n@","dataIp":"10.0.0.@","zone":"z1","rack":"r@"}
                     {"command":"registerChunk","ip":"10.0.0.@","port":10201}
-                    """.replace("@", Integer.toString(n))).append(alive(n, 0));
+                    """.replace("@", Integer.toString(n))).append(keepAlive(n, 0));
         }
         return scenario + "{\"command\":\"connectEm\",\"em\":7,\"incarnation\":1}\n" + set("REBUILD_HEADROOM", 0);
     }
 
-    private static String alive(final int chunk, final long thinUsed) {
+    private static String keepAlive(final int chunk, final long thinUsed) {
         return "{\"command\":\"keepAlive\",\"chunk\":" + chunk + ",\"incarnation\":1,\"fence\":\"last\",\"tiers\":"
                 + "{\"CAPACITY\":{\"total\":" + 8 * GIB + ",\"thinUsed\":{\"NORMAL\":" + thinUsed + "}}}}\n";
     }
@@ -66,7 +66,7 @@ class WhatIfCommandTest {
      * Writes a journal with the requests, a space report of what the last one granted, and the lines in {@code after}.
      * A trial run first finds out which chunks are granted.
      */
-    private ScenarioJournal reported(final String requests, final long version, final String after) throws IOException {
+    private ScenarioJournal writeWithReport(final String requests, final long version, final String after) throws IOException {
         final Path trial = directory.resolve("trial");
         final ScenarioJournal granted = ScenarioJournal.write(trial, cluster() + requests);
         final int[] segments = new int[7];
@@ -100,14 +100,14 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldNotCountSpreadReportsAsRefusedWhereChunksFailOnlyInTheFirstHistory() throws IOException {
+    void shouldNotCountSpreadReportsAsRefusedIfChunksFailOnlyInTheOriginal() throws IOException {
         final String failure = cluster()
                 + "{\"command\":\"checkStop\",\"owner\":7,\"durationMs\":1000,\"mode\":\"LOCK\",\"nodes\":[2]}\n{\"tick\":60000,\"step\":5000}\n";
-        final long version = ScenarioJournal.ofToday(directory.resolve("trial"), failure + "{\"command\":\"chunks\"}\n")
+        final long version = ScenarioJournal.writeAtNewestLevel(directory.resolve("trial"), failure + "{\"command\":\"chunks\"}\n")
                 .lastReply()
                 .get("safetyVersion")
                 .longValue();
-        ScenarioJournal.ofToday(
+        ScenarioJournal.writeAtNewestLevel(
                 directory.resolve("history"),
                 failure + "{\"command\":\"reportSpread\",\"em\":7,\"safetyVersion\":" + version
                         + ",\"rows\":[{\"tier\":\"CAPACITY\",\"chunks\":{},\"nodes\":{},\"bricks\":{},\"racks\":{\"none\":4},\"zones\":{}}]}\n{\"expect\":{\"result\":\"OK\"}}\n");
@@ -121,8 +121,8 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldBeTheSameHistoryUnderTheSameConfiguration() throws IOException {
-        reported(reserve(3, 8, ""), 2, alive(1, 0));
+    void shouldReproduceTheHistoryWithUnchangedSettings() throws IOException {
+        writeWithReport(reserve(3, 8, ""), 2, keepAlive(1, 0));
 
         final JsonNode same = whatIf("--set", "HIGH_WATER_PPM=90%");
 
@@ -140,14 +140,14 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldPartWithTheFirstPlaceThatDiffersAndKeepAllThatWasGranted() throws IOException {
-        final ScenarioJournal log = reported(reserve(3, 8, ""), 2, "");
+    void shouldDivergeAtTheFirstDifferentPlacementAndKeepAllGrants() throws IOException {
+        final ScenarioJournal log = writeWithReport(reserve(3, 8, ""), 2, "");
 
         final JsonNode other = whatIf("--set", "placement-choices=1");
 
         // The report is mapped to the what-if placements, so it is accepted and the same amount is allocated on other
         // chunks.
-        assertThat(other.get("partAt").longValue()).isLessThan(log.last());
+        assertThat(other.get("partAt").longValue()).isLessThan(log.lastPosition());
         assertThat(other.get("parting").get("command").stringValue()).startsWith("ReserveForAllocation");
         assertThat(other.get("whatIf").get("refusals"))
                 .isEqualTo(other.get("asItWas").get("refusals"));
@@ -160,12 +160,12 @@ class WhatIfCommandTest {
 
     @Test
     void shouldReadAReservationOfManySegments() throws IOException {
-        final StringBuilder room = new StringBuilder();
+        final StringBuilder largerCapacities = new StringBuilder();
         for (int chunk = 1; chunk <= 6; chunk++) {
-            room.append(alive(chunk, 0).replace(Long.toString(8 * GIB), Long.toString(100_000 * GIB)));
+            largerCapacities.append(keepAlive(chunk, 0).replace(Long.toString(8 * GIB), Long.toString(100_000 * GIB)));
         }
         final ScenarioJournal log =
-                ScenarioJournal.write(directory.resolve("history"), cluster() + room + reserve(3, 20_000, ""));
+                ScenarioJournal.write(directory.resolve("history"), cluster() + largerCapacities + reserve(3, 20_000, ""));
         assertThat(log.lastReply().get("result").stringValue()).isEqualTo("OK");
 
         final JsonNode other = whatIf("--set", "placement-choices=1");
@@ -174,8 +174,8 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldNotHoldWhatTheOtherConfigurationRefuses() throws IOException {
-        reported(reserve(3, 8, ""), 2, "");
+    void shouldOmitAllocationsThatTheWhatIfSettingsRefuse() throws IOException {
+        writeWithReport(reserve(3, 8, ""), 2, "");
 
         // Only a tenth of each chunk may be filled, which is 3 segments. So only 18 of the 24 would fit.
         final JsonNode other = whatIf("--set", "HEADROOM_NEW_PPM=90%");
@@ -187,10 +187,10 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldHoldToTheEndWhatOnlyTheOtherConfigurationGrants() throws IOException {
+    void shouldKeepAllocationsThatOnlyTheWhatIfSettingsGrant() throws IOException {
         ScenarioJournal.write(
                 directory.resolve("history"),
-                cluster() + set("HEADROOM_NEW_PPM", 1_000_000) + reserve(3, 1, "") + report(2, "") + alive(1, 0));
+                cluster() + set("HEADROOM_NEW_PPM", 1_000_000) + reserve(3, 1, "") + report(2, "") + keepAlive(1, 0));
 
         final JsonNode kept = whatIf("--set", "HEADROOM_NEW_PPM=5%");
         final JsonNode dropped = whatIf("--set", "HEADROOM_NEW_PPM=5%", "--drop-extra");
@@ -204,7 +204,7 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldMoveWhatAChunkMeasuredAlongWithTheSegments() throws IOException {
+    void shouldMoveMeasuredThinUsageWithItsSegments() throws IOException {
         final String thin = reserve(1, 1, ",\"exclude\":[2,3,4,5,6]").replace("THICK", "THIN");
         ScenarioJournal.write(
                 directory.resolve("history"),
@@ -212,24 +212,24 @@ class WhatIfCommandTest {
                         + set("LOCALITY_LOAD_PPM", 0)
                         + thin.replace("\"exclude\":[2,3,4,5,6]", "\"prefer\":1")
                         + report(2, row(1, 1).replace("THICK", "THIN"))
-                        + alive(1, 64L << 20)
-                        + alive(2, 0)
-                        + alive(3, 0)
-                        + alive(4, 0)
-                        + alive(5, 0)
-                        + alive(6, 0)
-                        + alive(1, 64L << 20)
-                        + alive(2, 0)
-                        + alive(3, 0)
-                        + alive(4, 0)
-                        + alive(5, 0)
-                        + alive(6, 0)
-                        + alive(1, 64L << 20)
-                        + alive(2, 0)
-                        + alive(3, 0)
-                        + alive(4, 0)
-                        + alive(5, 0)
-                        + alive(6, 0));
+                        + keepAlive(1, 64L << 20)
+                        + keepAlive(2, 0)
+                        + keepAlive(3, 0)
+                        + keepAlive(4, 0)
+                        + keepAlive(5, 0)
+                        + keepAlive(6, 0)
+                        + keepAlive(1, 64L << 20)
+                        + keepAlive(2, 0)
+                        + keepAlive(3, 0)
+                        + keepAlive(4, 0)
+                        + keepAlive(5, 0)
+                        + keepAlive(6, 0)
+                        + keepAlive(1, 64L << 20)
+                        + keepAlive(2, 0)
+                        + keepAlive(3, 0)
+                        + keepAlive(4, 0)
+                        + keepAlive(5, 0)
+                        + keepAlive(6, 0));
 
         final JsonNode same = whatIf("--set", "LOCALITY_LOAD_PPM=70%");
 
@@ -238,9 +238,9 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldGiveBackInTheOtherHistoryWhatIsGivenBackInTheHistory() throws IOException {
+    void shouldMirrorReleasesInTheWhatIfHistory() throws IOException {
         final String requests = cluster() + reserve(3, 1, "");
-        final JsonNode places = ScenarioJournal.write(directory.resolve("trial"), requests)
+        final JsonNode locations = ScenarioJournal.write(directory.resolve("trial"), requests)
                 .lastReply()
                 .get("items")
                 .get(0)
@@ -250,7 +250,7 @@ class WhatIfCommandTest {
                 directory.resolve("history"),
                 requests
                         + "{\"command\":\"freeForAllocation\",\"em\":7,\"version\":1,\"tier\":\"CAPACITY\",\"provision\":"
-                        + "\"THICK\",\"priority\":\"NORMAL\",\"segmentBytes\":268435456,\"chunks\":" + places + "}\n");
+                        + "\"THICK\",\"priority\":\"NORMAL\",\"segmentBytes\":268435456,\"chunks\":" + locations + "}\n");
 
         final JsonNode other = whatIf("--set", "PLACEMENT_CHOICES=1");
 
@@ -270,8 +270,8 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldSayItForPeople() throws IOException {
-        reported(reserve(3, 8, ""), 2, "");
+    void shouldPrintATextReport() throws IOException {
+        writeWithReport(reserve(3, 8, ""), 2, "");
 
         assertThat(Cli.run(
                                 "journal",
@@ -288,18 +288,18 @@ class WhatIfCommandTest {
     }
 
     @Test
-    void shouldRefuseWhatCannotBeChanged() throws IOException {
+    void shouldRefuseInvalidAndUnchangeableSettings() throws IOException {
         ScenarioJournal.write(directory.resolve("history"), cluster());
         final String history = directory.resolve("history").toString();
 
         assertThat(Cli.run("journal", "what-if", history, "--set", "HIGH_WATER=1")
-                        .complaint(ExitCode.USAGE))
+                        .errorLine(ExitCode.USAGE))
                 .contains("there is no key 'HIGH_WATER'; the nearest one is HIGH_WATER_PPM");
         assertThat(Cli.run("journal", "what-if", history, "--set", "HIGH_WATER_PPM=101%")
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .contains("it must be between 0 % and 100 %");
         assertThat(Cli.run("journal", "what-if", history, "--set", "EXTENT_BYTES=1GiB")
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .contains("EXTENT_BYTES cannot be changed in a replay");
     }
 }

@@ -35,13 +35,13 @@ public final class BenchedCluster implements AutoCloseable {
     static final UUID CLUSTER = new UUID(0xBE7C_0000_0000_4000L, 0x8000_0000_0000_5707L);
 
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final MemberKind kind;
     private final Path directory;
     private final ClusterOptions options;
     private final Limits limits;
-    private final MemberTimes times;
+    private final MemberTimeouts times;
     private final String members;
     private final String reserved;
     private final String freed;
@@ -60,7 +60,7 @@ public final class BenchedCluster implements AutoCloseable {
             final Path directory,
             final ClusterOptions options,
             final Limits limits,
-            final MemberTimes times,
+            final MemberTimeouts times,
             final @Nullable EchoReplies replies) {
         this.kind = kind;
         this.directory = directory;
@@ -115,7 +115,7 @@ public final class BenchedCluster implements AutoCloseable {
         processes.get(member).kill();
     }
 
-    void startAgain(final int member) {
+    void restart(final int member) {
         processes.set(member, start(member));
     }
 
@@ -139,7 +139,7 @@ public final class BenchedCluster implements AutoCloseable {
                 throw new BenchException(
                         "a member of " + kind + " did not catch up within two minutes; the logs are in " + directory);
             }
-            LockSupport.parkNanos(LOOK_INTERVAL_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
     }
 

@@ -4,7 +4,7 @@ import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
-import io.stowage.bench.load.Contest;
+import io.stowage.bench.load.EchoComparison;
 import io.stowage.bench.load.EchoReplies;
 import io.stowage.bench.load.Loop;
 import io.stowage.bench.load.Sample;
@@ -64,18 +64,18 @@ public final class ClusterBenchmark {
     }
 
     private ClusterReport measure() {
-        final Contest pipeline = new Contest("pipelined", Loop.pipeline(options.window()));
-        final Contest roundTrips = new Contest("round trip", Loop::roundTrips);
+        final EchoComparison pipeline = new EchoComparison("pipelined", Loop.pipeline(options.window()));
+        final EchoComparison roundTrips = new EchoComparison("round trip", Loop::roundTrips);
         final ClusterReport.Setup setup;
         final EchoReplies replies;
-        try (BenchClients clients = new BenchClients(options.idle(), MemberTimes.OF_TURNS.livenessNs());
-                BenchedCluster stowage = start(MemberKind.STOWAGE, "stowage", MemberTimes.OF_TURNS, null)) {
+        try (BenchClients clients = new BenchClients(options.idle(), MemberTimeouts.SUSPENDABLE.livenessNs());
+                BenchedCluster stowage = start(MemberKind.STOWAGE, "stowage", MemberTimeouts.SUSPENDABLE, null)) {
             clients.build(stowage, shape);
             try (ClusterLink session = clients.stowage(stowage, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM)) {
                 final Traffic toStowage = traffic(session, stowage);
                 toStowage.reserveAndFree();
                 replies = toStowage.replies();
-                try (BenchedCluster echo = start(MemberKind.ECHO, "echo", MemberTimes.OF_TURNS, replies);
+                try (BenchedCluster echo = start(MemberKind.ECHO, "echo", MemberTimeouts.SUSPENDABLE, replies);
                         ClusterLink echoSession = clients.echo(echo)) {
                     final Traffic toEcho = traffic(echoSession, echo);
                     toEcho.reserveAndFree();
@@ -101,7 +101,7 @@ public final class ClusterBenchmark {
     }
 
     private void takeTurns(
-            final List<Contest> contests,
+            final List<EchoComparison> contests,
             final BenchedCluster stowage,
             final Traffic toStowage,
             final BenchedCluster echo,
@@ -109,7 +109,7 @@ public final class ClusterBenchmark {
         for (int round = -options.warmUpRounds(); round < options.rounds(); round++) {
             progress.println(
                     round < 0 ? "bench: warming up" : "bench: round " + (round + 1) + " of " + options.rounds());
-            for (final Contest contest : contests) {
+            for (final EchoComparison contest : contests) {
                 final Sample ofStowage = turn(stowage, toStowage, contest.loop());
                 final Sample ofEcho = turn(echo, toEcho, contest.loop());
                 if (round >= 0) {
@@ -135,7 +135,7 @@ public final class ClusterBenchmark {
             return outages;
         }
         for (final MemberKind kind : MemberKind.values()) {
-            final MemberTimes times = MemberTimes.DEFAULT;
+            final MemberTimeouts times = MemberTimeouts.DEFAULT;
             try (BenchClients clients = new BenchClients(options.idle(), times.livenessNs());
                     BenchedCluster cluster = start(kind, "killed-" + kind, times, replies);
                     ClusterLink link = kind == MemberKind.ECHO
@@ -154,7 +154,7 @@ public final class ClusterBenchmark {
             return null;
         }
         final Limits limits = new FleetShape(options.snapshotChunks()).limits(options.extentManagers());
-        final MemberTimes times = MemberTimes.DEFAULT;
+        final MemberTimeouts times = MemberTimeouts.DEFAULT;
         try (BenchClients clients = new BenchClients(options.idle(), times.livenessNs());
                 BenchedCluster cluster = start(MemberKind.STOWAGE, "saved", limits, times, null)) {
             return SnapshotStalls.measure(cluster, clients, options, progress);
@@ -162,7 +162,7 @@ public final class ClusterBenchmark {
     }
 
     private BenchedCluster start(
-            final MemberKind kind, final String name, final MemberTimes times, final @Nullable EchoReplies replies) {
+            final MemberKind kind, final String name, final MemberTimeouts times, final @Nullable EchoReplies replies) {
         return start(kind, name, shape.limits(), times, replies);
     }
 
@@ -170,7 +170,7 @@ public final class ClusterBenchmark {
             final MemberKind kind,
             final String name,
             final Limits limits,
-            final MemberTimes times,
+            final MemberTimeouts times,
             final @Nullable EchoReplies replies) {
         progress.println("bench: starting " + options.members() + " members of " + kind);
         final BenchedCluster started =

@@ -55,7 +55,7 @@ final class EtcdCluster implements AutoCloseable {
         this.program = program;
         this.directory = directory;
         this.members = members;
-        firstPort = Ports.inARow(2 * members);
+        firstPort = Ports.consecutive(2 * members);
     }
 
     /** Returns the etcd executable, if it is on the PATH. */

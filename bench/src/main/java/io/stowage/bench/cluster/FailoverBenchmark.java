@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * cause no needless elections.
  */
 public final class FailoverBenchmark {
-    private static final MemberTimes TIMES = MemberTimes.DEFAULT;
+    private static final MemberTimeouts TIMES = MemberTimeouts.DEFAULT;
     private static final int CHUNKS = 1_000;
 
     private final FailoverOptions options;

@@ -9,7 +9,7 @@ import io.stowage.server.cluster.ClusterMember;
  */
 final class MemberProgram {
     /** The exit status of a member that terminated unexpectedly. */
-    static final int ENDED_BY_ITSELF = 3;
+    static final int UNEXPECTED_EXIT = 3;
 
     private MemberProgram() {}
 
@@ -26,7 +26,7 @@ final class MemberProgram {
     /**
      * Halts the process when the member terminates unexpectedly. Its state is not needed, and its log gives the cause.
      */
-    static void endedByItself() {
-        Runtime.getRuntime().halt(ENDED_BY_ITSELF);
+    static void onTermination() {
+        Runtime.getRuntime().halt(UNEXPECTED_EXIT);
     }
 }

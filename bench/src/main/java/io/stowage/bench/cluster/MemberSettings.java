@@ -34,7 +34,7 @@ public record MemberSettings(
         SyncLevel sync,
         boolean journal,
         IdleStrategyKind idle,
-        MemberTimes times,
+        MemberTimeouts times,
         String reserved,
         String freed) {
     private static final JsonMapper JSON = new JsonMapper();
@@ -68,7 +68,7 @@ public record MemberSettings(
                 .journal(journal)
                 .snapshots(new SnapshotSettings(0, 1, 0, 0))
                 .idleStrategy(idle)
-                .terminationHook(MemberProgram::endedByItself);
+                .terminationHook(MemberProgram::onTermination);
         // As in `stowage serve`, the admin listener is on loopback, with the same number as the member's UDP port.
         context.admin(
                 new AdminSettings("localhost", context.members().member(member).port(), "bench"));

@@ -51,23 +51,23 @@ final class Outages {
     long[] run(final int kills, final PrintStream progress) {
         final long[] outagesNs = new long[kills];
         for (int kill = 0; kill < kills; kill++) {
-            answer(COMMANDS_BETWEEN);
+            sendAndAwait(COMMANDS_BETWEEN);
             awaitCaughtUp();
             final int leader = link.leaderMember();
             final long killedNs = System.nanoTime();
             cluster.kill(leader);
-            answer(1);
+            sendAndAwait(1);
             outagesNs[kill] = System.nanoTime() - killedNs;
             progress.println("bench: killed member " + leader + ", " + TimeUnit.NANOSECONDS.toMillis(outagesNs[kill])
                     + " ms without service");
-            cluster.startAgain(leader);
+            cluster.restart(leader);
         }
         return outagesNs;
     }
 
     /** Requests a hand-over while sending commands, and returns the longest gap between replies in nanoseconds. */
     long handOver(final PrintStream progress) {
-        answer(COMMANDS_BETWEEN);
+        sendAndAwait(COMMANDS_BETWEEN);
         awaitCaughtUp();
         final int leader = link.leaderMember();
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
@@ -78,7 +78,7 @@ final class Outages {
             if (sentNs - deadlineNs >= 0) {
                 throw new BenchException("member " + leader + " did not hand over within two minutes");
             }
-            answer(1);
+            sendAndAwait(1);
             longestNs = Math.max(longestNs, System.nanoTime() - sentNs);
         }
         progress.println("bench: hand-over by member " + leader + ", " + TimeUnit.NANOSECONDS.toMillis(longestNs)
@@ -97,12 +97,12 @@ final class Outages {
         try {
             caughtUp.join();
         } catch (final CompletionException failed) {
-            throw failed.getCause() instanceof BenchException told ? told : failed;
+            throw failed.getCause() instanceof BenchException known ? known : failed;
         }
     }
 
     /** Sends commands one at a time, and waits for each reply. */
-    private void answer(final int commands) {
+    private void sendAndAwait(final int commands) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         for (int i = 0; i < commands; i++) {
             // Late replies to earlier commands do not count.

@@ -67,20 +67,20 @@ final class SnapshotStalls {
     private ClusterReport.Stall measure(
             final int snapshots, final int chunks, final long rows, final PrintStream progress) {
         long aloneNs = 0;
-        final long[] besideNs = new long[snapshots];
+        final long[] duringNs = new long[snapshots];
         for (int i = 0; i < snapshots; i++) {
             progress.println("bench: snapshot " + (i + 1) + " of " + snapshots);
             for (int slice = 0; slice < SLICES_ALONE; slice++) {
                 aloneNs = Math.max(aloneNs, longestNs());
             }
-            besideNs[i] = besideSnapshotNs();
+            duringNs[i] = duringSnapshotNs();
         }
-        Arrays.sort(besideNs);
+        Arrays.sort(duringNs);
         return new ClusterReport.Stall(
-                snapshots, chunks, rows, aloneNs, besideNs[snapshots / 2], besideNs[snapshots - 1]);
+                snapshots, chunks, rows, aloneNs, duringNs[snapshots / 2], duringNs[snapshots - 1]);
     }
 
-    private long besideSnapshotNs() {
+    private long duringSnapshotNs() {
         final SnapshotThread<Boolean> snapshot = new SnapshotThread<>(cluster::takeSnapshot);
         long longestNs = 0;
         while (snapshot.isRunning()) {

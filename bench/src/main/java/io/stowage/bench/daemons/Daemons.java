@@ -18,7 +18,7 @@ import org.agrona.CloseHelper;
 
 /** A fleet of real chunk clients, four per node, each with its own socket. One thread polls them all. */
 final class Daemons implements AutoCloseable {
-    private static final int ON_A_NODE = 4;
+    private static final int CHUNKS_PER_NODE = 4;
     private static final int FIRST_PORT = 10_201;
     private static final long CAPACITY = 1L << 40;
 
@@ -42,7 +42,7 @@ final class Daemons implements AutoCloseable {
     }
 
     private ChunkClient client(final int number, final String channel, final Path secrets) {
-        final int node = number / ON_A_NODE;
+        final int node = number / CHUNKS_PER_NODE;
         return ChunkClient.asyncConnect(new ChunkClient.Context()
                 .session(new SessionContext()
                         .channel(channel)
@@ -55,7 +55,7 @@ final class Daemons implements AutoCloseable {
                         "z" + node % 3,
                         "r" + node % 60,
                         "",
-                        FIRST_PORT + number % ON_A_NODE,
+                        FIRST_PORT + number % CHUNKS_PER_NODE,
                         "",
                         CAPACITY,
                         0))
@@ -97,7 +97,7 @@ final class Daemons implements AutoCloseable {
         return polls;
     }
 
-    /** Returns whether every daemon has received an acknowledgement since {@link #forgetAcks}. */
+    /** Returns whether every daemon has received an acknowledgement since {@link #resetAcks}. */
     boolean areAllAcked() {
         return acked.cardinality() == clients.size();
     }
@@ -106,7 +106,7 @@ final class Daemons implements AutoCloseable {
         return acked.cardinality();
     }
 
-    void forgetAcks() {
+    void resetAcks() {
         acked.clear();
     }
 

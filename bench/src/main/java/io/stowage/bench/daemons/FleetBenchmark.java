@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * reconnection.
  */
 public final class FleetBenchmark {
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
     private static final long OPERATOR_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private FleetBenchmark() {}
@@ -105,9 +105,9 @@ public final class FleetBenchmark {
             fleet.kill();
             // Consume acknowledgements that the killed server had already sent.
             daemons.round();
-            daemons.forgetAcks();
-            managers.forget();
-            fleet.takeOver();
+            daemons.resetAcks();
+            managers.resetReady();
+            fleet.restoreService();
             final Served again = awaitAll(againNs, daemons, managers, health);
             return new FleetReport(
                     options.chunks(),
@@ -160,7 +160,7 @@ public final class FleetBenchmark {
         while (chunksMs < 0 || managersMs < 0 || !health.areAllHealthy()) {
             daemons.round();
             final long elapsedNs = System.nanoTime() - startNs;
-            if (elapsedNs > PATIENCE_NS) {
+            if (elapsedNs > TIMEOUT_NS) {
                 throw new BenchException("after five minutes, only " + daemons.ackedCount() + " daemons and "
                         + managers.readyCount() + " extent managers are served");
             }

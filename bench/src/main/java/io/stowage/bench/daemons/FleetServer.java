@@ -29,7 +29,7 @@ interface FleetServer extends AutoCloseable {
     void kill();
 
     /** Restores service after a kill, unless failover is automatic. */
-    void takeOver();
+    void restoreService();
 
     @Override
     void close();

@@ -107,7 +107,7 @@ final class Managers implements Agent, AutoCloseable {
         return "bench-managers";
     }
 
-    /** Returns whether every client has become ready since {@link #forget}. */
+    /** Returns whether every client has become ready since {@link #resetReady}. */
     boolean areAllReady() {
         return readyCount() == served.length();
     }
@@ -120,7 +120,7 @@ final class Managers implements Agent, AutoCloseable {
         return count;
     }
 
-    void forget() {
+    void resetReady() {
         for (int i = 0; i < served.length(); i++) {
             served.set(i, 0);
         }

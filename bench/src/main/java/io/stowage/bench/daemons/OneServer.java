@@ -11,7 +11,7 @@ import java.nio.file.Path;
 final class OneServer implements FleetServer {
     private final Path directory;
     private final Path secrets;
-    private final int port = Ports.inARow(2);
+    private final int port = Ports.consecutive(2);
     private ServerProcess process;
 
     OneServer(final Path directory, final Path secrets) {
@@ -62,7 +62,7 @@ final class OneServer implements FleetServer {
     }
 
     @Override
-    public void takeOver() {
+    public void restoreService() {
         process = start();
     }
 

@@ -21,12 +21,12 @@ final class ThreeMembers implements FleetServer {
     private static final int MEMBERS = 3;
     private static final long NOT_LEADING = -1;
     private static final UUID CLUSTER = new UUID(0xBE7C_0000_0000_4000L, 0x8000_0000_0000_5708L);
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Path root;
     private final String members;
-    private final List<ServerProcess> living = new ArrayList<>();
+    private final List<ServerProcess> running = new ArrayList<>();
     private final ServerProcess leader;
 
     ThreeMembers(final Path root, final Path secrets) {
@@ -34,7 +34,7 @@ final class ThreeMembers implements FleetServer {
         members = Ports.members(MEMBERS);
         for (int member = 0; member < MEMBERS; member++) {
             final Path home = root.resolve("member-" + member);
-            living.add(FleetServer.start(
+            running.add(FleetServer.start(
                     home, ThreeMembers.class, home.toString(), members, Integer.toString(member), secrets.toString()));
         }
         leader = awaitLeader();
@@ -54,14 +54,14 @@ final class ThreeMembers implements FleetServer {
     }
 
     private ServerProcess awaitLeader() {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (System.nanoTime() - deadlineNs < 0) {
-            for (final ServerProcess member : living) {
+            for (final ServerProcess member : running) {
                 if (member.logPosition() != NOT_LEADING) {
                     return member;
                 }
             }
-            LockSupport.parkNanos(LOOK_INTERVAL_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
         throw new BenchException("no leader was elected within two minutes; the logs are in " + root);
     }
@@ -89,16 +89,16 @@ final class ThreeMembers implements FleetServer {
     @Override
     public void kill() {
         leader.kill();
-        living.remove(leader);
+        running.remove(leader);
         leader.close();
     }
 
     /** Does nothing, because the remaining members elect a leader. */
     @Override
-    public void takeOver() {}
+    public void restoreService() {}
 
     @Override
     public void close() {
-        CloseHelper.closeAll(living);
+        CloseHelper.closeAll(running);
     }
 }

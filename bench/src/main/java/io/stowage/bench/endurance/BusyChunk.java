@@ -18,7 +18,7 @@ final class BusyChunk {
     static final long PERFORMANCE_BYTES = 256L << 30;
 
     private static final int NO_FENCE = -1;
-    private static final int MOST_BLOCKS = 1 << 15;
+    private static final int MAX_BLOCKS = 1 << 15;
     private static final int ODDS = 10_000;
     private static final int RESTARTS = 5;
     private static final int FAILURES = 20;
@@ -57,7 +57,7 @@ final class BusyChunk {
             failedBytes = failedBytes == 0 ? CAPACITY_BYTES / 4 : 0;
         }
         for (int i = 0; i < used.length; i++) {
-            used[i] = random.nextInt(MOST_BLOCKS) * Coding.THIN_BLOCK_BYTES;
+            used[i] = random.nextInt(MAX_BLOCKS) * Coding.THIN_BLOCK_BYTES;
         }
         keepAlive(random.nextInt(ODDS) < LATE_FENCES ? olderFence : fence);
     }

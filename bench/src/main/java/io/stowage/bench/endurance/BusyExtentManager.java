@@ -19,8 +19,8 @@ import java.util.SplittableRandom;
  */
 final class BusyExtentManager {
     private static final int ODDS = 10_000;
-    private static final int MOST_SEGMENTS = 3_000;
-    private static final int MOST_GRANTED = 1_024;
+    private static final int MAX_SEGMENTS = 3_000;
+    private static final int MAX_GRANTED = 1_024;
 
     private final LocalEngine local;
     private final SplittableRandom random;
@@ -30,8 +30,8 @@ final class BusyExtentManager {
     private final Segments table;
     private final Segments granted;
     private final OpenReport report;
-    private final Reserving reserving;
-    private final Mischief mischief;
+    private final ReservationWorkload reserving;
+    private final InvalidCommandSender invalidCommands;
     private final int[] chunkIds;
     private boolean connected;
     private boolean reported;
@@ -48,11 +48,11 @@ final class BusyExtentManager {
         this.random = random;
         this.chunkIds = chunkIds;
         sender = new Sender(Role.EXTENT_MANAGER, id, 0, 0);
-        table = new Segments(chunkIds.length, MOST_SEGMENTS + 2 * MOST_GRANTED);
-        granted = new Segments(chunkIds.length, MOST_GRANTED);
+        table = new Segments(chunkIds.length, MAX_SEGMENTS + 2 * MAX_GRANTED);
+        granted = new Segments(chunkIds.length, MAX_GRANTED);
         report = new OpenReport(local, chunkIds, table);
-        reserving = new Reserving(local, random, sender, chunkIds, granted);
-        mischief = new Mischief(local, random, sender, chunkIds);
+        reserving = new ReservationWorkload(local, random, sender, chunkIds, granted);
+        invalidCommands = new InvalidCommandSender(local, random, sender, chunkIds);
     }
 
     Segments table() {
@@ -70,7 +70,7 @@ final class BusyExtentManager {
         } else if (roll < 10) {
             crash();
         } else if (roll < 100) {
-            mischief.step(version);
+            invalidCommands.step(version);
         } else if (report.isOpen() && roll < 5_000) {
             report();
         } else if (isReportDue() || roll < 130) {
@@ -80,14 +80,14 @@ final class BusyExtentManager {
         } else if (roll < 4_500) {
             reserve();
         } else if (roll < 7_500) {
-            reserving.giveBack(version);
+            reserving.freeSome(version);
         } else {
             delta();
         }
     }
 
     private boolean isReportDue() {
-        return !report.isOpen() && (!reported || granted.size() > MOST_GRANTED / 2);
+        return !report.isOpen() && (!reported || granted.size() > MAX_GRANTED / 2);
     }
 
     private void start() {
@@ -114,7 +114,7 @@ final class BusyExtentManager {
     }
 
     private void reserve() {
-        if (table.size() + granted.size() > MOST_SEGMENTS || !granted.hasRoomFor(Reserving.MOST_SEGMENTS)) {
+        if (table.size() + granted.size() > MAX_SEGMENTS || !granted.hasCapacityFor(ReservationWorkload.MAX_SEGMENTS)) {
             delta();
         } else if (random.nextInt(ODDS) < 7_500) {
             reserving.allocate(version);

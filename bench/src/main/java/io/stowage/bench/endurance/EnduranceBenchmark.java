@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 public final class EnduranceBenchmark {
     private static final long BATCH = 100_000;
-    private static final long WARM_UP_MOST = 5_000_000;
+    private static final long MAX_WARM_UP = 5_000_000;
     private static final long NS_PER_SECOND = 1_000_000_000;
     private static final long PROGRESS_NS = 10 * NS_PER_SECOND;
 
@@ -48,21 +48,21 @@ public final class EnduranceBenchmark {
             final Engine engine = load.engine();
             final long offHeapBytesStart = engine.memoryBytes();
             final long first = engine.commands();
-            final long warmUp = Math.min(WARM_UP_MOST, options.commands() / 10);
-            long told = System.nanoTime();
+            final long warmUp = Math.min(MAX_WARM_UP, options.commands() / 10);
+            long lastProgressNs = System.nanoTime();
             while (engine.commands() - first < options.commands()) {
                 final long done = engine.commands() - first;
                 final boolean measured = done >= warmUp;
                 batch(load, first + Math.min(options.commands(), done < warmUp ? warmUp : done + BATCH), measured);
                 engine.visitTables((name, rows, highWater, capacity) -> peaks.merge(name, rows, Math::max));
-                if (System.nanoTime() - told > PROGRESS_NS) {
-                    told = System.nanoTime();
-                    tell(engine.commands() - first);
+                if (System.nanoTime() - lastProgressNs > PROGRESS_NS) {
+                    lastProgressNs = System.nanoTime();
+                    printProgress(engine.commands() - first);
                 }
             }
             final long commands = engine.commands() - first;
             final boolean verifiedBefore = verify(load);
-            final boolean healed = load.settlesToTheTruth();
+            final boolean healed = load.settleAndCompare();
             return report(load, commands, warmUp, offHeapBytesStart, verifiedBefore && verify(load), healed, machine);
         }
     }
@@ -92,7 +92,7 @@ public final class EnduranceBenchmark {
         }
     }
 
-    private void tell(final long done) {
+    private void printProgress(final long done) {
         progress.printf(
                 Locale.ROOT,
                 "endurance: %,d of %,d commands, %.0f ns of CPU time each, %,d bytes of garbage%n",

@@ -48,13 +48,13 @@ public record EnduranceReport(
     public record TableFill(String name, int rows, int highWater, int capacity) {}
 
     /** Returns whether memory stayed constant, no garbage was allocated, and the state is correct. */
-    public boolean held() {
+    public boolean passed() {
         return offHeapBytesStart == offHeapBytesEnd && garbageBytes < HARNESS_BYTES && verified && healed;
     }
 
     @Override
     public boolean hasFailed() {
-        return !held();
+        return !passed();
     }
 
     @Override

@@ -24,7 +24,7 @@ final class Load implements AutoCloseable {
     private static final int COMMANDS_PER_TICK = 1_000;
     private static final long TICK_MS = 10;
 
-    private final AnswerCounts answers = new AnswerCounts();
+    private final ReplyCounts answers = new ReplyCounts();
     private final Sender operator = new Sender(Role.OPERATOR, 0, 0, 1);
     private final LocalEngine local;
     private final SplittableRandom random;
@@ -70,7 +70,7 @@ final class Load implements AutoCloseable {
         return local.engine();
     }
 
-    AnswerCounts answers() {
+    ReplyCounts answers() {
         return answers;
     }
 
@@ -110,21 +110,21 @@ final class Load implements AutoCloseable {
     }
 
     /** Sends final reports and keepalives, and returns whether the engine's accounting matches the clients' state. */
-    boolean settlesToTheTruth() {
+    boolean settleAndCompare() {
         for (final BusyExtentManager em : ems) {
             em.settle();
         }
-        boolean isTrue = true;
+        boolean matches = true;
         for (int i = 0; i < chunks.length; i++) {
             chunks[i].settle();
             for (final SpaceReplyDecoder.RowsDecoder row = local.space(operator, chunkIds[i]); row.hasNext(); ) {
-                isTrue &= isTrue(row.next(), i);
+                matches &= matches(row.next(), i);
             }
         }
-        return isTrue;
+        return matches;
     }
 
-    private boolean isTrue(final SpaceReplyDecoder.RowsDecoder row, final int chunkIndex) {
+    private boolean matches(final SpaceReplyDecoder.RowsDecoder row, final int chunkIndex) {
         final Tier tier = row.tier();
         return row.thick() == bytes(chunkIndex, tier, 0, false)
                 && row.thickRx() == bytes(chunkIndex, tier, 0, true)

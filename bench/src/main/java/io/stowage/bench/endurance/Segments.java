@@ -53,7 +53,7 @@ final class Segments {
         return (key & mask) == (other & mask);
     }
 
-    boolean hasRoomFor(final int more) {
+    boolean hasCapacityFor(final int more) {
         return size + more <= keys.length;
     }
 

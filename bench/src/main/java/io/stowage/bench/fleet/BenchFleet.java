@@ -13,7 +13,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.local.Commander;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 
 /**
  * Builds a benchmark's cluster with real commands, sent by an operator on behalf of chunks and extent managers. Any
@@ -43,7 +43,7 @@ public final class BenchFleet {
     private static final long SEED = 5707;
     private static final long FILL_SEGMENT_BYTES = 16L << 30;
     private static final int FILL_EXTENTS_PER_REQUEST = 100;
-    private static final long LONG_SILENCE_MS = 3_600_000;
+    private static final long LONG_TIMEOUT_MS = 3_600_000;
 
     private final Commander commander;
     private final Sender operator = new Sender(Role.OPERATOR, 0, 1, SESSION_ID);
@@ -60,7 +60,7 @@ public final class BenchFleet {
 
     /** Starts an empty in-process engine whose observer receives every log entry, including the first. */
     public static LocalEngine start(final Limits limits, final long seed, final LocalEngine.Observer observer) {
-        return new LocalEngine(new Engine(limits, RulesLevel.NEWEST), START_MS)
+        return new LocalEngine(new Engine(limits, FeatureLevel.NEWEST), START_MS)
                 .observe(observer)
                 .start(CLUSTER_HIGH, CLUSTER_LOW, seed);
     }
@@ -81,7 +81,7 @@ public final class BenchFleet {
      */
     public int[] build(final FleetShape shape, final double fillShare) {
         // Chunks send only one keepalive, and must not time out during the measurement.
-        configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, LONG_SILENCE_MS);
+        configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, LONG_TIMEOUT_MS);
         final int[] ids = new int[shape.chunks()];
         for (int i = 0; i < ids.length; i++) {
             ids[i] = register(shape, i, shape.capacityBytes(i));
@@ -93,7 +93,7 @@ public final class BenchFleet {
         for (long done = 0; done < extents; done += FILL_EXTENTS_PER_REQUEST) {
             final int count = (int) Math.min(FILL_EXTENTS_PER_REQUEST, extents - done);
             commander.require(
-                    commander.submit(Grants.ask(commander.allocation(as(FILLING_EM), 1), count, FILL_SEGMENT_BYTES)));
+                    commander.submit(Grants.encodeReserve(commander.allocation(as(FILLING_EM), 1), count, FILL_SEGMENT_BYTES)));
         }
         return ids;
     }

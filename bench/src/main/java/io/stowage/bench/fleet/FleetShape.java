@@ -16,7 +16,7 @@ public record FleetShape(int chunks) {
     private static final int MAX_RACKS_PER_ZONE = 25;
     private static final int MIN_CHUNKS_PER_RACK = 5;
     private static final int SIZES = 3;
-    private static final int DOMAINS_OF_A_PLACE = 3;
+    private static final int DOMAINS_PER_NODE = 3;
 
     /** Checks the shape. */
     public FleetShape {
@@ -63,7 +63,7 @@ public record FleetShape(int chunks) {
     /** Returns engine limits for this fleet and a few extent managers with a row on every chunk. */
     public Limits limits() {
         // Registering a node requires spare rows for a zone, a rack and a brick, even if it does not use them.
-        final int domains = ZONES * (1 + racksPerZone()) + DOMAINS_OF_A_PLACE;
+        final int domains = ZONES * (1 + racksPerZone()) + DOMAINS_PER_NODE;
         return new Limits(chunks, domains, 16, chunks, 16, 4 * chunks, 4 * chunks, 8 * chunks);
     }
 

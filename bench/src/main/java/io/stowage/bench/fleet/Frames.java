@@ -76,7 +76,7 @@ public final class Frames {
      */
     public int reserve(final MutableDirectBuffer buffer, final int em, final int extents, final long segmentBytes) {
         identity.writeTo(reserve.wrap(buffer, 1), next(), em, 1);
-        return length(Grants.ask(reserve, extents, segmentBytes));
+        return length(Grants.encodeReserve(reserve, extents, segmentBytes));
     }
 
     /** Encodes a request to free the oldest granted extents, without allocating. */
@@ -87,7 +87,7 @@ public final class Frames {
             final Grants grants,
             final int extents) {
         identity.writeTo(free.wrap(buffer, false, 1, BenchFleet.THICK, segmentBytes), next(), em, 1);
-        return length(grants.giveBack(free, extents));
+        return length(grants.encodeFree(free, extents));
     }
 
     private long next() {

@@ -26,7 +26,7 @@ public final class Grants {
     }
 
     /** Adds one item of thick extents to a request, and returns the encoded length. */
-    public static int ask(final ReserveForAllocationWriter request, final int extents, final long segmentBytes) {
+    public static int encodeReserve(final ReserveForAllocationWriter request, final int extents, final long segmentBytes) {
         request.item(BenchFleet.THICK)
                 .extents(extents)
                 .segmentBytes(segmentBytes)
@@ -35,7 +35,7 @@ public final class Grants {
     }
 
     /** Moves the oldest extents from the ring into a free request, and returns the encoded length. */
-    public int giveBack(final FreeWriter free, final int extents) {
+    public int encodeFree(final FreeWriter free, final int extents) {
         for (int i = 0; i < extents * REPLICAS; i++) {
             free.chunk(takeSegment());
         }

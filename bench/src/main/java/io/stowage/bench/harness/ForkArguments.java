@@ -9,7 +9,7 @@ import java.util.List;
  * register spilling flag. They do not inherit agents, heap sizes or compiler limits.
  */
 public final class ForkArguments {
-    private static final List<String> TAKEN =
+    private static final List<String> INHERITED =
             List.of("--add-", "--enable-native-access", "--sun-misc-unsafe", "-Dagrona.", "-Dio.stowage.");
 
     /** The prefix of the register spilling flag. It is tuned for Stowage, so peers do not get it. */
@@ -26,8 +26,8 @@ public final class ForkArguments {
     }
 
     /** Returns this JVM's flags for Agrona, the tables and the codecs, without heap or collector options. */
-    public static List<String> taken() {
-        return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), TAKEN);
+    public static List<String> inherited() {
+        return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), INHERITED);
     }
 
     /** Returns this JVM's JIT tuning flags, for child JVMs that run Stowage's code. */
@@ -36,15 +36,15 @@ public final class ForkArguments {
     }
 
     static List<String> from(final List<String> inputArguments) {
-        final List<String> arguments = new ArrayList<>(having(inputArguments, TAKEN));
+        final List<String> arguments = new ArrayList<>(having(inputArguments, INHERITED));
         arguments.addAll(having(inputArguments, List.of(COMPILER)));
         arguments.addAll(OWN);
         return arguments;
     }
 
-    private static List<String> having(final List<String> inputArguments, final List<String> beginnings) {
+    private static List<String> having(final List<String> inputArguments, final List<String> prefixes) {
         return inputArguments.stream()
-                .filter(argument -> beginnings.stream().anyMatch(argument::startsWith))
+                .filter(argument -> prefixes.stream().anyMatch(argument::startsWith))
                 .toList();
     }
 }

@@ -23,7 +23,7 @@ public final class Ports {
      * Returns the first of {@code count} consecutive free ports. The search starts at an offset derived from the
      * process id, because a concurrent run may have chosen ports that it has not bound yet.
      */
-    public static int inARow(final int count) {
+    public static int consecutive(final int count) {
         final int places = (LAST_PORT - FIRST_PORT) / count;
         final int place = (int) (ProcessHandle.current().pid() % places);
         for (int i = 0; i < places; i++) {
@@ -38,7 +38,7 @@ public final class Ports {
 
     /** Returns a value for {@code cluster.members} with free loopback ports. */
     public static String members(final int count) {
-        final int first = inARow(PORTS_PER_MEMBER * count);
+        final int first = consecutive(PORTS_PER_MEMBER * count);
         return IntStream.range(0, count)
                 .mapToObj(member -> member + "=localhost:" + (first + PORTS_PER_MEMBER * member))
                 .collect(Collectors.joining(","));

@@ -37,7 +37,7 @@ public final class ServerProcess implements AutoCloseable {
         log = directory.resolveSibling(directory.getFileName() + ".log");
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ForkArguments.taken());
+        command.addAll(ForkArguments.inherited());
         command.add("-XX:+UseSerialGC");
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));

@@ -11,9 +11,9 @@ import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.ClusterFiles;
 import io.stowage.bench.placement.figure.Timing;
-import io.stowage.bench.placement.own.Ask;
-import io.stowage.bench.placement.own.OwnMain;
-import io.stowage.bench.placement.peer.Contestant;
+import io.stowage.bench.placement.own.RequestShape;
+import io.stowage.bench.placement.own.EngineTimingMain;
+import io.stowage.bench.placement.peer.TimedPolicy;
 import io.stowage.bench.placement.peer.JavaProgram;
 import io.stowage.bench.placement.peer.Peers;
 import io.stowage.bench.recover.RecoverBenchmark;
@@ -123,10 +123,10 @@ public final class HeadlineBenchmark {
                 0,
                 new LinkedHashMap<>());
         final JavaProgram ours = new JavaProgram(
-                System.getProperty("java.class.path"), ForkArguments.compiler(), List.of(OwnMain.class.getName()));
-        time(ours.contestant(Ask.SINGLE), files, row);
-        time(ours.contestant(Ask.BATCHED), files, row);
-        for (final Contestant peer : policies()) {
+                System.getProperty("java.class.path"), ForkArguments.compiler(), List.of(EngineTimingMain.class.getName()));
+        time(ours.policy(RequestShape.SINGLE), files, row);
+        time(ours.policy(RequestShape.BATCHED), files, row);
+        for (final TimedPolicy peer : policies()) {
             try {
                 time(peer, files, row);
             } catch (final BenchException e) {
@@ -136,11 +136,11 @@ public final class HeadlineBenchmark {
         return row;
     }
 
-    private List<Contestant> policies() {
+    private List<TimedPolicy> policies() {
         try {
             final JavaProgram program = Peers.program(peers.get());
             return POLICIES.stream()
-                    .map(policy -> program.contestant(policy, "time"))
+                    .map(policy -> program.policy(policy, "time"))
                     .toList();
         } catch (final BenchException e) {
             notes.add("the peers are left out: " + e.getMessage());
@@ -148,7 +148,7 @@ public final class HeadlineBenchmark {
         }
     }
 
-    private void time(final Contestant contestant, final ClusterFiles files, final Row row) {
+    private void time(final TimedPolicy contestant, final ClusterFiles files, final Row row) {
         progress.println("bench: timing " + contestant.name());
         final Timing timing = contestant.time(files, 0, size.decisions, size.batches);
         if (timing.failures() > 0) {

@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The baseline for group commit: writes each batch to a preallocated file, then calls fdatasync. */
-final class ForcedFile implements Appending {
+final class ForcedFile implements AppendTarget {
     private static final int MAX_BATCH_BYTES = 1 << 20;
 
     private final FileChannel channel;

@@ -72,7 +72,7 @@ public final class JournalBenchmark {
         final int batches = Math.max(1, options.commandsPerRound() / batch);
         final long bytes = (long) (batches + 1) * batch * options.commandBytes();
         for (int round = -1; round < options.rounds(); round++) {
-            own.add(round, turn(path -> new OwnJournal(path, SyncLevel.PROCESS), batch, batches));
+            own.add(round, turn(path -> new StowageJournal(path, SyncLevel.PROCESS), batch, batches));
             copy.add(round, turn(path -> new MappedCopy(path, bytes), batch, batches));
             chronicle.add(round, turn(PlainChronicle::new, batch, batches));
         }
@@ -87,28 +87,28 @@ public final class JournalBenchmark {
     }
 
     private JournalReport.Commit commits(final int batch) {
-        final Rounds floor = new Rounds();
+        final Rounds baseline = new Rounds();
         final Rounds own = new Rounds();
         final long bytes = (long) (options.commits() + 1) * batch * options.commandBytes();
         for (int round = -1; round < options.rounds(); round++) {
-            own.add(round, turn(path -> new OwnJournal(path, SyncLevel.BATCH), batch, options.commits()));
-            floor.add(round, turn(path -> new ForcedFile(path, bytes), batch, options.commits()));
+            own.add(round, turn(path -> new StowageJournal(path, SyncLevel.BATCH), batch, options.commits()));
+            baseline.add(round, turn(path -> new ForcedFile(path, bytes), batch, options.commits()));
         }
         return new JournalReport.Commit(
                 batch,
-                options.commits() * 1e9 / floor.median(),
+                options.commits() * 1e9 / baseline.median(),
                 options.commits() * 1e9 / own.median(),
-                1 / own.ratioTo(floor));
+                1 / own.ratioTo(baseline));
     }
 
     /**
      * Returns the nanoseconds to append the batches. Opening, closing and an initial batch that creates the files are
      * not timed.
      */
-    private long turn(final Function<Path, Appending> way, final int batch, final int batches) {
+    private long turn(final Function<Path, AppendTarget> factory, final int batch, final int batches) {
         final Path path = directory.resolve("turn-" + files++);
         final long elapsed;
-        try (Appending appending = way.apply(path)) {
+        try (AppendTarget appending = factory.apply(path)) {
             append(appending, batch);
             final long start = System.nanoTime();
             for (int i = 0; i < batches; i++) {
@@ -120,7 +120,7 @@ public final class JournalBenchmark {
         return elapsed;
     }
 
-    private void append(final Appending appending, final int batch) {
+    private void append(final AppendTarget appending, final int batch) {
         for (int i = 0; i < batch; i++) {
             appending.append(command, options.commandBytes());
         }

@@ -15,7 +15,7 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The baseline for appends: copies commands sequentially into a preallocated, memory-mapped file. */
-final class MappedCopy implements Appending {
+final class MappedCopy implements AppendTarget {
     /** As large as a block of the journal. */
     private static final long WINDOW_BYTES = 64L << 20;
 

@@ -8,7 +8,7 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import org.agrona.DirectBuffer;
 
 /** Appends with Chronicle Queue's standard API: one excerpt per command, without a checksum. */
-final class PlainChronicle implements Appending {
+final class PlainChronicle implements AppendTarget {
     private final ChronicleQueue queue;
     private final ExcerptAppender appender;
     private final PointerBytesStore source = new PointerBytesStore();

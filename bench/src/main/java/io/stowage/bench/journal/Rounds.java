@@ -21,10 +21,10 @@ final class Rounds {
     }
 
     /** Returns the median of the per-round ratios of these times to the baseline's. */
-    double ratioTo(final Rounds floor) {
+    double ratioTo(final Rounds baseline) {
         final List<Double> ratios = new ArrayList<>();
         for (int i = 0; i < times.size(); i++) {
-            ratios.add((double) times.getLong(i) / floor.times.getLong(i));
+            ratios.add((double) times.getLong(i) / baseline.times.getLong(i));
         }
         return Numbers.median(ratios, Double::doubleValue);
     }

@@ -13,7 +13,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,7 +97,7 @@ public final class LatencyBenchmark {
         operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0).orThrow();
         operator.configure(ConfigKey.BALANCE_PERIOD_MS, BALANCE_PERIOD_MS).orThrow();
         final long deadlineNs = System.nanoTime() + OPERATOR_TIMEOUT_NS;
-        while (operator.rules().level() < RulesLevel.NEWEST) {
+        while (operator.rules().level() < FeatureLevel.NEWEST) {
             if (System.nanoTime() - deadlineNs >= 0) {
                 throw new BenchException("the feature level has not risen within a minute");
             }

@@ -1,7 +1,7 @@
 package io.stowage.bench.latency;
 
 import io.stowage.bench.output.Numbers;
-import io.stowage.bench.placement.chart.Look;
+import io.stowage.bench.placement.chart.ChartStyle;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ public final class LatencyChart {
     /** Writes {@code latency.svg}, creating the directory if needed. */
     public static void write(final LatencyReport report, final Path directory) {
         final XYChart chart = new XYChartBuilder()
-                .width(Look.WIDTH)
+                .width(ChartStyle.WIDTH)
                 .height(HEIGHT)
                 .title(Numbers.format("Allocation latency at %,d a second", report.rate())
                         + Numbers.format(", three members, %,d chunks", report.chunks()))
@@ -34,7 +34,7 @@ public final class LatencyChart {
         // A decade above the highest peak is left for the names of the events.
         final double topMs =
                 Math.pow(10, Math.ceil(Math.log10(report.total().roundTrip().maxNs() / LatencyReport.NS_PER_MS) + 0.5));
-        Look.apply(chart.getStyler());
+        ChartStyle.apply(chart.getStyler());
         chart.getStyler().setYAxisLogarithmic(true);
         chart.getStyler().setYAxisLogarithmicDecadeOnly(true);
         chart.getStyler().setYAxisMin(LOWEST_MS);
@@ -48,15 +48,15 @@ public final class LatencyChart {
         chart.getStyler().setAnnotationLineColor(Color.LIGHT_GRAY);
         chart.getStyler().setAnnotationLineStroke(new BasicStroke(1));
         chart.getStyler().setAnnotationTextFont(chart.getStyler().getAxisTickLabelsFont());
-        add(chart, report, "baseline: an idle thread", Look.color("baseline"), LatencyReport.Peak::baselineNs);
+        add(chart, report, "baseline: an idle thread", ChartStyle.color("baseline"), LatencyReport.Peak::baselineNs);
         add(chart, report, "without prefetching", Color.DARK_GRAY, LatencyReport.Peak::roundTripNs);
-        add(chart, report, "with prefetching", Look.color("stowage"), LatencyReport.Peak::prefetchingNs);
+        add(chart, report, "with prefetching", ChartStyle.color("stowage"), LatencyReport.Peak::prefetchingNs);
         for (final LatencyReport.Event event : report.events()) {
             chart.addAnnotation(new AnnotationLine(event.fromSecond(), true, false));
             chart.addAnnotation(
                     new AnnotationText(event.name(), (event.fromSecond() + event.toSecond()) / 2, topMs / 1.5, false));
         }
-        Look.write(chart, directory, "latency.svg");
+        ChartStyle.write(chart, directory, "latency.svg");
     }
 
     private static void add(

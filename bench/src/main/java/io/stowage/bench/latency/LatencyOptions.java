@@ -1,7 +1,7 @@
 package io.stowage.bench.latency;
 
 import io.stowage.bench.cluster.ClusterOptions;
-import io.stowage.bench.cluster.MemberTimes;
+import io.stowage.bench.cluster.MemberTimeouts;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.Bounds;
 import java.nio.file.Path;
@@ -26,8 +26,8 @@ public record LatencyOptions(
     private static final int MIN_RATE = 10;
     private static final int MAX_RATE = 20_000;
     private static final int MAX_EVENT_SECONDS = 60;
-    private static final MemberTimes PATIENT =
-            new MemberTimes(TimeUnit.SECONDS.toNanos(5), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(60));
+    private static final MemberTimeouts LONG_TIMEOUTS =
+            new MemberTimeouts(TimeUnit.SECONDS.toNanos(5), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(60));
 
     /** Checks the options. */
     public LatencyOptions {
@@ -36,8 +36,8 @@ public record LatencyOptions(
         new FleetShape(chunks).limits();
     }
 
-    MemberTimes times() {
-        return isQuick ? PATIENT : MemberTimes.DEFAULT;
+    MemberTimeouts times() {
+        return isQuick ? LONG_TIMEOUTS : MemberTimeouts.DEFAULT;
     }
 
     /**

@@ -7,7 +7,7 @@ interface Allocator extends AutoCloseable {
      *
      * @throws io.stowage.bench.harness.BenchException if the system refuses, picks a node twice, or has stopped.
      */
-    Turn take(Demand demand, long sliceNs);
+    Turn measure(Demand demand, long sliceNs);
 
     /** Returns whether there were enough log records and syncs for every reply in the turn to be durable. */
     default boolean isDurable(final Turn turn, final Demand demand) {

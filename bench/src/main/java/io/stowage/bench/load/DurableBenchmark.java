@@ -3,7 +3,7 @@ package io.stowage.bench.load;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
-import io.stowage.bench.journal.SyncFloor;
+import io.stowage.bench.journal.SyncBaseline;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.Cluster;
@@ -43,7 +43,7 @@ public final class DurableBenchmark implements AutoCloseable {
     private final Options options;
     private final Path directory;
     private final PrintStream progress;
-    private final List<Entrant> entrants = new ArrayList<>();
+    private final List<MeasuredSystem> systems = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     /**
@@ -96,10 +96,10 @@ public final class DurableBenchmark implements AutoCloseable {
             for (final Peer peer : PEERS) {
                 progress.println("bench: starting " + peer.name());
                 final Path home = directory.resolve(peer.name());
-                entrants.add(new Entrant(
+                systems.add(new MeasuredSystem(
                         peer.name(), peer.isDurable(), new PeerAllocator(classPath, peer.name(), cluster, home)));
             }
-            List.copyOf(entrants)
+            List.copyOf(systems)
                     .forEach(peer -> attempt(peer, options.demands().getFirst(), 0));
         } catch (final BenchException e) {
             notes.add("the peers are left out: " + e.getMessage());
@@ -111,13 +111,13 @@ public final class DurableBenchmark implements AutoCloseable {
         final int clients =
                 options.demands().stream().mapToInt(Demand::clients).max().orElseThrow();
         try (DurableServer server = new DurableServer(directory.resolve(OURS), shape, 2 * clients, options.idle());
-                Entrant prefetching = new Entrant(PREFETCHING, true, new KeeperAllocator(server, clients))) {
-            entrants.addFirst(new Entrant(OURS, true, new OwnAllocator(server, clients)));
+                MeasuredSystem prefetching = new MeasuredSystem(PREFETCHING, true, new KeeperAllocator(server, clients))) {
+            systems.addFirst(new MeasuredSystem(OURS, true, new RoundTripAllocator(server, clients)));
             return measure(prefetching, machine);
         }
     }
 
-    private DurableReport measure(final Entrant prefetching, final Machine machine) throws IOException {
+    private DurableReport measure(final MeasuredSystem prefetching, final Machine machine) throws IOException {
         final long allNs = TimeUnit.SECONDS.toNanos(options.seconds());
         final long slicesPerRound = 1
                 + (1L + PEERS.size()) * options.demands().size()
@@ -128,20 +128,20 @@ public final class DurableBenchmark implements AutoCloseable {
             progress.println("bench: warming up, round " + round + " of " + rounds);
             round(prefetching, sliceNs, PEER_WARM_UP * sliceNs);
         }
-        entrants.forEach(Entrant::forget);
-        prefetching.forget();
-        final double[] floor = new double[rounds];
+        systems.forEach(MeasuredSystem::reset);
+        prefetching.reset();
+        final double[] baseline = new double[rounds];
         for (int round = 1; round <= rounds; round++) {
             progress.println("bench: round " + round + " of " + rounds);
-            floor[round - 1] = SyncFloor.perSecond(directory.resolve("floor"), sliceNs);
+            baseline[round - 1] = SyncBaseline.perSecond(directory.resolve("floor"), sliceNs);
             round(prefetching, sliceNs, sliceNs);
         }
         final List<DurableReport.Figures> figures = new ArrayList<>();
         for (final Demand demand : options.demands()) {
-            final Entrant keeper = demand.isSingle() ? prefetching : null;
-            entrants.forEach(each -> figures.add(each.figures(demand, entrants.getFirst(), keeper)));
+            final MeasuredSystem keeper = demand.isSingle() ? prefetching : null;
+            systems.forEach(each -> figures.add(each.figures(demand, systems.getFirst(), keeper)));
             if (keeper != null) {
-                figures.add(keeper.figures(demand, entrants.getFirst(), keeper));
+                figures.add(keeper.figures(demand, systems.getFirst(), keeper));
             }
         }
         final DurableReport.Setup setup = new DurableReport.Setup(
@@ -151,31 +151,31 @@ public final class DurableBenchmark implements AutoCloseable {
                 TimeUnit.NANOSECONDS.toMillis(sliceNs),
                 Files.getFileStore(directory).type(),
                 Machine.now().loadAverage());
-        return new DurableReport(figures, Numbers.median(floor), notes, setup, machine);
+        return new DurableReport(figures, Numbers.median(baseline), notes, setup, machine);
     }
 
-    private void round(final Entrant prefetching, final long ownNs, final long peerNs) {
+    private void round(final MeasuredSystem prefetching, final long ownNs, final long peerNs) {
         for (final Demand demand : options.demands()) {
-            entrants.getFirst().takeTurn(demand, ownNs);
+            systems.getFirst().takeTurn(demand, ownNs);
             if (demand.isSingle()) {
                 prefetching.takeTurn(demand, peerNs);
             }
-            List.copyOf(entrants.subList(1, entrants.size())).forEach(peer -> attempt(peer, demand, peerNs));
+            List.copyOf(systems.subList(1, systems.size())).forEach(peer -> attempt(peer, demand, peerNs));
         }
     }
 
-    private void attempt(final Entrant peer, final Demand demand, final long sliceNs) {
+    private void attempt(final MeasuredSystem peer, final Demand demand, final long sliceNs) {
         try {
             peer.takeTurn(demand, sliceNs);
         } catch (final BenchException e) {
             notes.add(peer.name() + " is left out: " + e.getMessage());
-            entrants.remove(peer);
+            systems.remove(peer);
             peer.close();
         }
     }
 
     @Override
     public void close() {
-        CloseHelper.closeAll(entrants);
+        CloseHelper.closeAll(systems);
     }
 }

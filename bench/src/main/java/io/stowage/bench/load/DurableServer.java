@@ -26,7 +26,7 @@ import org.agrona.concurrent.status.CountersReader;
  * share it.
  */
 final class DurableServer implements AutoCloseable {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final IdleStrategyKind idleKind;
@@ -90,7 +90,7 @@ final class DurableServer implements AutoCloseable {
                     endNs - startNs,
                     count(ServerCounter.COMMANDS) - commandsBefore,
                     count(ServerCounter.BATCHES) - batchesBefore);
-        } while (!isDurable.test(turn) && System.nanoTime() - endNs < PATIENCE_NS);
+        } while (!isDurable.test(turn) && System.nanoTime() - endNs < TIMEOUT_NS);
         return turn;
     }
 
@@ -101,7 +101,7 @@ final class DurableServer implements AutoCloseable {
      */
     void requireInTime(final long overNs) {
         server.requireRunning();
-        if (overNs > PATIENCE_NS) {
+        if (overNs > TIMEOUT_NS) {
             throw new BenchException("requests were not answered within a minute; see the server errors above");
         }
     }

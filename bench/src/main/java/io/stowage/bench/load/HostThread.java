@@ -27,7 +27,7 @@ final class HostThread implements AutoCloseable {
     }
 
     /** Replaces the duties that the thread runs. */
-    void turn(final Duty... duties) {
+    void switchTo(final Duty... duties) {
         active = duties.clone();
     }
 

@@ -45,7 +45,7 @@ final class KeeperAllocator implements Allocator {
     }
 
     @Override
-    public Turn take(final Demand demand, final long sliceNs) {
+    public Turn measure(final Demand demand, final long sliceNs) {
         clients.subList(demand.clients(), clients.size()).forEach(client -> client.keeper.poll());
         return server.measure(
                 () -> allocate(clients.subList(0, demand.clients()), System.nanoTime() + sliceNs),

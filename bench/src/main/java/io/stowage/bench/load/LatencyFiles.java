@@ -17,10 +17,10 @@ final class LatencyFiles {
     private LatencyFiles() {}
 
     /** Writes the histograms of every workload that recorded latencies. */
-    static void write(final Path directory, final List<Contest> contests) {
+    static void write(final Path directory, final List<EchoComparison> contests) {
         try {
             Files.createDirectories(directory);
-            for (final Contest contest : contests) {
+            for (final EchoComparison contest : contests) {
                 final Histogram server = contest.latenciesOfServer();
                 final Histogram echo = contest.latenciesOfEcho();
                 if (server.getTotalCount() > 0 && echo.getTotalCount() > 0) {

@@ -76,7 +76,7 @@ public final class LoadBenchmark implements AutoCloseable {
     private LoadReport measure() {
         progress.println("bench: registering " + options.chunks() + " chunks");
         final FleetShape shape = new FleetShape(options.chunks());
-        host.turn(server::doWork);
+        host.switchTo(server::doWork);
         final Aeron aeron = keep(server.connectAeron());
         server.build(aeron, shape);
         final StowageClient session = keep(server.connectExtentManager(aeron));
@@ -84,20 +84,20 @@ public final class LoadBenchmark implements AutoCloseable {
         toServer.reserveAndFree();
 
         final EchoServer echo = keep(new EchoServer(server.context().media(), toServer.replies()));
-        host.turn(echo::doWork);
+        host.switchTo(echo::doWork);
         final EchoClient echoClient = keep(new EchoClient(LoadedServer.connectAeron(echo.aeronDirectoryName())));
         final Traffic toEcho = server.traffic(echoClient, host::requireRunning);
         toEcho.reserveAndFree();
 
-        final Contest roundTrips = new Contest("round trip", Loop::roundTrips);
-        final Contest pipeline = new Contest("pipelined", Loop.pipeline(options.window()));
-        final Contest rate = new Contest("open loop", new RateLoop(options.rate()));
+        final EchoComparison roundTrips = new EchoComparison("round trip", Loop::roundTrips);
+        final EchoComparison pipeline = new EchoComparison("pipelined", Loop.pipeline(options.window()));
+        final EchoComparison rate = new EchoComparison("open loop", new RateLoop(options.rate()));
         final CpuShare share = new CpuShare(BUSY_THREADS);
-        final List<Contest> contests = List.of(roundTrips, pipeline, rate);
+        final List<EchoComparison> contests = List.of(roundTrips, pipeline, rate);
         warmUp(contests, toServer, echo, toEcho);
         for (int round = 1; round <= options.rounds(); round++) {
             progress.println("bench: round " + round + " of " + options.rounds());
-            for (final Contest contest : contests) {
+            for (final EchoComparison contest : contests) {
                 contest.add(turn(server::doWork, toServer, contest.loop()), turn(echo::doWork, toEcho, contest.loop()));
             }
             countStalls();
@@ -113,12 +113,12 @@ public final class LoadBenchmark implements AutoCloseable {
 
     /** Runs rounds until the server's round trip stops improving. JIT compilation is slow while both cores spin. */
     private void warmUp(
-            final List<Contest> contests, final Traffic toServer, final EchoServer echo, final Traffic toEcho) {
+            final List<EchoComparison> contests, final Traffic toServer, final EchoServer echo, final Traffic toEcho) {
         double beforeNs = Double.POSITIVE_INFINITY;
         for (int round = 0; round < MAX_WARM_UP_ROUNDS; round++) {
             progress.println("bench: warming up");
             final List<Sample> ofServer = new ArrayList<>();
-            for (final Contest contest : contests) {
+            for (final EchoComparison contest : contests) {
                 ofServer.add(turn(server::doWork, toServer, contest.loop()));
                 turn(echo::doWork, toEcho, contest.loop());
             }
@@ -134,16 +134,16 @@ public final class LoadBenchmark implements AutoCloseable {
     private void countStalls() {
         final StallMeter ofHost = new StallMeter();
         final long durationNs = options.sliceNs() / STALL_SHARE;
-        host.turn(ofHost);
+        host.switchTo(ofHost);
         final long ofClient = StallMeter.countFor(durationNs);
-        host.turn();
+        host.switchTo();
         stalls += ofHost.count() + ofClient;
         stallsNs += durationNs;
     }
 
     /** Measures one turn. The first commands are not measured, because the caches are cold. */
     private Sample turn(final HostThread.Duty dutyCycle, final Traffic traffic, final Loop loop) {
-        host.turn(dutyCycle);
+        host.switchTo(dutyCycle);
         for (int i = 0; i < SETTLING_COMMANDS; i++) {
             traffic.send();
         }
@@ -151,7 +151,7 @@ public final class LoadBenchmark implements AutoCloseable {
         return loop.run(traffic, options.sliceNs());
     }
 
-    private static List<LoadReport.Ratio> ratios(final Contest roundTrips, final Contest pipeline, final Contest rate) {
+    private static List<LoadReport.Ratio> ratios(final EchoComparison roundTrips, final EchoComparison pipeline, final EchoComparison rate) {
         return List.of(
                 roundTrips.ratio("p50", sample -> sample.percentileNs(50), ROUND_TRIP_P50_TARGET, true),
                 roundTrips.ratio("p99", sample -> sample.percentileNs(99), ROUND_TRIP_P99_TARGET, true),
@@ -161,7 +161,7 @@ public final class LoadBenchmark implements AutoCloseable {
     }
 
     private LoadReport report(
-            final List<Contest> contests,
+            final List<EchoComparison> contests,
             final List<LoadReport.Ratio> ratios,
             final LoadReport.Garbage garbage,
             final Traffic toServer) {

@@ -1,6 +1,6 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.placement.peer.Dialogue;
+import io.stowage.bench.placement.peer.PeerProcess;
 import io.stowage.bench.placement.peer.Peers;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,12 +12,12 @@ final class PeerAllocator implements Allocator {
     /** The timeout of one turn, shorter than that of Stowage's idle sessions. */
     private static final long TURN_SECONDS = 45;
 
-    private final Dialogue dialogue;
-    private boolean wasAsked;
+    private final PeerProcess process;
+    private boolean hasStarted;
 
     PeerAllocator(final String classPath, final String peer, final Path cluster, final Path directory) {
         // The process is killed at the end, so its temporary files go into the run's directory for cleanup.
-        dialogue = Peers.program(classPath, "-Djava.io.tmpdir=" + directory.getParent())
+        process = Peers.program(classPath, "-Djava.io.tmpdir=" + directory.getParent())
                 .start(
                         List.of(
                                 "serve",
@@ -31,14 +31,14 @@ final class PeerAllocator implements Allocator {
     }
 
     @Override
-    public Turn take(final Demand demand, final long sliceNs) {
-        final long seconds = wasAsked ? TURN_SECONDS : START_SECONDS;
-        wasAsked = true;
-        return dialogue.ask(demand.clients() + " " + demand.extents() + " " + sliceNs, Turn.class, seconds);
+    public Turn measure(final Demand demand, final long sliceNs) {
+        final long seconds = hasStarted ? TURN_SECONDS : START_SECONDS;
+        hasStarted = true;
+        return process.request(demand.clients() + " " + demand.extents() + " " + sliceNs, Turn.class, seconds);
     }
 
     @Override
     public void close() {
-        dialogue.close();
+        process.close();
     }
 }

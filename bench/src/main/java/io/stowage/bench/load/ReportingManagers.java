@@ -38,22 +38,22 @@ public final class ReportingManagers {
                 ledger.preload(chunk, spaceClass, SEGMENTS, SEGMENTS * SEGMENT_BYTES, 0, 0);
             }
         }
-        final Told told = new Told();
+        final ReportListener listener = new ReportListener();
         try (ExtentManagerClient client = ExtentManagerClient.connect(new ExtentManagerClient.Context()
                 .session(session)
                 .ledger(ledger)
-                .listener(told))) {
-            while (told.rows < 0) {
+                .listener(listener))) {
+            while (listener.rows < 0) {
                 idle.idle(client.poll());
-                if (told.refusal != null) {
-                    throw new BenchException(told.refusal);
+                if (listener.refusal != null) {
+                    throw new BenchException(listener.refusal);
                 }
             }
         }
-        return told.rows;
+        return listener.rows;
     }
 
-    private static final class Told implements ExtentListener {
+    private static final class ReportListener implements ExtentListener {
         private long rows = -1;
         private @Nullable String refusal;
 

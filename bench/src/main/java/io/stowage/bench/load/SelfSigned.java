@@ -36,9 +36,9 @@ final class SelfSigned {
             final Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             process.getOutputStream().close();
-            final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.onExit().join().exitValue() != 0) {
-                throw new BenchException(keytool + " failed to create a certificate: " + said.strip());
+                throw new BenchException(keytool + " failed to create a certificate: " + output.strip());
             }
             final KeyStore made = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
             final Path certificate = write(

@@ -62,7 +62,7 @@ public final class SnapshotBenchmark {
 
     private SnapshotReport measure() {
         final Machine machine = Machine.now();
-        host.turn(server::doWork);
+        host.switchTo(server::doWork);
         try (Aeron aeron = server.connectAeron()) {
             final long rows = fill(aeron);
             try (StowageClient session = server.connectExtentManager(aeron)) {
@@ -87,7 +87,7 @@ public final class SnapshotBenchmark {
         progress.println("bench: the first snapshot, which reads the whole journal");
         final RateLoop loop = new RateLoop(options.rate());
         final LoadedPhase warmUp = new LoadedPhase("warm-up", loop);
-        SnapshotMaker.Made made = besideSnapshot(traffic, warmUp);
+        SnapshotMaker.Result made = loadDuringSnapshot(traffic, warmUp);
         final LoadedPhase alone = new LoadedPhase("alone", loop);
         final LoadedPhase busy = new LoadedPhase("beside a snapshot", loop);
         final double[] times = new double[options.rounds()];
@@ -96,7 +96,7 @@ public final class SnapshotBenchmark {
             final long startNs = System.nanoTime();
             alone.run(traffic, meter(), () -> System.nanoTime() - startNs < ALONE_NS);
             final long snapshotNs = System.nanoTime();
-            made = besideSnapshot(traffic, busy);
+            made = loadDuringSnapshot(traffic, busy);
             times[round] = (System.nanoTime() - snapshotNs) / NS_PER_MILLI;
         }
 
@@ -110,9 +110,9 @@ public final class SnapshotBenchmark {
     }
 
     /** Generates load while another thread takes a snapshot. */
-    private SnapshotMaker.Made besideSnapshot(final Traffic traffic, final LoadedPhase phase) {
+    private SnapshotMaker.Result loadDuringSnapshot(final Traffic traffic, final LoadedPhase phase) {
         final PauseMeter pauses = meter();
-        final SnapshotThread<SnapshotMaker.Made> snapshot = new SnapshotThread<>(() -> maker.make(ReplayProgress.NONE));
+        final SnapshotThread<SnapshotMaker.Result> snapshot = new SnapshotThread<>(() -> maker.make(ReplayProgress.NONE));
         phase.run(traffic, pauses, snapshot::isRunning);
         return snapshot.result();
     }
@@ -120,7 +120,7 @@ public final class SnapshotBenchmark {
     /** Starts a new measurement of the event loop's pauses. */
     private PauseMeter meter() {
         final PauseMeter meter = new PauseMeter(server::doWork);
-        host.turn(meter);
+        host.switchTo(meter);
         return meter;
     }
 }

@@ -35,7 +35,7 @@ public final class Traffic {
     private static final int MAX_EXTENTS = 1 << 16;
     private static final long EXTENT_BYTES = 256L << 20;
     private static final int BUFFER_LENGTH = 4_096;
-    private static final int LOOKS_BETWEEN_CLOCKS = 1_024;
+    private static final int POLLS_PER_CLOCK_READ = 1_024;
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final Link link;
@@ -54,7 +54,7 @@ public final class Traffic {
     private int waitingLength;
     private int reserveLength;
     private int freeLength;
-    private int idleLooks;
+    private int idlePolls;
     private long idleDeadlineNs;
     private boolean isReservation;
     private long sent;
@@ -88,8 +88,8 @@ public final class Traffic {
     }
 
     /** Sets the listener for replies. */
-    void observe(final Observer told) {
-        observer = told;
+    void observe(final Observer listener) {
+        observer = listener;
     }
 
     /** Offers the next command, or retries a back-pressured one. Returns whether it was sent. */
@@ -135,10 +135,10 @@ public final class Traffic {
     void idle(final int work) {
         idle.idle(work);
         if (work > 0 || (sent == received && waitingLength == 0)) {
-            idleLooks = 0;
+            idlePolls = 0;
             idleDeadlineNs = 0;
-        } else if (++idleLooks == LOOKS_BETWEEN_CLOCKS) {
-            idleLooks = 0;
+        } else if (++idlePolls == POLLS_PER_CLOCK_READ) {
+            idlePolls = 0;
             requireInTime(System.nanoTime());
         }
     }

@@ -49,7 +49,7 @@ final class WaitingClient {
         return awaitedExtents > 0;
     }
 
-    void ask(final int extents) {
+    void request(final int extents) {
         awaitedExtents = extents;
         unsentLength = frames.reserve(buffer, em, extents, EXTENT_BYTES);
         offer();
@@ -77,7 +77,7 @@ final class WaitingClient {
     private boolean onFrame(final DirectBuffer frame, final int offset, final int length) {
         final int template = header.wrap(frame, offset).templateId();
         if (template == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
-            fault = take(reply.wrapAndApplyHeader(frame, offset, header));
+            fault = validate(reply.wrapAndApplyHeader(frame, offset, header));
         } else if (template == CommandReplyDecoder.TEMPLATE_ID) {
             fault = refusal(new CommandReplyDecoder()
                     .wrapAndApplyHeader(frame, offset, header)
@@ -87,7 +87,7 @@ final class WaitingClient {
     }
 
     /** Validates a reply, and returns an error message or null. */
-    private @Nullable String take(final ReserveForAllocationReplyDecoder reserved) {
+    private @Nullable String validate(final ReserveForAllocationReplyDecoder reserved) {
         if (reserved.header().result() != ResultCode.OK
                 || !grants.add(reserved)
                 || grants.extents() != awaitedExtents) {

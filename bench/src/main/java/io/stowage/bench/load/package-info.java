@@ -7,7 +7,7 @@
  *  host thread:   HostThread -&gt; StandaloneServer | EchoServer, alternately
  * </pre>
  *
- * <p>{@link io.stowage.bench.load.DoorBenchmark} compares Aeron IPC, Aeron UDP and TLS.
+ * <p>{@link io.stowage.bench.load.TransportBenchmark} compares Aeron IPC, Aeron UDP and TLS.
  * {@link io.stowage.bench.load.DurableBenchmark} compares durable throughput with other systems.
  */
 @NullMarked

@@ -32,7 +32,7 @@ public final class MicroBenchmarks {
     /** JMH's name for the bytes allocated per operation. */
     public static final String GARBAGE = "gc.alloc.rate.norm";
 
-    private static final String FLOOR = FrameCopyBenchmark.class.getSimpleName() + ".copy";
+    private static final String BASELINE = FrameCopyBenchmark.class.getSimpleName() + ".copy";
     private static final String IGNORE_LOCK = "jmh.ignoreLock";
 
     private MicroBenchmarks() {}
@@ -90,9 +90,9 @@ public final class MicroBenchmarks {
 
     private static List<MicroResult> results(final Collection<RunResult> runs) {
         final List<MicroResult> results = new ArrayList<>();
-        final double floorNs = floorNs(runs);
+        final double baselineNs = baselineNs(runs);
         for (final RunResult run : runs) {
-            results.add(result(run, floorNs));
+            results.add(result(run, baselineNs));
         }
         results.sort(Comparator.comparing(MicroResult::benchmark)
                 .thenComparing(MicroResult::chunks, Comparator.nullsFirst(Comparator.naturalOrder())));
@@ -102,16 +102,16 @@ public final class MicroBenchmarks {
     /**
      * Converts a JMH result to a report row.
      *
-     * @param floorNs the CPU time of the copy baseline, or 0 if it was not measured.
+     * @param baselineNs the CPU time of the copy baseline, or 0 if it was not measured.
      */
-    public static MicroResult result(final RunResult run, final double floorNs) {
+    public static MicroResult result(final RunResult run, final double baselineNs) {
         final Result<?> time = run.getPrimaryResult();
         final double cpuShare =
                 secondary(run.getSecondaryResults(), CpuShareProfiler.SHARE).getScore();
         final double cpuNs = cpuNs(run);
         final double error = time.getScoreError();
         final boolean movesTheseBytes = name(run).startsWith(ReserveBenchmark.class.getSimpleName())
-                || name(run).startsWith(floorClass());
+                || name(run).startsWith(baselineClass());
         return new MicroResult(
                 name(run),
                 chunks(run),
@@ -122,7 +122,7 @@ public final class MicroBenchmarks {
                 cpuNs,
                 secondary(run.getSecondaryResults(), GARBAGE).getStatistics().getPercentile(50),
                 fewestOperations(run),
-                movesTheseBytes && floorNs > 0 ? cpuNs / floorNs : null);
+                movesTheseBytes && baselineNs > 0 ? cpuNs / baselineNs : null);
     }
 
     /** Returns a profiler's metric from the secondary results of a run or iteration. */
@@ -151,16 +151,16 @@ public final class MicroBenchmarks {
         return fewest;
     }
 
-    private static double floorNs(final Collection<RunResult> runs) {
+    private static double baselineNs(final Collection<RunResult> runs) {
         for (final RunResult run : runs) {
-            if (name(run).equals(FLOOR)) {
+            if (name(run).equals(BASELINE)) {
                 return cpuNs(run);
             }
         }
         return 0;
     }
 
-    private static String floorClass() {
+    private static String baselineClass() {
         return FrameCopyBenchmark.class.getSimpleName();
     }
 

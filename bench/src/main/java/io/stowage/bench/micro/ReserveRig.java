@@ -40,12 +40,12 @@ final class ReserveRig implements ReplySink, AutoCloseable {
 
     /** Reserves extents in one request, and records the grants. */
     void reserve(final int extents) {
-        local.submit(Grants.ask(local.allocation(em, 1), extents, EXTENT_BYTES), this);
+        local.submit(Grants.encodeReserve(local.allocation(em, 1), extents, EXTENT_BYTES), this);
     }
 
     /** Frees the oldest extents in one request. */
     void free(final int extents) {
-        local.submit(grants.giveBack(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), extents), this);
+        local.submit(grants.encodeFree(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), extents), this);
     }
 
     /** Checks the engine's totals by recomputing them. */

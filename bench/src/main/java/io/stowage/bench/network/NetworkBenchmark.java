@@ -38,7 +38,7 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
     private final LocalEngine local;
     private final List<List<Integer>> peers = new ArrayList<>();
     private final Set<Integer> isolated = new HashSet<>();
-    private final List<Long> judgingNs = new ArrayList<>();
+    private final List<Long> evaluationNs = new ArrayList<>();
     private final List<Long> otherNs = new ArrayList<>();
 
     private NetworkBenchmark(final int nodes) {
@@ -56,8 +56,8 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
         for (final NetworkCase each : NetworkCase.values()) {
             progress.println(each.description());
             try (NetworkBenchmark run = new NetworkBenchmark(nodes)) {
-                results.add(run.suffer(each, periods));
-                judgeMs = Math.max(judgeMs, medianMs(run.judgingNs));
+                results.add(run.simulate(each, periods));
+                judgeMs = Math.max(judgeMs, medianMs(run.evaluationNs));
                 otherMs = Math.max(otherMs, medianMs(run.otherNs));
             }
         }
@@ -84,7 +84,7 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
         for (int round = 0; round < 2; round++) {
             peers.clear();
             for (int node = 0; node < nodes; node++) {
-                local.submit(local.begin(new FindPeersEncoder(), speaker(node))
+                local.submit(local.begin(new FindPeersEncoder(), sender(node))
                         .chunk(chunk(node))
                         .encodedLength());
                 final List<Integer> named = new ArrayList<>();
@@ -103,39 +103,39 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
         return (chunk - 1) / CHUNKS_PER_NODE;
     }
 
-    private static Sender speaker(final int node) {
+    private static Sender sender(final int node) {
         return new Sender(Role.CHUNK, chunk(node), 1, BenchFleet.SESSION_ID);
     }
 
-    private Result suffer(final NetworkCase what, final int periods) {
+    private Result simulate(final NetworkCase what, final int periods) {
         final SplittableRandom random = new SplittableRandom(5);
-        final boolean[] complained = new boolean[nodes];
+        final boolean[] hadFailures = new boolean[nodes];
         int lastFound = 0;
         for (int period = 0; period < periods; period++) {
             final NetworkCase.World world = new NetworkCase.World(nodes, random, period / PERIODS_STARVED);
             for (int node = 0; node < nodes; node++) {
                 final int from = node;
-                final List<Integer> poor = peers.get(node).stream()
+                final List<Integer> failedPeers = peers.get(node).stream()
                         .filter(peer -> what.fails(from, peer, world))
                         .toList();
-                if (complained[node] || !poor.isEmpty()) {
-                    complain(node, poor);
+                if (hadFailures[node] || !failedPeers.isEmpty()) {
+                    reportFailedProbes(node, failedPeers);
                 }
-                complained[node] = !poor.isEmpty();
+                hadFailures[node] = !failedPeers.isEmpty();
             }
             final int before = isolated.size();
             tick();
             lastFound = isolated.size() > before ? period + 1 : lastFound;
         }
-        final int sick = (int) IntStream.range(0, nodes).filter(what::isSick).count();
-        final int found = (int) isolated.stream().filter(what::isSick).count();
+        final int sick = (int) IntStream.range(0, nodes).filter(what::isDegraded).count();
+        final int found = (int) isolated.stream().filter(what::isDegraded).count();
         return new Result(what.name(), what.description(), isolated.size() - found, sick, found, lastFound);
     }
 
-    private void complain(final int node, final List<Integer> poor) {
-        final KeepAliveWriter alive = local.keepAlive(speaker(node), -1);
+    private void reportFailedProbes(final int node, final List<Integer> failedPeers) {
+        final KeepAliveWriter alive = local.keepAlive(sender(node), -1);
         alive.tier(Tier.CAPACITY, CAPACITY);
-        poor.forEach(peer -> alive.peer(chunk(peer)).lossPerMille(LOST_PER_MILLE));
+        failedPeers.forEach(peer -> alive.peer(chunk(peer)).lossPerMille(LOST_PER_MILLE));
         local.submit(alive.encodedLength());
     }
 
@@ -143,7 +143,7 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
         for (int i = 0; i < TICKS; i++) {
             final long startNs = System.nanoTime();
             local.tick(TICK_MS);
-            (local.nowMs() % (TICKS * TICK_MS) == 0 ? judgingNs : otherNs).add(System.nanoTime() - startNs);
+            (local.nowMs() % (TICKS * TICK_MS) == 0 ? evaluationNs : otherNs).add(System.nanoTime() - startNs);
         }
     }
 

@@ -6,36 +6,36 @@ import java.util.SplittableRandom;
 enum NetworkCase {
     QUIET("one probe in 200 fails") {
         @Override
-        boolean isPoor(final int from, final int to, final World world) {
+        boolean isAffected(final int from, final int to, final World world) {
             return false;
         }
     },
     STARVED("a quarter of all nodes starved of CPU at a time") {
         @Override
-        boolean isPoor(final int from, final int to, final World world) {
+        boolean isAffected(final int from, final int to, final World world) {
             return world.isStarved(from) && world.chance(0.9);
         }
     },
     CUT("the network is cut 30:70") {
         @Override
-        boolean isPoor(final int from, final int to, final World world) {
+        boolean isAffected(final int from, final int to, final World world) {
             return (from < 0.3 * world.nodes()) != (to < 0.3 * world.nodes());
         }
     },
     UPLINK("a rack's uplink loses 80 %") {
         @Override
-        boolean isPoor(final int from, final int to, final World world) {
+        boolean isAffected(final int from, final int to, final World world) {
             return (from / World.RACK == 1) != (to / World.RACK == 1) && world.chance(0.8);
         }
     },
     SICK("one node in 250 loses 70 %") {
         @Override
-        boolean isPoor(final int from, final int to, final World world) {
-            return (isSick(from) || isSick(to)) && world.chance(0.7);
+        boolean isAffected(final int from, final int to, final World world) {
+            return (isDegraded(from) || isDegraded(to)) && world.chance(0.7);
         }
     };
 
-    private static final int ONE_SICK_IN = 250;
+    private static final int DEGRADED_ONE_IN = 250;
 
     private final String description;
 
@@ -59,15 +59,15 @@ enum NetworkCase {
         }
     }
 
-    abstract boolean isPoor(int from, int to, World world);
+    abstract boolean isAffected(int from, int to, World world);
 
     /** Returns whether a probe between two nodes fails in this period. */
     final boolean fails(final int from, final int to, final World world) {
-        return world.chance(World.NOISE) || isPoor(from, to, world);
+        return world.chance(World.NOISE) || isAffected(from, to, world);
     }
 
-    final boolean isSick(final int node) {
-        return this == SICK && node % ONE_SICK_IN == 3;
+    final boolean isDegraded(final int node) {
+        return this == SICK && node % DEGRADED_ONE_IN == 3;
     }
 
     final String description() {

@@ -8,19 +8,19 @@ import io.stowage.bench.placement.figure.Feasibility;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;
 import io.stowage.bench.placement.figure.UnequalSites;
-import io.stowage.bench.placement.own.Ask;
+import io.stowage.bench.placement.own.RequestShape;
 import io.stowage.bench.placement.own.FeasibilityCheck;
-import io.stowage.bench.placement.own.OwnFilling;
-import io.stowage.bench.placement.own.OwnMain;
-import io.stowage.bench.placement.own.OwnPlacer;
-import io.stowage.bench.placement.peer.Contestant;
+import io.stowage.bench.placement.own.EngineFilling;
+import io.stowage.bench.placement.own.EngineTimingMain;
+import io.stowage.bench.placement.own.EnginePlacer;
+import io.stowage.bench.placement.peer.TimedPolicy;
 import io.stowage.bench.placement.peer.Crush;
 import io.stowage.bench.placement.peer.CrushFilling;
 import io.stowage.bench.placement.peer.JavaProgram;
 import io.stowage.bench.placement.peer.PeerBuild;
 import io.stowage.bench.placement.peer.Peers;
 import io.stowage.bench.placement.site.Rule;
-import io.stowage.bench.placement.site.RuledPlacer;
+import io.stowage.bench.placement.site.ModelPlacer;
 import io.stowage.bench.placement.site.Site;
 import io.stowage.bench.placement.site.SiteComparison;
 import java.io.PrintStream;
@@ -98,17 +98,17 @@ public final class PlacementBenchmark {
                 .mapToObj(i -> Site.random(options.seed() + i))
                 .toList();
         final List<UnequalSites> all = new ArrayList<>();
-        all.add(SiteComparison.run(Ask.BATCHED, OWN_HEADROOM, sites, OwnPlacer::new));
+        all.add(SiteComparison.run(RequestShape.BATCHED, OWN_HEADROOM, sites, EnginePlacer::new));
         for (final int nodes : EQUAL_NODES) {
             all.add(SiteComparison.run(
-                    Ask.BATCHED + ", " + nodes + " equal nodes",
+                    RequestShape.BATCHED + ", " + nodes + " equal nodes",
                     OWN_HEADROOM,
                     List.of(Site.equal(nodes)),
-                    OwnPlacer::new));
+                    EnginePlacer::new));
         }
         for (final Rule rule : Rule.values()) {
             all.add(SiteComparison.run(
-                    rule.title(), rule.roomKept(), sites, (site, keepsRoom) -> new RuledPlacer(rule, site, keepsRoom)));
+                    rule.title(), rule.headroom(), sites, (site, keepsHeadroom) -> new ModelPlacer(rule, site, keepsHeadroom)));
         }
         return all;
     }
@@ -125,7 +125,7 @@ public final class PlacementBenchmark {
     private void time(final ClusterFiles files, final int fullPercent, final List<Timing> timings) {
         final Map<String, List<Timing>> turns = new LinkedHashMap<>();
         for (int round = 0; round < options.rounds(); round++) {
-            for (final Contestant each : contestants(files.cluster().notFull(fullPercent))) {
+            for (final TimedPolicy each : contestants(files.cluster().notFull(fullPercent))) {
                 final String what =
                         each.name() + " on " + files.cluster().size() + " chunks, " + fullPercent + " % of them full";
                 attempt(
@@ -137,20 +137,20 @@ public final class PlacementBenchmark {
         turns.values().stream().filter(all -> !all.isEmpty()).map(Timing::of).forEach(timings::add);
     }
 
-    private List<Contestant> contestants(final int roomyChunks) {
+    private List<TimedPolicy> contestants(final int chunksWithSpace) {
         final JavaProgram ours = new JavaProgram(
-                System.getProperty("java.class.path"), ForkArguments.compiler(), List.of(OwnMain.class.getName()));
-        final List<Contestant> all = new ArrayList<>();
-        for (final Ask ask : List.of(Ask.named(Ask.BATCHED), Ask.named(Ask.SINGLE), Ask.named(Ask.CODED))) {
-            if (ask.segments() <= roomyChunks) {
-                all.add(ours.contestant(ask.name()));
+                System.getProperty("java.class.path"), ForkArguments.compiler(), List.of(EngineTimingMain.class.getName()));
+        final List<TimedPolicy> all = new ArrayList<>();
+        for (final RequestShape shape : List.of(RequestShape.named(RequestShape.BATCHED), RequestShape.named(RequestShape.SINGLE), RequestShape.named(RequestShape.CODED))) {
+            if (shape.segments() <= chunksWithSpace) {
+                all.add(ours.policy(shape.name()));
             }
         }
         if (crush != null) {
             all.add(crush);
         }
         if (peers != null) {
-            all.addAll(peers.contestants());
+            all.addAll(peers.policies());
         }
         return all;
     }
@@ -160,8 +160,8 @@ public final class PlacementBenchmark {
         final int segments = options.segmentsPerUnit();
         final String chunks = " on " + files.cluster().size() + " chunks";
         attempt(
-                "filling " + Ask.BATCHED + chunks,
-                () -> OwnFilling.run(files.cluster(), share, segments, options.seed()),
+                "filling " + RequestShape.BATCHED + chunks,
+                () -> EngineFilling.run(files.cluster(), share, segments, options.seed()),
                 fillings);
         if (crush != null) {
             attempt(

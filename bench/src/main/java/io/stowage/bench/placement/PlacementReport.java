@@ -10,7 +10,7 @@ import io.stowage.bench.placement.figure.Feasibility;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;
 import io.stowage.bench.placement.figure.UnequalSites;
-import io.stowage.bench.placement.own.Ask;
+import io.stowage.bench.placement.own.RequestShape;
 import java.util.List;
 
 /**
@@ -98,7 +98,7 @@ public record PlacementReport(
 
     private String timesOurs(final Timing timing) {
         return timings.stream()
-                .filter(other -> other.peer().equals(Ask.BATCHED)
+                .filter(other -> other.peer().equals(RequestShape.BATCHED)
                         && other.chunks() == timing.chunks()
                         && other.fullPercent() == timing.fullPercent())
                 .map(ours -> format("%,.1f", timing.cpuNsPerDecision() / ours.cpuNsPerDecision()))

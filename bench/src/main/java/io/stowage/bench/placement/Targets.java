@@ -6,7 +6,7 @@ import io.stowage.bench.placement.figure.Feasibility;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;
 import io.stowage.bench.placement.figure.UnequalSites;
-import io.stowage.bench.placement.own.Ask;
+import io.stowage.bench.placement.own.RequestShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -41,19 +41,19 @@ final class Targets {
         all.addSpeed();
         all.addPeers();
         all.addEvenness();
-        all.addLaws(feasibility);
+        all.addInvariants(feasibility);
         return all.targets;
     }
 
     private void addSpeed() {
-        add("3 replicas at 10,000 chunks", Relation.AT_MOST, 200, ns(Ask.BATCHED, LARGE, 0), "ns");
-        add("the same, 90 % full", Relation.AT_MOST, 250, ns(Ask.BATCHED, LARGE, MOSTLY_FULL), "ns");
-        add("one extent a request", Relation.AT_MOST, 300, ns(Ask.SINGLE, LARGE, 0), "ns");
-        add("one extent a request, 90 % full", Relation.AT_MOST, 400, ns(Ask.SINGLE, LARGE, MOSTLY_FULL), "ns");
+        add("3 replicas at 10,000 chunks", Relation.AT_MOST, 200, ns(RequestShape.BATCHED, LARGE, 0), "ns");
+        add("the same, 90 % full", Relation.AT_MOST, 250, ns(RequestShape.BATCHED, LARGE, MOSTLY_FULL), "ns");
+        add("one extent a request", Relation.AT_MOST, 300, ns(RequestShape.SINGLE, LARGE, 0), "ns");
+        add("one extent a request, 90 % full", Relation.AT_MOST, 400, ns(RequestShape.SINGLE, LARGE, MOSTLY_FULL), "ns");
         add("10,000 chunks / 100 chunks", Relation.AT_MOST, 2, ratio(LARGE, 0, SMALL, 0), "");
         add("100,000 chunks / 100 chunks", Relation.AT_MOST, 2, ratio(HUGE, 0, SMALL, 0), "");
         add("90 % full / none full, the worst size", Relation.AT_MOST, 2, worstFull(), "");
-        add("EC 8+3 at 10,000 chunks", Relation.AT_MOST, 2_000, ns(Ask.CODED, LARGE, 0), "ns");
+        add("EC 8+3 at 10,000 chunks", Relation.AT_MOST, 2_000, ns(RequestShape.CODED, LARGE, 0), "ns");
     }
 
     /**
@@ -85,17 +85,17 @@ final class Targets {
         add("share of new chunks in new writes / fair share", Relation.AT_MOST, 3, share, "");
     }
 
-    private void addLaws(final Feasibility feasibility) {
-        law("garbage of a decision", max(own().mapToDouble(Timing::bytesPerDecision)), "B");
-        law("extents not on three racks", max(ownFillings().mapToDouble(Filling::rackViolations)), "");
-        law("feasible requests refused, any fill", (double) feasibility.refusedThoughFeasible(), "");
-        law("locations that break a hard rule", (double) feasibility.brokenRules(), "");
-        law("timed decisions refused", max(own().mapToDouble(Timing::failures)), "");
-        law(
+    private void addInvariants(final Feasibility feasibility) {
+        invariant("garbage of a decision", max(own().mapToDouble(Timing::bytesPerDecision)), "B");
+        invariant("extents not on three racks", max(ownFillings().mapToDouble(Filling::rackViolations)), "");
+        invariant("feasible requests refused, any fill", (double) feasibility.refusedThoughFeasible(), "");
+        invariant("locations that break a hard rule", (double) feasibility.brokenRules(), "");
+        invariant("timed decisions refused", max(own().mapToDouble(Timing::failures)), "");
+        invariant(
                 "decisions refused while filling",
                 max(ownFillings().mapToDouble(filling -> filling.failures() + filling.failuresAfter())),
                 "");
-        law(
+        invariant(
                 "share of fitting extents refused, unequal sites",
                 max(ownSites().mapToDouble(each -> 1 - each.worstPlaced())),
                 "");
@@ -118,12 +118,12 @@ final class Targets {
         targets.add(new Target(figure, relation, limit, measured, unit, false));
     }
 
-    private void law(final String figure, final @Nullable Double measured, final String unit) {
+    private void invariant(final String figure, final @Nullable Double measured, final String unit) {
         targets.add(new Target(figure, Relation.AT_MOST, 0, measured, unit, true));
     }
 
     static boolean isOwn(final String name) {
-        return name.startsWith(Ask.BATCHED);
+        return name.startsWith(RequestShape.BATCHED);
     }
 
     private Stream<Timing> own() {
@@ -148,8 +148,8 @@ final class Targets {
     }
 
     private @Nullable Double ratio(final int chunks, final int full, final int baseChunks, final int baseFull) {
-        final Double above = ns(Ask.BATCHED, chunks, full);
-        final Double below = ns(Ask.BATCHED, baseChunks, baseFull);
+        final Double above = ns(RequestShape.BATCHED, chunks, full);
+        final Double below = ns(RequestShape.BATCHED, baseChunks, baseFull);
         return above == null || below == null ? null : (Double) (above / below);
     }
 
@@ -163,7 +163,7 @@ final class Targets {
     }
 
     private @Nullable Double timesFaster(final Predicate<Timing> peers) {
-        final Double ours = ns(Ask.BATCHED, LARGE, 0);
+        final Double ours = ns(RequestShape.BATCHED, LARGE, 0);
         return timings.stream()
                 .filter(timing -> !isOwn(timing.peer()) && timing.chunks() == LARGE && timing.fullPercent() == 0)
                 .filter(timing -> !timing.isFailing())

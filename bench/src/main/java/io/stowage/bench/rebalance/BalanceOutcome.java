@@ -22,9 +22,9 @@ public record BalanceOutcome(
         long undrainedBytes,
         long lessSpread) {
     /** A run stops after this many periods. */
-    static final int MOST_PERIODS = 60;
+    static final int MAX_PERIODS = 60;
 
-    static BalanceOutcome of(final Truth truth, final double lowerBoundBytes, final long periods) {
+    static BalanceOutcome of(final GroundTruth truth, final double lowerBoundBytes, final long periods) {
         final DoubleSummaryStatistics fills = truth.fills();
         return new BalanceOutcome(
                 (double) truth.movedBytes / lowerBoundBytes,

@@ -66,13 +66,13 @@ final class BalanceRuns {
 
     private Balance run(final BalanceScenario scenario, final boolean hasRivals) {
         final Map<String, BalanceOutcome> naive =
-                hasRivals ? Map.of(NaiveRun.TITLE, new NaiveRun(scenario, seed).run()) : Map.of();
+                hasRivals ? Map.of(ThresholdRun.TITLE, new ThresholdRun(scenario, seed).run()) : Map.of();
         try (ModelCluster cluster = new ModelCluster(scenario, seed)) {
             final long startMs = cluster.clock.nowMs();
             int periods = 0;
             do {
                 cluster.clock.pass(ModelCluster.PERIOD_MS);
-            } while (++periods < BalanceOutcome.MOST_PERIODS && !cluster.isAtRest());
+            } while (++periods < BalanceOutcome.MAX_PERIODS && !cluster.isAtRest());
             final BalanceOutcome ours = BalanceOutcome.of(
                     cluster.truth,
                     cluster.lowerBoundBytes,

@@ -8,9 +8,9 @@ final class BalancedChunk {
     final long capacityBytes;
     long storedBytes;
     int segments;
-    boolean leaves;
+    boolean isDraining;
     double slowness = 1;
-    long silentUntilMs;
+    long unresponsiveUntilMs;
     long fence = -1;
 
     BalancedChunk(final int index, final int node, final int rack, final long capacityBytes) {

@@ -35,7 +35,7 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
     private static final int WRITTEN_ONE_IN = 1_000;
 
     final BalanceScenario scenario;
-    final Truth truth;
+    final GroundTruth truth;
     final LocalEngine local;
     final Clock clock;
     final SplittableRandom random;
@@ -52,7 +52,7 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
     /** Builds the cluster, and runs it up to the moment at which moves begin. */
     ModelCluster(final BalanceScenario scenario, final long seed) {
         this.scenario = scenario;
-        truth = new Truth(scenario, seed);
+        truth = new GroundTruth(scenario, seed);
         random = new SplittableRandom(seed).split();
         lowerBoundBytes = truth.lowerBoundBytes();
         changeAtBytes = random.nextDouble(0.1, 0.9)
@@ -77,7 +77,7 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         }
         clock.every(TICK_MS, 0, () -> local.tick(0));
         clock.pass(PERIOD_MS - 1);
-        truth.chunks.stream().filter(each -> each.leaves).forEach(this::drain);
+        truth.chunks.stream().filter(each -> each.isDraining).forEach(this::drain);
         if (scenario.has(Trait.WRITES)) {
             clock.every(
                     PERIOD_MS * WRITTEN_ONE_IN / truth.extents.size(),
@@ -103,13 +103,13 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
     }
 
     private void flap(final BalancedChunk chunk) {
-        final long silentMs = random.nextLong(20_000, 40_000);
-        chunk.silentUntilMs = clock.nowMs() + silentMs;
-        clock.after(silentMs + random.nextLong(20_000, 60_000), () -> flap(chunk));
+        final long unresponsiveMs = random.nextLong(20_000, 40_000);
+        chunk.unresponsiveUntilMs = clock.nowMs() + unresponsiveMs;
+        clock.after(unresponsiveMs + random.nextLong(20_000, 60_000), () -> flap(chunk));
     }
 
     private void keepAlive(final BalancedChunk chunk) {
-        if (clock.nowMs() >= chunk.silentUntilMs) {
+        if (clock.nowMs() >= chunk.unresponsiveUntilMs) {
             final KeepAliveWriter alive = local.keepAlive(Sessions.chunk(chunk.id()), chunk.fence);
             alive.tier(Tier.CAPACITY, chunk.capacityBytes)
                     .thinUsedNormal(scenario.has(Trait.THIN) ? chunk.storedBytes : 0);
@@ -140,12 +140,12 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
                 * Math.pow(pace.copySpread(), random.nextDouble(-1, 1))
                 * Math.max(source.slowness, destination.slowness)
                 * ((double) truth.movedBytes < changeAtBytes ? 1 : pace.change());
-        final long waitMs = Math.max(0, Math.max(source.silentUntilMs, destination.silentUntilMs) - clock.nowMs());
+        final long waitMs = Math.max(0, Math.max(source.unresponsiveUntilMs, destination.unresponsiveUntilMs) - clock.nowMs());
         copying++;
         clock.after(waitMs + 1 + (long) ms, () -> {
             copying--;
             lastCopyAtMs = clock.nowMs();
-            lastDrainedAtMs = segment.chunk.leaves ? lastCopyAtMs : lastDrainedAtMs;
+            lastDrainedAtMs = segment.chunk.isDraining ? lastCopyAtMs : lastDrainedAtMs;
             whenDone.run();
         });
     }

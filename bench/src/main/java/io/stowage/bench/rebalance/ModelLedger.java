@@ -22,7 +22,7 @@ final class ModelLedger {
     private final int[] receiving;
     private long version;
     private boolean isLate;
-    private boolean hasNews = true;
+    private boolean hasChanges = true;
 
     /** Sends the first report. */
     ModelLedger(final ModelCluster cluster, final int owner, final Sender sender) {
@@ -46,11 +46,11 @@ final class ModelLedger {
 
     void began(final BalancedChunk destination) {
         receiving[destination.index]++;
-        hasNews = true;
+        hasChanges = true;
     }
 
     void wrote() {
-        hasNews = true;
+        hasChanges = true;
     }
 
     /** Records a finished copy that was granted under the space version {@code grantedUnder}. */
@@ -60,7 +60,7 @@ final class ModelLedger {
         final boolean isSourceReported = segment.version < current;
         final boolean isDestinationReported = grantedUnder < current;
         receiving[destination.index]--;
-        hasNews = true;
+        hasChanges = true;
         cluster.truth.move(segment, destination);
         segment.version = grantedUnder;
         if (!cluster.scenario.has(Trait.NO_DELTAS)) {
@@ -81,10 +81,10 @@ final class ModelLedger {
      * Sends a full report if anything has changed. A thousand unchanged reports per period would dominate the run time.
      */
     private void report() {
-        if (!hasNews) {
+        if (!hasChanges) {
             return;
         }
-        hasNews = false;
+        hasChanges = false;
         final long reported = ++version;
         final int[] rx = receiving.clone();
         final int[] held = cluster.truth.counts(owner);

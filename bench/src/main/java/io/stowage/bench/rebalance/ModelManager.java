@@ -96,20 +96,20 @@ final class ModelManager {
         work(balancing);
     }
 
-    private void work(final ArrayDeque<Segment> line) {
+    private void work(final ArrayDeque<Segment> queue) {
         for (int waiting = 0;
-                waiting < Math.min(LOOK_AHEAD, line.size())
+                waiting < Math.min(LOOK_AHEAD, queue.size())
                         && copies < cluster.scenario.pace().copies(); ) {
-            final Segment segment = line.remove();
-            if (segment.extent.isCopying || !isSettled(segment)) {
-                line.add(segment);
+            final Segment segment = queue.remove();
+            if (segment.extent.isCopying || !tryMove(segment)) {
+                queue.add(segment);
                 waiting++;
             }
         }
     }
 
     /** Requests a destination, and starts or drops the move. Returns false if the segment must wait. */
-    private boolean isSettled(final Segment segment) {
+    private boolean tryMove(final Segment segment) {
         final BalancedChunk from = segment.chunk;
         final ReserveForRepositionWriter request = local.reposition(sender, ledger.version(), RepositionKind.MIGRATE);
         request.takeSlots();
@@ -118,7 +118,7 @@ final class ModelManager {
                 .ecData((short) (shape.isCoded() ? Shape.EC_DATA : 0))
                 .ecParity((short) (shape.isCoded() ? Shape.EC_PARITY : 0))
                 .redundancyLeft((short) 2)
-                .forBalance(from.leaves ? BooleanType.FALSE : BooleanType.TRUE);
+                .forBalance(from.isDraining ? BooleanType.FALSE : BooleanType.TRUE);
         for (final Segment sibling : segment.extent.segments) {
             if (sibling != segment) {
                 request.source(sibling.chunk.id());
@@ -159,7 +159,7 @@ final class ModelManager {
 
     /** Writes a new extent of replicas where the engine places it. */
     void write() {
-        local.require(local.submit(Grants.ask(local.allocation(sender, ledger.version()), 1, 0)));
+        local.require(local.submit(Grants.encodeReserve(local.allocation(sender, ledger.version()), 1, 0)));
         final List<BalancedChunk> places = new ArrayList<>();
         local.allocated().items().next().chunks().forEach(each -> places.add(cluster.chunk(each.chunk())));
         final Extent extent = new Extent(index, shape.segmentBytes());

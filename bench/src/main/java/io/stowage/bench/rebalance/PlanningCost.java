@@ -53,8 +53,8 @@ final class PlanningCost implements AutoCloseable {
             IntStream.rangeClosed(1, MANAGERS).mapToObj(Sessions::extentManager).toList();
     private final EmHeartbeatEncoder heartbeat = new EmHeartbeatEncoder();
     private final EndRepositionsEncoder end = new EndRepositionsEncoder();
-    private final LocalEngine.Observer deaf = new LocalEngine.Observer() {};
-    private final long[] floorRows;
+    private final LocalEngine.Observer discard = new LocalEngine.Observer() {};
+    private final long[] baselineRows;
     private final State state;
     private final int filled;
     private int nextSource;
@@ -87,8 +87,8 @@ final class PlanningCost implements AutoCloseable {
         shape = new FleetShape(chunks);
         this.state = state;
         filled = state != State.IDLE ? chunks - chunks / 100 : chunks;
-        floorRows = new long[chunks * MANAGERS * ROW_LONGS];
-        Arrays.fill(floorRows, 1);
+        baselineRows = new long[chunks * MANAGERS * ROW_LONGS];
+        Arrays.fill(baselineRows, 1);
         local = BenchFleet.start(
                 new Limits(chunks, chunks, 4, chunks, MANAGERS, chunks * MANAGERS, chunks, chunks * MANAGERS));
         final BenchFleet fleet = new BenchFleet(local);
@@ -137,7 +137,7 @@ final class PlanningCost implements AutoCloseable {
 
     private HashCost hash() {
         long startNs = threads.getCurrentThreadCpuTime();
-        floorRows[2] = local.engine().stateHash();
+        baselineRows[2] = local.engine().stateHash();
         final long wholeNs = threads.getCurrentThreadCpuTime() - startNs;
         final SlicedStateHash sliced = local.engine().slicedStateHash(SlicedStateHash.SLICE_BYTES);
         long longestNs = 0;
@@ -200,7 +200,7 @@ final class PlanningCost implements AutoCloseable {
                 Math.max(longestNs, indexNs),
                 moveNs,
                 tickWithoutPlan(),
-                floor(),
+                baseline(),
                 garbageBytes);
     }
 
@@ -217,7 +217,7 @@ final class PlanningCost implements AutoCloseable {
                     .takesMoves(BooleanType.TRUE)
                     .quotasCount(0);
             heartbeat.unusableCount(0);
-            local.submit(heartbeat.encodedLength(), deaf);
+            local.submit(heartbeat.encodedLength(), discard);
         }
         return threads.getCurrentThreadCpuTime() - startNs;
     }
@@ -227,12 +227,12 @@ final class PlanningCost implements AutoCloseable {
         final Sender manager = managers.getFirst();
         final long startNs = threads.getCurrentThreadCpuTime();
         for (int i = 0; i < count; i++) {
-            final ReserveForRepositionReplyDecoder.ItemsDecoder item = ask(manager);
+            final ReserveForRepositionReplyDecoder.ItemsDecoder item = requestMove(manager);
             // In a small cluster, the few empty chunks may all be in the racks of siblings.
             local.require(item.reason() == Reason.SIBLINGS_IN_THE_WAY ? ResultCode.OK : item.result());
             final long number = item.reposition();
             local.begin(end, manager).endedCount(1).next().first(number).last(number);
-            local.submit(end.encodedLength(), deaf);
+            local.submit(end.encodedLength(), discard);
         }
         return (threads.getCurrentThreadCpuTime() - startNs) / count;
     }
@@ -241,7 +241,7 @@ final class PlanningCost implements AutoCloseable {
     private void takeAllSlots() {
         for (int i = 0; i < MANAGERS; i++) {
             int asked = 0;
-            while (ask(managers.get(i)).result() != ResultCode.NO_SLOT) {
+            while (requestMove(managers.get(i)).result() != ResultCode.NO_SLOT) {
                 if (++asked > filled) {
                     throw new BenchException("moves never have to wait for a slot");
                 }
@@ -252,11 +252,11 @@ final class PlanningCost implements AutoCloseable {
     private void endAll() {
         for (int i = 0; i < MANAGERS; i++) {
             local.begin(end, managers.get(i)).endedCount(1).next().first(0).last(Long.MAX_VALUE);
-            local.submit(end.encodedLength(), deaf);
+            local.submit(end.encodedLength(), discard);
         }
     }
 
-    private ReserveForRepositionReplyDecoder.ItemsDecoder ask(final Sender manager) {
+    private ReserveForRepositionReplyDecoder.ItemsDecoder requestMove(final Sender manager) {
         nextSource = (nextSource + 1) % filled;
         final ReserveForRepositionWriter request = local.reposition(manager, 1, RepositionKind.MIGRATE);
         request.takeSlots();
@@ -270,13 +270,13 @@ final class PlanningCost implements AutoCloseable {
     }
 
     /** Returns the baseline: the CPU nanoseconds to read one cache line per space row sequentially. */
-    private long floor() {
+    private long baseline() {
         final long startNs = threads.getCurrentThreadCpuTime();
         long sum = 0;
-        for (int i = 0; i < floorRows.length; i += ROW_LONGS) {
-            sum += floorRows[i];
+        for (int i = 0; i < baselineRows.length; i += ROW_LONGS) {
+            sum += baselineRows[i];
         }
-        floorRows[1] = sum;
+        baselineRows[1] = sum;
         return threads.getCurrentThreadCpuTime() - startNs;
     }
 

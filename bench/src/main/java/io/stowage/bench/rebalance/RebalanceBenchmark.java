@@ -27,10 +27,10 @@ public final class RebalanceBenchmark {
         final List<Balance> balance = new BalanceRuns(isQuick, seed).run(progress);
         progress.println("checking time estimates");
         final List<Ranges> ranges = List.of(
-                RangeRuns.run(true, false, isQuick, seed),
-                RangeRuns.run(true, true, isQuick, seed),
-                RangeRuns.run(false, false, isQuick, seed),
-                RangeRuns.run(false, true, isQuick, seed));
+                EstimateRuns.run(true, false, isQuick, seed),
+                EstimateRuns.run(true, true, isQuick, seed),
+                EstimateRuns.run(false, false, isQuick, seed),
+                EstimateRuns.run(false, true, isQuick, seed));
         return new RebalanceReport(Targets.OURS, balance, ranges, cost, hash);
     }
 }

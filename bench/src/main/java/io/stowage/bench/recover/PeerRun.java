@@ -23,7 +23,7 @@ final class PeerRun {
     private final boolean isSplit;
     private final int[] reading;
     private final int[] writing;
-    private final int[] told;
+    private final int[] assigned;
     private final List<ArrayDeque<Copy>> waitingToRead = new ArrayList<>();
     private final List<ArrayDeque<Copy>> waitingToWrite = new ArrayList<>();
     private List<Loss.Extent> queue;
@@ -40,7 +40,7 @@ final class PeerRun {
         copies = new Copies(seed);
         reading = new int[scenario.chunks()];
         writing = new int[scenario.chunks()];
-        told = new int[scenario.chunks()];
+        assigned = new int[scenario.chunks()];
         for (int chunk = 0; chunk < scenario.chunks(); chunk++) {
             waitingToRead.add(new ArrayDeque<>());
             waitingToWrite.add(new ArrayDeque<>());
@@ -61,7 +61,7 @@ final class PeerRun {
         if (rule == PeerRule.CEPH) {
             queue.forEach(extent -> read(new Copy(extent, extent.survivors()[0], destination(extent))));
         } else {
-            handOut();
+            assignCopies();
         }
         while (left > 0 && copies.next()) {
             // Each call runs one event.
@@ -70,21 +70,21 @@ final class PeerRun {
         return new Outcome(time, atRiskTime / Copies.COPY_SECONDS, mostSlots);
     }
 
-    private void handOut() {
+    private void assignCopies() {
         final List<Loss.Extent> rest = new ArrayList<>();
         for (final Loss.Extent extent : queue) {
             final int source = rule == PeerRule.HDFS ? anySource(extent) : leastBusySource(extent);
             if (source < 0) {
                 rest.add(extent);
             } else {
-                told[source]++;
+                assigned[source]++;
                 final Copy copy = new Copy(extent, source, destination(extent));
                 copies.after(PERIOD_SECONDS * copies.random().nextDouble(), () -> read(copy));
             }
         }
         queue = rest;
         if (!queue.isEmpty()) {
-            copies.after(PERIOD_SECONDS, this::handOut);
+            copies.after(PERIOD_SECONDS, this::assignCopies);
         }
     }
 
@@ -93,7 +93,7 @@ final class PeerRun {
         final int first = copies.random().nextInt(survivors.length);
         for (int i = 0; i < survivors.length; i++) {
             final int source = survivors[(first + i) % survivors.length];
-            if (told[source] < slots()) {
+            if (assigned[source] < slots()) {
                 return source;
             }
         }
@@ -103,7 +103,7 @@ final class PeerRun {
     private int leastBusySource(final Loss.Extent extent) {
         int best = -1;
         for (final int source : extent.survivors()) {
-            if (told[source] < 2 * slots() && (best < 0 || told[source] < told[best])) {
+            if (assigned[source] < 2 * slots() && (best < 0 || assigned[source] < assigned[best])) {
                 best = source;
             }
         }
@@ -159,16 +159,16 @@ final class PeerRun {
     private void end(final Copy copy) {
         reading[copy.source]--;
         writing[copy.destination]--;
-        told[copy.source]--;
+        assigned[copy.source]--;
         left--;
         if (copy.extent.redundancyLeft(scenario) == 0 && --atRisk == 0) {
             atRiskTime = copies.seconds();
         }
-        goOn(copy.destination);
-        goOn(copy.source);
+        startWaiting(copy.destination);
+        startWaiting(copy.source);
     }
 
-    private void goOn(final int chunk) {
+    private void startWaiting(final int chunk) {
         if (canWrite(chunk) && !waitingToWrite.get(chunk).isEmpty()) {
             write(waitingToWrite.get(chunk).remove());
         }

@@ -28,7 +28,7 @@ public final class RecoverBenchmark {
         final List<Result> results = new ArrayList<>();
         for (final Scenario each : Scenario.ALL) {
             progress.println(each.name() + ": " + each.description());
-            results.add(run(isQuick ? each.inSmall() : each, isQuick, seeds, extentManagers));
+            results.add(run(isQuick ? each.scaledDown() : each, isQuick, seeds, extentManagers));
         }
         return new RecoverReport(extentManagers, results);
     }
@@ -36,7 +36,7 @@ public final class RecoverBenchmark {
     /** Runs only the lost-rack scenario, without the variant for 1,024 extent managers. */
     public static Result lostRack(final boolean isQuick, final int seeds, final int extentManagers) {
         final Scenario first = Scenario.ALL.getFirst();
-        return run(isQuick ? first.inSmall() : first, true, seeds, extentManagers);
+        return run(isQuick ? first.scaledDown() : first, true, seeds, extentManagers);
     }
 
     private static Result run(

@@ -1,6 +1,6 @@
 package io.stowage.bench.recover;
 
-import io.stowage.bench.placement.chart.Look;
+import io.stowage.bench.placement.chart.ChartStyle;
 import java.nio.file.Path;
 import java.util.List;
 import org.knowm.xchart.CategoryChart;
@@ -18,13 +18,13 @@ public final class RecoverChart {
         final List<RecoverReport.Result> results =
                 report.results().stream().filter(each -> each.time().size() > 1).toList();
         final CategoryChart chart = new CategoryChartBuilder()
-                .width(Look.WIDTH)
+                .width(ChartStyle.WIDTH)
                 .height(HEIGHT)
                 .title("How much longer than necessary it takes until all data is redundant again")
                 .xAxisTitle("scenario")
                 .yAxisTitle("time over the shortest possible one, percent")
                 .build();
-        Look.apply(chart.getStyler());
+        ChartStyle.apply(chart.getStyler());
         chart.getStyler().setLegendVisible(true);
         for (final String name : results.getFirst().time().keySet()) {
             chart.addSeries(
@@ -33,8 +33,8 @@ public final class RecoverChart {
                             results.stream()
                                     .map(each -> (each.time().getOrDefault(name, 1.0) - 1) * PERCENT)
                                     .toList())
-                    .setFillColor(Look.color(name));
+                    .setFillColor(ChartStyle.color(name));
         }
-        Look.write(chart, directory, "recover-time.svg");
+        ChartStyle.write(chart, directory, "recover-time.svg");
     }
 }

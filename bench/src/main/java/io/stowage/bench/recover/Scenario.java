@@ -91,7 +91,7 @@ record Scenario(
     }
 
     /** Returns a scaled-down copy for smoke tests. */
-    Scenario inSmall() {
+    Scenario scaledDown() {
         return new Scenario(
                 name,
                 description,

@@ -32,7 +32,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
     private final Copies copies;
     private final LocalEngine local;
     private final List<Manager> managers = new ArrayList<>();
-    private final ArrayDeque<Manager> spokenTo = new ArrayDeque<>();
+    private final ArrayDeque<Manager> scheduled = new ArrayDeque<>();
     private final int[] held;
     private int mostSlots;
     private int left;
@@ -88,7 +88,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
         }
         left = loss.extents().size();
         atRisk = loss.atRisk();
-        managers.forEach(Manager::isSpokenTo);
+        managers.forEach(Manager::schedule);
         copies.after(1, this::everySecond);
         settle();
         while (left > 0 && copies.next()) {
@@ -98,28 +98,28 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
     }
 
     private void everySecond() {
-        managers.forEach(Manager::isSpokenTo);
+        managers.forEach(Manager::schedule);
         copies.after(1, this::everySecond);
     }
 
     /** Polls the extent managers until none has work left. */
     private void settle() {
-        while (!spokenTo.isEmpty()) {
-            spokenTo.remove().listen();
+        while (!scheduled.isEmpty()) {
+            scheduled.remove().poll();
         }
     }
 
     @Override
     public void onReply(final long sessionId, final DirectBuffer source, final int offset, final int length) {
         if (sessionId > 0) {
-            managers.get((int) sessionId - 1).hear(source, offset, length);
+            managers.get((int) sessionId - 1).receive(source, offset, length);
         }
     }
 
     @Override
     public void onEvent(final Role role, final int id, final DirectBuffer source, final int offset, final int length) {
         if (role == Role.EXTENT_MANAGER && id > 0) {
-            managers.get(id - 1).hear(source, offset, length);
+            managers.get(id - 1).receive(source, offset, length);
         }
     }
 
@@ -132,8 +132,8 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
     private final class Manager implements ExtentListener, FrameSink {
         private final int id;
         private final ExtentProtocol protocol;
-        private final ArrayDeque<byte[]> heard = new ArrayDeque<>();
-        private boolean isSpokenTo;
+        private final ArrayDeque<byte[]> inbox = new ArrayDeque<>();
+        private boolean isScheduled;
 
         Manager(final int id) {
             this.id = id;
@@ -144,7 +144,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
 
         void connect() {
             protocol.onConnected(this);
-            isSpokenTo();
+            schedule();
         }
 
         void add(final Loss.Extent extent) {
@@ -160,29 +160,29 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
                     .add(scenario.data() == 0 ? segment : segment.erasureCode(scenario.data(), scenario.parity()));
         }
 
-        void hear(final DirectBuffer source, final int offset, final int length) {
+        void receive(final DirectBuffer source, final int offset, final int length) {
             final byte[] frame = new byte[length];
             source.getBytes(offset, frame);
-            heard.add(frame);
-            isSpokenTo();
+            inbox.add(frame);
+            schedule();
         }
 
-        void isSpokenTo() {
-            if (!isSpokenTo) {
-                isSpokenTo = true;
-                spokenTo.add(this);
+        void schedule() {
+            if (!isScheduled) {
+                isScheduled = true;
+                scheduled.add(this);
             }
         }
 
-        void listen() {
-            isSpokenTo = false;
+        void poll() {
+            isScheduled = false;
             final long nowNs = (long) (copies.seconds() * 1e9);
-            while (!heard.isEmpty()) {
-                final byte[] frame = heard.remove();
+            while (!inbox.isEmpty()) {
+                final byte[] frame = inbox.remove();
                 protocol.onFrame(new UnsafeBuffer(frame), 0, frame.length, nowNs);
             }
             if (protocol.poll(nowNs) > 0) {
-                isSpokenTo();
+                schedule();
             }
         }
 
@@ -193,7 +193,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
                 hold(reposition, -1);
                 end((Loss.Extent) Objects.requireNonNull(reposition.attachment()));
                 protocol.endReposition(reposition, true);
-                isSpokenTo();
+                schedule();
             });
         }
 

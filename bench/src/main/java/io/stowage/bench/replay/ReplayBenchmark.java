@@ -6,7 +6,7 @@ import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
 import io.stowage.engine.Engine;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.journal.JournalEntryHandler;
 import io.stowage.server.journal.JournalReader;
 import io.stowage.server.replay.JournalReplay;
@@ -90,7 +90,7 @@ public final class ReplayBenchmark {
     }
 
     private static long replay(final Path directory, final FleetShape shape, final WrittenJournal written) {
-        try (Engine engine = new Engine(shape.limits(), RulesLevel.NEWEST)) {
+        try (Engine engine = new Engine(shape.limits(), FeatureLevel.NEWEST)) {
             final long start = THREADS.getCurrentThreadCpuTime();
             final JournalReplay.Result result = JournalReplay.run(directory, engine);
             final long elapsed = THREADS.getCurrentThreadCpuTime() - start;

@@ -49,11 +49,11 @@ record WrittenJournal(long commands, long stateHash) {
             for (int i = 0; i < mix.reservations; i++) {
                 final Sender em = fleet.as(BenchFleet.MEASURED_EM);
                 if (grants.extents() == 0) {
-                    local.require(local.submit(Grants.ask(local.allocation(em, 1), 1, EXTENT_BYTES)));
+                    local.require(local.submit(Grants.encodeReserve(local.allocation(em, 1), 1, EXTENT_BYTES)));
                     grants.add(local.allocated());
                 } else {
                     local.require(
-                            local.submit(grants.giveBack(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), 1)));
+                            local.submit(grants.encodeFree(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), 1)));
                 }
             }
             sent += mix.keepalives + mix.reservations;

@@ -33,7 +33,7 @@ class HeadlineTest {
     }
 
     @Test
-    void shouldSetPrefetchingBesideThePeersAtOneExtentARequest() {
+    void shouldComparePrefetchingWithSingleExtentRequestsOfPeers() {
         final DurableReport report = new DurableReport(
                 List.of(
                         figures("stowage", 1, 20, 20.0),

@@ -24,7 +24,7 @@ class DurableBenchmarkTest {
     private Path directory = Path.of("");
 
     @Test
-    void shouldSetOursBesideThePeerAndTheDisk(@TempDir final Path charts) {
+    void shouldCompareStowageWithPeersAndDisk(@TempDir final Path charts) {
         final DurableReport report = run(ONE, MANY);
 
         assertThat(report.notes()).isEmpty();
@@ -72,24 +72,24 @@ class DurableBenchmarkTest {
     }
 
     @Test
-    void shouldFailWhereOursRefuses() {
+    void shouldFailIfStowageRefuses() {
         try (DurableServer server = new DurableServer(directory, new FleetShape(20), 1, IdleStrategyKind.BACKOFF);
-                Allocator ours = new OwnAllocator(server, 1)) {
-            assertThatThrownBy(() -> ours.take(new Demand(1, 1_000_000), 0))
+                Allocator ours = new RoundTripAllocator(server, 1)) {
+            assertThatThrownBy(() -> ours.measure(new Demand(1, 1_000_000), 0))
                     .isInstanceOf(BenchException.class)
                     .hasMessageContaining("of 1000000 extents 0 were granted");
         }
     }
 
     @Test
-    void shouldRefuseAnswersThatTheLogCannotHaveHeld() {
+    void shouldRejectTurnsWithTooFewRecordsOrSyncs() {
         assertThat(new Turn(1_024, 1, 16, 2).isDurable(MANY)).isTrue();
         assertThat(new Turn(1_024, 1, 15, 2).isDurable(MANY)).isFalse();
         assertThat(new Turn(0, 1, 0, 0).isDurable(MANY)).isFalse();
 
-        final Entrant hasty = new Entrant("hasty", true, new Allocator() {
+        final MeasuredSystem hasty = new MeasuredSystem("hasty", true, new Allocator() {
             @Override
-            public Turn take(final Demand demand, final long sliceNs) {
+            public Turn measure(final Demand demand, final long sliceNs) {
                 return new Turn(1_024, 1, 16, 1);
             }
 

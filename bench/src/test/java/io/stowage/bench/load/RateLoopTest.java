@@ -32,7 +32,7 @@ class RateLoopTest {
     }
 
     @Test
-    void shouldGoOnWhereTheLinkPushesBack() {
+    void shouldContinueAfterBackPressure() {
         final StallingLink link = new StallingLink(0);
         link.pushBackEvery(20);
 

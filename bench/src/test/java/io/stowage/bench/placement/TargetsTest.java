@@ -8,7 +8,7 @@ import io.stowage.bench.placement.figure.Feasibility;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;
 import io.stowage.bench.placement.figure.UnequalSites;
-import io.stowage.bench.placement.own.Ask;
+import io.stowage.bench.placement.own.RequestShape;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -75,20 +75,20 @@ class TargetsTest {
     }
 
     @Test
-    void shouldFailTheRunWhereOursStrandsRoomOrKeepsTooMuch() {
+    void shouldFailOnStrandedSpaceOrExcessHeadroom() {
         assertThat(report(160, 1.002, 0, SOUND, sites(0.98, 0.9)).isBroken()).isTrue();
         assertThat(report(160, 1.002, 0, SOUND, sites(1, 0.7)).isBroken()).isTrue();
     }
 
     @Test
-    void shouldTellPeopleWhatUnequalSitesHold() {
+    void shouldPrintUnequalSiteResults() {
         assertThat(report(160, 1.002, 0, SOUND).text())
                 .containsPattern("stowage +10 +1\\.000 +1\\.000 +0 +enough +0\\.900 +75\\.0 % +96\\.0 % ")
                 .containsPattern("rule: any +10 +0\\.950 +0\\.800 +30\\.0 % +a little +0\\.900 +25\\.0 % +90\\.0 % ");
     }
 
     @Test
-    void shouldTellPeopleHowManyTimesFasterOursIs() {
+    void shouldPrintSpeedRatios() {
         final String text = report(160, 1.002, 0, SOUND).text();
 
         assertThat(text).containsPattern("peer-blind +10,000 +0 .* 25\\.0 ");
@@ -112,15 +112,15 @@ class TargetsTest {
             final Feasibility feasibility,
             final List<UnequalSites> sites) {
         final List<Timing> timings = List.of(
-                timing(Ask.BATCHED, true, 100, 0, 300, 0),
-                timing(Ask.BATCHED, true, 10_000, 0, ns, 0),
-                timing(Ask.BATCHED, true, 10_000, 90, ns * 1.5, 0),
-                timing(Ask.SINGLE, true, 10_000, 0, ns * 1.8, 0),
-                timing(Ask.CODED, true, 10_000, 0, 1_500, 0),
+                timing(RequestShape.BATCHED, true, 100, 0, 300, 0),
+                timing(RequestShape.BATCHED, true, 10_000, 0, ns, 0),
+                timing(RequestShape.BATCHED, true, 10_000, 90, ns * 1.5, 0),
+                timing(RequestShape.SINGLE, true, 10_000, 0, ns * 1.8, 0),
+                timing(RequestShape.CODED, true, 10_000, 0, 1_500, 0),
                 timing("peer-blind", false, 10_000, 0, 4_000, 5_000),
                 timing("peer-aware", true, 10_000, 0, 12_000, 20_000));
         final List<Filling> fillings =
-                List.of(filling(Ask.BATCHED, maxOverMean, rackViolations), filling("peer-blind", 1.2, 77));
+                List.of(filling(RequestShape.BATCHED, maxOverMean, rackViolations), filling("peer-blind", 1.2, 77));
         return new PlacementReport(
                 timings,
                 fillings,
@@ -145,9 +145,9 @@ class TargetsTest {
     }
 
     /** Returns site results that include a poor one for another system's rule, which must not fail the run. */
-    private static List<UnequalSites> sites(final double worstPlaced, final double withRoom) {
+    private static List<UnequalSites> sites(final double worstPlaced, final double withHeadroom) {
         return List.of(
-                new UnequalSites(Ask.BATCHED, 10, 1, worstPlaced, 0, "enough", withRoom, 40, 30, 500, 20),
+                new UnequalSites(RequestShape.BATCHED, 10, 1, worstPlaced, 0, "enough", withHeadroom, 40, 30, 500, 20),
                 new UnequalSites("rule: any", 10, 0.95, 0.8, 3, "a little", 0.9, 40, 10, 500, 50));
     }
 

@@ -47,7 +47,7 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
      * older}
      */
     public Reason reason() {
-        return locations instanceof Locations told ? told.reason : Reason.NONE;
+        return locations instanceof Locations withReason ? withReason.reason : Reason.NONE;
     }
 
     /**

@@ -46,7 +46,7 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
      * Whether the server may have timed the session out: polling paused for a keepalive interval, and no reply has
      * arrived since.
      */
-    private boolean isDoubtful;
+    private boolean mayHaveExpired;
 
     /** Connects, and blocks until the session is open. */
     BlockingCalls(final SessionContext session, final long timeoutNs) {
@@ -54,7 +54,7 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
         clock = session.nanoClock();
         idle = session.idleStrategy();
         keepAliveIntervalNs = session.keepAliveIntervalNs();
-        client = OperatorClient.connect(session, timeoutNs, new Answers());
+        client = OperatorClient.connect(session, timeoutNs, new ReplyListener());
         sender = session.senderId();
         incarnation = session.incarnation();
         polledNs = clock.nanoTime();
@@ -75,7 +75,7 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
      */
     int poll() {
         final long nowNs = clock.nanoTime();
-        isDoubtful |= nowNs - polledNs >= keepAliveIntervalNs;
+        mayHaveExpired |= nowNs - polledNs >= keepAliveIntervalNs;
         polledNs = nowNs;
         return client.poll();
     }
@@ -87,10 +87,10 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
     FrameReader call(final LongSupplier send) {
         final long deadlineNs = clock.nanoTime() + timeoutNs;
         poll();
-        if (isDoubtful && !isAnswered(client::queryLicence, deadlineNs) && clock.nanoTime() - deadlineNs >= 0) {
+        if (mayHaveExpired && !sendAndAwait(client::queryLicence, deadlineNs) && clock.nanoTime() - deadlineNs >= 0) {
             throw new StowageException("nothing was sent: the server does not answer");
         }
-        if (!isAnswered(send, deadlineNs)) {
+        if (!sendAndAwait(send, deadlineNs)) {
             throw new StowageException(noAnswer() + ", so the outcome is unknown; check the state, then try again");
         }
         reader.wrap(reply, 0, replyLength);
@@ -107,7 +107,7 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
         return reply;
     }
 
-    private boolean isAnswered(final LongSupplier send, final long deadlineNs) {
+    private boolean sendAndAwait(final LongSupplier send, final long deadlineNs) {
         awaited = 0;
         replyLength = 0;
         isUnknown = false;
@@ -156,7 +156,7 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
                 : "no answer came within " + timeoutNs / 1_000_000 + " ms or before the session ended";
     }
 
-    private final class Answers implements OperatorListener {
+    private final class ReplyListener implements OperatorListener {
         @Override
         public boolean onReplyFrame(
                 final long correlationId,
@@ -167,7 +167,7 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
             if (correlationId == awaited) {
                 reply.putBytes(0, buffer, offset, length);
                 replyLength = length;
-                isDoubtful = false;
+                mayHaveExpired = false;
             }
             return true;
         }
@@ -187,13 +187,13 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
         public void onConnected(final StowageClient session) {
             leaderMember = session.leaderMember();
             disconnection = null;
-            isDoubtful = false;
+            mayHaveExpired = false;
         }
 
         @Override
-        public void onDisconnected(final StowageException failure, final boolean forGood) {
+        public void onDisconnected(final StowageException failure, final boolean isPermanent) {
             disconnection = failure;
-            isFinal = forGood;
+            isFinal = isPermanent;
         }
     }
 }

@@ -114,23 +114,23 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     /**
      * Registers a chunk under its previous id, after the server's state was started afresh.
      *
-     * @param had the id by which extent managers know the chunk, or 0 for a new chunk.
+     * @param previousId the id by which extent managers know the chunk, or 0 for a new chunk.
      * @param ip the data IP address of its node.
      * @param port the chunk's port.
      * @param pool the pool name, or empty for the default pool.
      * @param rawCapacityBytes the raw capacity that counts against the licence, or 0 if not known yet.
      * @param capabilities the capability bit mask.
-     * @return the outcome and the chunk id, which differs from {@code had} if that id cannot be assigned.
+     * @return the outcome and the chunk id, which differs from {@code previousId} if that id cannot be assigned.
      */
     public Created registerChunk(
-            final int had,
+            final int previousId,
             final String ip,
             final int port,
             final String pool,
             final long rawCapacityBytes,
             final long capabilities) {
         final FrameReader reply =
-                calls.call(() -> client.registerChunk(had, ip, capabilities, rawCapacityBytes, port, pool));
+                calls.call(() -> client.registerChunk(previousId, ip, capabilities, rawCapacityBytes, port, pool));
         if (reply.templateId() != RegisterChunkReplyDecoder.TEMPLATE_ID) {
             return new Created(outcome(calls.reply()), 0);
         }

@@ -98,7 +98,7 @@ public sealed class BlockingQueries permits BlockingOperator {
     /** {@return all nodes, ordered by id} */
     public List<NodeRow> nodes() {
         return listing(ReplyRows::node, after -> {
-            final var reply = ask(begin(new NodesQueryEncoder()).after(after), new NodesReplyDecoder());
+            final var reply = request(begin(new NodesQueryEncoder()).after(after), new NodesReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }
@@ -134,7 +134,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      */
     public <T> List<T> readChunks(final Function<ChunksReplyDecoder.RowsDecoder, @Nullable T> reader) {
         return listing(reader, after -> {
-            final var reply = ask(begin(new ChunksQueryEncoder()).after(after), new ChunksReplyDecoder());
+            final var reply = request(begin(new ChunksQueryEncoder()).after(after), new ChunksReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }
@@ -156,7 +156,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      */
     public List<SpaceRow> space(final int chunk) {
         return listing(ReplyRows::space, after -> {
-            final var reply = ask(begin(new SpaceQueryEncoder()).chunk(chunk).after(after), new SpaceReplyDecoder());
+            final var reply = request(begin(new SpaceQueryEncoder()).chunk(chunk).after(after), new SpaceReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }
@@ -184,7 +184,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @return their ids.
      */
     public List<Integer> emsThatOweReports() {
-        final long owed = askStatus().reportsOwed();
+        final long owed = queryStatus().reportsOwed();
         return owed == 0 || owed == StatusReplyDecoder.reportsOwedNullValue()
                 ? List.of()
                 : ems(row -> row.owesReport() == BooleanType.TRUE ? (int) row.em() : null);
@@ -192,7 +192,7 @@ public sealed class BlockingQueries permits BlockingOperator {
 
     <T> List<T> ems(final Function<EmsReplyDecoder.RowsDecoder, @Nullable T> reader) {
         return listing(reader, after -> {
-            final var reply = ask(begin(new EmsQueryEncoder()).after(after), new EmsReplyDecoder());
+            final var reply = request(begin(new EmsQueryEncoder()).after(after), new EmsReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }
@@ -221,14 +221,14 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     private Page<PoolsReplyDecoder.RowsDecoder> poolsPage(final int after) {
-        final var reply = ask(begin(new PoolsQueryEncoder()).after(after), new PoolsReplyDecoder());
+        final var reply = request(begin(new PoolsQueryEncoder()).after(after), new PoolsReplyDecoder());
         return new Page<>(reply.next(), reply.rows());
     }
 
     /** {@return all zones, racks and bricks, ordered by id} */
     public List<DomainRow> topology() {
         return listing(ReplyRows::domain, after -> {
-            final var reply = ask(begin(new TopologyQueryEncoder()).after(after), new TopologyReplyDecoder());
+            final var reply = request(begin(new TopologyQueryEncoder()).after(after), new TopologyReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }
@@ -236,7 +236,7 @@ public sealed class BlockingQueries permits BlockingOperator {
     /** {@return all cluster-wide settings, with their current values} */
     public List<ConfigRow> config() {
         return read(
-                ask(begin(new ConfigQueryEncoder()), new ConfigReplyDecoder()).rows(), ReplyRows::config);
+                request(begin(new ConfigQueryEncoder()), new ConfigReplyDecoder()).rows(), ReplyRows::config);
     }
 
     /**
@@ -246,13 +246,13 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @return one row for each space version.
      */
     public List<ReservationRow> reservations(final int em) {
-        final var reply = ask(begin(new ReservationsQueryEncoder()).em(em), new ReservationsReplyDecoder());
+        final var reply = request(begin(new ReservationsQueryEncoder()).em(em), new ReservationsReplyDecoder());
         return read(reply.rows(), ReplyRows::reservation);
     }
 
     /** {@return the hash of the server's whole replicated state, with its log position} */
     public StateHash stateHash() {
-        final StateHashReplyDecoder decoder = ask(begin(new StateHashQueryEncoder()), new StateHashReplyDecoder());
+        final StateHashReplyDecoder decoder = request(begin(new StateHashQueryEncoder()), new StateHashReplyDecoder());
         final long position = decoder.header().position();
         return new StateHash(decoder.hash(), position);
     }
@@ -261,7 +261,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      * {@return the cluster's active feature level, the newest supported level, and the members that block an upgrade}
      */
     public RulesStatus rules() {
-        final StatusReplyDecoder s = askStatus();
+        final StatusReplyDecoder s = queryStatus();
         final int level = s.level();
         if (level == StatusReplyDecoder.levelNullValue()) {
             return new RulesStatus(1, 1, List.of());
@@ -281,7 +281,7 @@ public sealed class BlockingQueries permits BlockingOperator {
 
     /** {@return the cluster's health and totals} */
     public ClusterStatus status() {
-        final StatusReplyDecoder s = askStatus();
+        final StatusReplyDecoder s = queryStatus();
         return new ClusterStatus(
                 new UUID(s.clusterHigh(), s.clusterLow()),
                 s.header().position(),
@@ -326,7 +326,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      *     is too old to report this.
      */
     public List<UsableRoomRow> usableRoom() {
-        return headroomRows((row, configured) -> ReplyRows.usableRoom(row)).stream()
+        return headroomRows((row, configured) -> ReplyRows.usableSpace(row)).stream()
                 .filter(row -> row.extentsOfTwo() != HeadroomReplyDecoder.RowsDecoder.extentsOfTwoNullValue())
                 .toList();
     }
@@ -359,7 +359,7 @@ public sealed class BlockingQueries permits BlockingOperator {
     private <T> List<T> headroomRows(final BiFunction<HeadroomReplyDecoder.RowsDecoder, FailureDomain, T> reader) {
         final HeadroomReplyDecoder reply = new HeadroomReplyDecoder();
         return listing(row -> reader.apply(row, reply.configured()), after -> {
-            ask(begin(new HeadroomQueryEncoder()).after(after).ignoreLicence(ignoresLicence), reply);
+            request(begin(new HeadroomQueryEncoder()).after(after).ignoreLicence(ignoresLicence), reply);
             return new Page<>(reply.next(), reply.rows());
         });
     }
@@ -385,7 +385,7 @@ public sealed class BlockingQueries permits BlockingOperator {
 
     /** {@return the licence limits and the current usage} */
     public Licence licence() {
-        final LicenceReplyDecoder l = ask(begin(new LicenceQueryEncoder()), new LicenceReplyDecoder());
+        final LicenceReplyDecoder l = request(begin(new LicenceQueryEncoder()), new LicenceReplyDecoder());
         return new Licence(
                 l.maxNodes(), l.nodes(), l.maxChunks(), l.chunks(), l.maxRawBytes(), l.usedRawBytes(), l.expiry());
     }
@@ -396,7 +396,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @return the current member list, or the configured members if no list has been set.
      */
     public MemberList memberList() {
-        final var reply = ask(begin(new MemberListQueryEncoder()), new MemberListReplyDecoder());
+        final var reply = request(begin(new MemberListQueryEncoder()), new MemberListReplyDecoder());
         return new MemberList(
                 reply.generation(), read(reply.rows(), row -> new MemberRow(row.member(), row.host(), row.endpoint())));
     }
@@ -408,7 +408,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @return the data to move, and whether it fits elsewhere.
      */
     public RemovalPlan removalPlan(final int chunk) {
-        final RemovalReplyDecoder r = ask(begin(new RemovalQueryEncoder()).chunk(chunk), new RemovalReplyDecoder());
+        final RemovalReplyDecoder r = request(begin(new RemovalQueryEncoder()).chunk(chunk), new RemovalReplyDecoder());
         return new RemovalPlan(
                 r.bytes(), r.segments(), r.pendingBytes(), r.freeElsewhere(), r.feasible() == BooleanType.TRUE);
     }
@@ -421,7 +421,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      */
     public List<HolderRow> holders(final int chunk) {
         return listing(BlockingQueries::holder, after -> {
-            final var reply = ask(begin(new EmsQueryEncoder()).after(after).ofChunk(chunk), new EmsReplyDecoder());
+            final var reply = request(begin(new EmsQueryEncoder()).after(after).ofChunk(chunk), new EmsReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }
@@ -492,7 +492,7 @@ public sealed class BlockingQueries permits BlockingOperator {
 
     /** {@return the current cluster-wide state of segment copies, network health and capabilities} */
     public SteeringStatus steering() {
-        final StatusReplyDecoder s = askStatus();
+        final StatusReplyDecoder s = queryStatus();
         return s.repositions() == StatusReplyDecoder.repositionsNullValue()
                 ? SteeringStatus.NONE
                 : new SteeringStatus(
@@ -538,7 +538,7 @@ public sealed class BlockingQueries permits BlockingOperator {
      */
     public List<PeerRow> peers(final int chunk) {
         return read(
-                ask(begin(new FindPeersEncoder()).chunk(chunk), new FindPeersReplyDecoder())
+                request(begin(new FindPeersEncoder()).chunk(chunk), new FindPeersReplyDecoder())
                         .peers(),
                 ReplyRows::peer);
     }
@@ -564,7 +564,7 @@ public sealed class BlockingQueries permits BlockingOperator {
         final DirectBuffer reply = send(begin(new TroublesQueryEncoder()));
         return outcome(reply).reason() == Reason.UNKNOWN_TEMPLATE
                 ? List.of()
-                : read(decode(reply, new TroublesReplyDecoder()).rows(), ReplyRows::trouble);
+                : read(decode(reply, new TroublesReplyDecoder()).rows(), ReplyRows::fault);
     }
 
     /**
@@ -583,14 +583,14 @@ public sealed class BlockingQueries permits BlockingOperator {
     /**
      * Returns the disk and network link measurements that chunks report, and their health scores.
      *
-     * @param onlyAiling true to list only degraded or failing chunks.
+     * @param onlyDegraded true to list only degraded or failing chunks.
      * @return one entry for each chunk that reports any; empty if the server is too old for this query.
      */
-    public List<DiskRow> disks(final boolean onlyAiling) {
+    public List<DiskRow> disks(final boolean onlyDegraded) {
         return listing(DiskRow::of, after -> {
             final DirectBuffer frame = send(begin(new DisksQueryEncoder())
                     .after(after)
-                    .onlyAiling(onlyAiling ? BooleanType.TRUE : BooleanType.FALSE));
+                    .onlyAiling(onlyDegraded ? BooleanType.TRUE : BooleanType.FALSE));
             if (outcome(frame).reason() == Reason.UNKNOWN_TEMPLATE) {
                 return new Page<DisksReplyDecoder.RowsDecoder>(0, List.of());
             }
@@ -628,15 +628,15 @@ public sealed class BlockingQueries permits BlockingOperator {
         return rows;
     }
 
-    private StatusReplyDecoder askStatus() {
-        return ask(begin(new StatusQueryEncoder()), new StatusReplyDecoder());
+    private StatusReplyDecoder queryStatus() {
+        return request(begin(new StatusQueryEncoder()), new StatusReplyDecoder());
     }
 
     <E extends MessageEncoderFlyweight> E begin(final E query) {
         return Blank.message(query, frame, queryHeader);
     }
 
-    <D extends MessageDecoderFlyweight> D ask(final MessageEncoderFlyweight query, final D decoder) {
+    <D extends MessageDecoderFlyweight> D request(final MessageEncoderFlyweight query, final D decoder) {
         return decode(send(query), decoder);
     }
 
@@ -664,9 +664,9 @@ public sealed class BlockingQueries permits BlockingOperator {
         return outcome(new ReplyHeaderDecoder().wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH), 0, 0);
     }
 
-    static Outcome outcome(final ReplyHeaderDecoder of, final long expected, final long found) {
-        final ResultCode result = of.result();
-        final Reason reason = of.reason();
-        return new Outcome(result, reason, expected, found, of.position());
+    static Outcome outcome(final ReplyHeaderDecoder replyHeader, final long expected, final long found) {
+        final ResultCode result = replyHeader.result();
+        final Reason reason = replyHeader.reason();
+        return new Outcome(result, reason, expected, found, replyHeader.position());
     }
 }

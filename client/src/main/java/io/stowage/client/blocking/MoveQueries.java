@@ -35,7 +35,7 @@ public final class MoveQueries {
     public BalanceStatus balance() {
         final RebalanceReplyDecoder reply = new RebalanceReplyDecoder();
         return BalanceStatus.of(reply, listing(BalanceRow::of, after -> {
-            queries.ask(queries.begin(new RebalanceQueryEncoder()).after(after), reply);
+            queries.request(queries.begin(new RebalanceQueryEncoder()).after(after), reply);
             return new Page<>(reply.next(), reply.rows());
         }));
     }
@@ -49,7 +49,7 @@ public final class MoveQueries {
      */
     public List<TargetRow> targets(final int pool, final Tier tier) {
         return listing(TargetRow::of, after -> {
-            final var reply = queries.ask(
+            final var reply = queries.request(
                     queries.begin(new TargetsQueryEncoder())
                             .after(after)
                             .pool(pool)
@@ -98,7 +98,7 @@ public final class MoveQueries {
                     queries.begin(new DrainQueryEncoder()).after(after);
             final DrainQueryEncoder.ChunksEncoder set = query.chunksCount(chunks.size());
             chunks.forEach(chunk -> set.next().chunk(chunk));
-            final var reply = queries.ask(query, new DrainReplyDecoder());
+            final var reply = queries.request(query, new DrainReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }

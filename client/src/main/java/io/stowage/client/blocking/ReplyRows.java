@@ -127,7 +127,7 @@ final class ReplyRows {
                 row.name());
     }
 
-    static UsableRoomRow usableRoom(final HeadroomReplyDecoder.RowsDecoder row) {
+    static UsableRoomRow usableSpace(final HeadroomReplyDecoder.RowsDecoder row) {
         return new UsableRoomRow(
                 row.extentsOfTwo(),
                 row.extentsOfThree(),
@@ -168,7 +168,7 @@ final class ReplyRows {
                 row.complains() == BooleanType.TRUE);
     }
 
-    static TroubleRow trouble(final TroublesReplyDecoder.RowsDecoder row) {
+    static TroubleRow fault(final TroublesReplyDecoder.RowsDecoder row) {
         return new TroubleRow(
                 row.kind(),
                 (int) row.subject(),

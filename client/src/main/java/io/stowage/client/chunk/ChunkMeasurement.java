@@ -107,11 +107,11 @@ public final class ChunkMeasurement {
     /**
      * Sets whether the chunk reports an error of its own.
      *
-     * @param isThere true to put the chunk into health state {@code WARNING}, in which it receives no new segments.
+     * @param hasWarning true to put the chunk into health state {@code WARNING}, in which it receives no new segments.
      * @return this measurement.
      */
-    public ChunkMeasurement warning(final boolean isThere) {
-        warning = isThere;
+    public ChunkMeasurement warning(final boolean hasWarning) {
+        warning = hasWarning;
         return this;
     }
 
@@ -138,11 +138,11 @@ public final class ChunkMeasurement {
      * score drops to 0 and its data is moved away, until its keepalives again report a {@link #disk latency} and no
      * errors.
      *
-     * @param areThere true if there were I/O errors.
+     * @param hasErrors true if there were I/O errors.
      * @return this measurement.
      */
-    public ChunkMeasurement ioErrors(final boolean areThere) {
-        disk.hasIoErrors = areThere;
+    public ChunkMeasurement ioErrors(final boolean hasErrors) {
+        disk.hasIoErrors = hasErrors;
         return this;
     }
 

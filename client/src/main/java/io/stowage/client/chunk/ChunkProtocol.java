@@ -40,8 +40,8 @@ public final class ChunkProtocol {
     private static final int RENUMBERING_TRIES = 60;
 
     private static final int PORT_MASK = 0xFF;
-    private static final int SPREAD_FACTOR = 1_021;
-    private static final int SPREAD_MASK = 0x7FFF;
+    private static final int OFFSET_FACTOR = 1_021;
+    private static final int OFFSET_MASK = 0x7FFF;
 
     private final ChunkSettings settings;
     private final ChunkRegistration registration;
@@ -66,10 +66,10 @@ public final class ChunkProtocol {
     private long awaitedCorrelationId;
     private long firstAwaitedCorrelationId;
     private long deadlineNs;
-    private boolean timed;
+    private boolean isScheduled;
     private long dueNs;
     private boolean wantsPeers;
-    private boolean isToRegister;
+    private boolean mustRegister;
     private boolean keepsId;
     private boolean isJustRegistered;
     private boolean insistsOnId;
@@ -81,7 +81,7 @@ public final class ChunkProtocol {
     private long nodeMapVersion;
     private @Nullable Refusal refusal;
     private @Nullable String goneText;
-    private boolean isGoneTold;
+    private boolean isDiskLossReported;
 
     /**
      * Creates a protocol that waits for its first session.
@@ -113,9 +113,9 @@ public final class ChunkProtocol {
     public void onConnected(final FrameSink newSink) {
         if (state != ChunkState.STOPPED) {
             sink = newSink;
-            timed = false;
+            isScheduled = false;
             awaitedCorrelationId = 0;
-            state = identity.sender() == 0 || isToRegister ? ChunkState.REGISTER_NODE : ChunkState.ALIVE;
+            state = identity.sender() == 0 || mustRegister ? ChunkState.REGISTER_NODE : ChunkState.ALIVE;
         }
     }
 
@@ -131,7 +131,7 @@ public final class ChunkProtocol {
             identity.incarnation(identity.incarnation() + (registration.port() & PORT_MASK));
         }
         keepsId = true;
-        isToRegister = true;
+        mustRegister = true;
     }
 
     /**
@@ -175,12 +175,12 @@ public final class ChunkProtocol {
         if (out == null) {
             return 0;
         }
-        if (!timed) {
-            timed = true;
+        if (!isScheduled) {
+            isScheduled = true;
             dueNs = nowNs;
         }
         if (goneText != null) {
-            return tellDiskGone(out, goneText, nowNs);
+            return reportDiskGone(out, goneText, nowNs);
         }
         return switch (state) {
             case DISCONNECTED, REOPEN, STOPPED -> 0;
@@ -273,7 +273,7 @@ public final class ChunkProtocol {
      * @param text a description for operators: which disk is gone, and what is in its place; truncated to 128 bytes.
      */
     public void diskGone(final String text) {
-        timed &= text.equals(goneText);
+        isScheduled &= text.equals(goneText);
         goneText = text;
         awaitedCorrelationId = 0;
     }
@@ -284,7 +284,7 @@ public final class ChunkProtocol {
      * @return false until a session has accepted it for sending.
      */
     public boolean isDiskGoneTold() {
-        return isGoneTold;
+        return isDiskLossReported;
     }
 
     /** {@return the state of the protocol} */
@@ -329,13 +329,13 @@ public final class ChunkProtocol {
         return send(out, length, correlationId, ChunkState.AWAIT_CHUNK, nowNs);
     }
 
-    private int tellDiskGone(final FrameSink out, final String text, final long nowNs) {
+    private int reportDiskGone(final FrameSink out, final String text, final long nowNs) {
         if (nowNs - dueNs < 0
                 || state == ChunkState.STOPPED
                 || out.offer(frames.buffer(), 0, frames.diskGone(identity, registration, text)) < 0) {
             return 0;
         }
-        isGoneTold = true;
+        isDiskLossReported = true;
         dueNs = nowNs + settings.keepAliveIntervalNs();
         return 1;
     }
@@ -421,7 +421,7 @@ public final class ChunkProtocol {
         final long enabled = reply.enabledCapabilities();
         identity.sender((int) reply.chunk());
         state = ChunkState.REOPEN;
-        isToRegister = false;
+        mustRegister = false;
         isJustRegistered = true;
         renumberingTries = 0;
         listener.onRegistered(identity.sender(), (int) reply.node());
@@ -468,7 +468,7 @@ public final class ChunkProtocol {
         } else if (reason == Reason.INCARNATION_TOO_OLD && !isAccepted) {
             // A chunk that has just started is the newest instance, even if its incarnation came from a clock that went
             // backwards.
-            identity.incarnation(expected + 1 + (keepsId ? spread() : 0));
+            identity.incarnation(expected + 1 + (keepsId ? incarnationOffset() : 0));
             if (keepsId) {
                 // The server accepts keepalives only from the incarnation that registered.
                 state = ChunkState.REGISTER_NODE;
@@ -489,8 +489,8 @@ public final class ChunkProtocol {
      * Returns an address-dependent offset for a raised incarnation, so that clones of a disk that get the same refusal
      * do not all choose the same next incarnation.
      */
-    private int spread() {
-        return (registration.ip().hashCode() * SPREAD_FACTOR + registration.port()) & SPREAD_MASK;
+    private int incarnationOffset() {
+        return (registration.ip().hashCode() * OFFSET_FACTOR + registration.port()) & OFFSET_MASK;
     }
 
     private void retry(final ResultCode result, final Reason reason, final long nowNs) {

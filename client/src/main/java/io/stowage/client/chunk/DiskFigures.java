@@ -27,10 +27,10 @@ final class DiskFigures {
     void writeTo(final KeepAliveEncoder keepAlive) {
         keepAlive
                 .diskModel(Integer.toUnsignedLong(model))
-                .diskLatencyMicros(figure(latencyMicros))
-                .diskMediaErrors(figure(mediaErrors))
-                .linkMegabits(figure(linkMegabits))
-                .linkBestMegabits(figure(linkBestMegabits))
+                .diskLatencyMicros(clamp(latencyMicros))
+                .diskMediaErrors(clamp(mediaErrors))
+                .linkMegabits(clamp(linkMegabits))
+                .linkBestMegabits(clamp(linkBestMegabits))
                 .diskKelvin(Math.clamp(kelvin, 0, KeepAliveEncoder.diskKelvinMaxValue()))
                 .diskWarnings((short) ((warnings & 0xFF) | (hasIoErrors ? IO_ERRORS : 0)))
                 .diskSpareUsedPercent((short) (ALL_PERCENT - Math.clamp(sparePercent, 0, ALL_PERCENT)))
@@ -41,7 +41,7 @@ final class DiskFigures {
         }
     }
 
-    private static long figure(final long value) {
+    private static long clamp(final long value) {
         return Math.clamp(value, 0, Integer.MAX_VALUE);
     }
 }

@@ -26,35 +26,35 @@ import org.jspecify.annotations.Nullable;
  * Allocates new extents, from prefetched placements or by requests to the server, and retries after transient refusals.
  */
 final class Allocations {
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final int WISHES_PER_POLL = 1_024;
-    private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int ALLOCATIONS_PER_POLL = 1_024;
+    private static final long SEND_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** How long to retry a refusal that may be transient although the server does not say so. */
-    private static final long DOUBT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long AMBIGUOUS_REFUSAL_RETRY_NS = TimeUnit.SECONDS.toNanos(30);
 
     /**
      * How long an allocation waits for a grant before it accepts a prefetched placement in either tier of its policy.
      */
     private static final long OVERDUE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final class Wish {
+    private static final class PendingAllocation {
         final long id;
         final ExtentPolicy policy;
         final CompletableFuture<Extent> result = new CompletableFuture<>();
 
         @Nullable
-        Long doubtedSinceNs;
+        Long firstAmbiguousRefusalNs;
 
         /** Whether the PERFORMANCE tier has just refused this allocation, so that the CAPACITY tier is tried next. */
         boolean isFallingBack;
 
         /** Whether the PERFORMANCE tier's refusal was transient. */
-        boolean mayWaitForFirst;
+        boolean mayWaitForPerformance;
 
         boolean isOverdue;
 
-        Wish(final long id, final ExtentPolicy policy) {
+        PendingAllocation(final long id, final ExtentPolicy policy) {
             this.id = id;
             this.policy = policy;
         }
@@ -77,87 +77,87 @@ final class Allocations {
         }
     }
 
-    private final Books books;
+    private final ExtentAccounting accounting;
     private final ChunkMap chunks;
     private final ReportRequests reports;
     private final Prefetcher prefetcher;
     private final ReserveRequest request = new ReserveRequest();
-    private final Map<Long, Wish> wishes = new HashMap<>();
-    private final Agenda<Wish> due = new Agenda<>();
-    private final Agenda<Wish> overdue = new Agenda<>();
-    private final Map<Long, Wish> asked = new HashMap<>();
+    private final Map<Long, PendingAllocation> pending = new HashMap<>();
+    private final DeadlineQueue<PendingAllocation> due = new DeadlineQueue<>();
+    private final DeadlineQueue<PendingAllocation> overdue = new DeadlineQueue<>();
+    private final Map<Long, PendingAllocation> inFlight = new HashMap<>();
 
     /**
      * Completions of failed futures. They are deferred to the keeper's poll, because the application's callbacks may
      * call the keeper.
      */
-    private final List<Runnable> answers = new ArrayList<>();
+    private final List<Runnable> completions = new ArrayList<>();
 
-    private @Nullable StowageException stopped;
+    private @Nullable StowageException stopCause;
     private long nowNs;
 
     /** When the server last granted or refused an item. */
     private @Nullable Long repliedAtNs;
 
     /** When the loss of a reply was last detected; null if never. */
-    private @Nullable Long lostAtNs;
+    private @Nullable Long replyLostAtNs;
 
-    Allocations(final Parts parts, final Prefetcher prefetcher) {
+    Allocations(final KeeperComponents components, final Prefetcher prefetcher) {
         this.prefetcher = prefetcher;
-        books = parts.books();
-        chunks = parts.chunks();
-        reports = parts.reports();
+        accounting = components.accounting();
+        chunks = components.chunks();
+        reports = components.reports();
     }
 
     CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long timeNs) {
-        final Wish known = wishes.isEmpty() ? null : wishes.get(id);
-        if (known != null && !known.result.isDone()) {
-            return known.result;
+        final PendingAllocation existing = pending.isEmpty() ? null : pending.get(id);
+        if (existing != null && !existing.result.isDone()) {
+            return existing.result;
         }
-        final Wish wish = new Wish(id, policy);
-        if (stopped != null) {
-            wish.result.completeExceptionally(stopped);
-            return wish.result;
+        final PendingAllocation allocation = new PendingAllocation(id, policy);
+        if (stopCause != null) {
+            allocation.result.completeExceptionally(stopCause);
+            return allocation.result;
         }
         if (prefetcher.isEnabled() && isNew(id)) {
-            final boolean isHit = takeFromStock(wish);
-            prefetcher.onAllocation(wish.kind(), policy, isHit, timeNs);
+            final boolean isHit = takeFromStock(allocation);
+            prefetcher.onAllocation(allocation.kind(), policy, isHit, timeNs);
             if (isHit) {
-                return wish.result;
+                return allocation.result;
             }
         }
         if (prefetcher.isEnabled()) {
-            overdue.add(wish, timeNs + OVERDUE_NS);
+            overdue.add(allocation, timeNs + OVERDUE_NS);
         }
-        wishes.put(id, wish);
-        due.add(wish, timeNs);
-        return wish.result;
+        pending.put(id, allocation);
+        due.add(allocation, timeNs);
+        return allocation.result;
     }
 
     /**
      * Tries to serve an allocation with a prefetched placement. Returns true if its future was completed or failed, and
      * false if the stock is empty or the outcome of the save is unknown.
      */
-    private boolean takeFromStock(final Wish wish) {
+    private boolean takeFromStock(final PendingAllocation allocation) {
         try {
-            Extent extent = prefetcher.take(wish.id, wish.kind(), wish.policy);
-            final ExtentKind other = wish.otherKind();
-            if (extent == null && other != null && (wish.isOverdue || !prefetcher.isServerResponsive())) {
-                extent = prefetcher.take(wish.id, other, wish.policy);
+            Extent extent = prefetcher.take(allocation.id, allocation.kind(), allocation.policy);
+            final ExtentKind other = allocation.otherKind();
+            if (extent == null && other != null && (allocation.isOverdue || !prefetcher.isServerResponsive())) {
+                extent = prefetcher.take(allocation.id, other, allocation.policy);
             }
             if (extent == null) {
                 return false;
             }
-            if (books.table().isInDoubt(wish.id)) {
+            if (accounting.table().isInDoubt(allocation.id)) {
                 // The placement is used, so the reply to a request in flight must not decide this allocation.
-                if (asked.values().remove(wish)) {
-                    askAgain(wish, PAUSE_NS);
+                if (inFlight.values().remove(allocation)) {
+                    scheduleRetry(allocation, RETRY_DELAY_NS);
                 }
                 return false;
             }
-            wish.result.complete(extent);
+            allocation.result.complete(extent);
         } catch (final IOException notSaved) {
-            wish.result.completeExceptionally(notSaved);
+            allocation.result.completeExceptionally(notSaved);
         }
         return true;
     }
@@ -165,7 +165,7 @@ final class Allocations {
     /** Returns true if the table has no extent with this id, and false if it has one or cannot be read. */
     private boolean isNew(final long id) {
         try {
-            return books.extent(id) == null;
+            return accounting.extent(id) == null;
         } catch (final TableUnavailableException _) {
             return false;
         }
@@ -173,39 +173,39 @@ final class Allocations {
 
     /** Cancels the pending allocation of an extent, if there is one. */
     void cancel(final long id) {
-        final Wish wish = wishes.remove(id);
-        if (wish != null) {
-            wish.result.cancel(false);
+        final PendingAllocation allocation = pending.remove(id);
+        if (allocation != null) {
+            allocation.result.cancel(false);
         }
     }
 
     /** Fails all pending and future allocations with the given exception. */
-    void stop(final StowageException why) {
-        stopped = why;
-        List.copyOf(wishes.values()).forEach(wish -> fail(wish, why));
+    void stop(final StowageException cause) {
+        stopCause = cause;
+        List.copyOf(pending.values()).forEach(allocation -> fail(allocation, cause));
     }
 
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
-        int work = answer() + serveOverdue();
-        for (Wish wish; work < WISHES_PER_POLL && (wish = due.next(nowNs)) != null; work++) {
+        int work = runCompletions() + serveOverdue();
+        for (PendingAllocation allocation; work < ALLOCATIONS_PER_POLL && (allocation = due.pollDue(nowNs)) != null; work++) {
             final Extent extent;
             try {
-                extent = wish.result.isDone() ? null : books.extent(wish.id);
+                extent = allocation.result.isDone() ? null : accounting.extent(allocation.id);
             } catch (final TableUnavailableException _) {
-                askAgain(wish, PAUSE_NS);
+                scheduleRetry(allocation, RETRY_DELAY_NS);
                 continue;
             }
-            if (wish.result.isDone()) {
-                wishes.remove(wish.id, wish);
+            if (allocation.result.isDone()) {
+                pending.remove(allocation.id, allocation);
             } else if (extent != null) {
-                complete(wish, extent);
-            } else if (prefetcher.isEnabled() && takeFromStock(wish)) {
-                wishes.remove(wish.id, wish);
-            } else if (books.table().isInDoubt(wish.id)) {
-                askAgain(wish, PAUSE_NS);
-            } else if (!ask(protocol, wish)) {
-                due.add(wish, nowNs + SOON_NS);
+                complete(allocation, extent);
+            } else if (prefetcher.isEnabled() && takeFromStock(allocation)) {
+                pending.remove(allocation.id, allocation);
+            } else if (accounting.table().isInDoubt(allocation.id)) {
+                scheduleRetry(allocation, RETRY_DELAY_NS);
+            } else if (!sendRequest(protocol, allocation)) {
+                due.add(allocation, nowNs + SEND_RETRY_NS);
                 break;
             }
         }
@@ -218,40 +218,40 @@ final class Allocations {
      */
     private int serveOverdue() {
         int work = 0;
-        for (Wish wish; work < WISHES_PER_POLL / 2 && (wish = overdue.next(nowNs)) != null; work++) {
-            if (wish.result.isDone() || !wish.equals(wishes.get(wish.id))) {
+        for (PendingAllocation allocation; work < ALLOCATIONS_PER_POLL / 2 && (allocation = overdue.pollDue(nowNs)) != null; work++) {
+            if (allocation.result.isDone() || !allocation.equals(pending.get(allocation.id))) {
                 continue;
             }
-            wish.isOverdue = true;
+            allocation.isOverdue = true;
             if (repliedAtNs == null || nowNs - repliedAtNs >= OVERDUE_NS) {
                 prefetcher.onOverdue();
             }
-            if (isNew(wish.id) && takeFromStock(wish)) {
-                wishes.remove(wish.id, wish);
+            if (isNew(allocation.id) && takeFromStock(allocation)) {
+                pending.remove(allocation.id, allocation);
             } else {
-                overdue.add(wish, nowNs + OVERDUE_NS);
+                overdue.add(allocation, nowNs + OVERDUE_NS);
             }
         }
         return work;
     }
 
-    int answer() {
-        if (answers.isEmpty()) {
+    int runCompletions() {
+        if (completions.isEmpty()) {
             return 0;
         }
-        final List<Runnable> now = List.copyOf(answers);
-        answers.clear();
+        final List<Runnable> now = List.copyOf(completions);
+        completions.clear();
         now.forEach(Runnable::run);
         return now.size();
     }
 
     /** Completes an allocation's future, or postpones that until the addresses of all its chunks are known. */
-    private void complete(final Wish wish, final Extent extent) {
-        if (extent.currentChunks().stream().allMatch(chunks::require)) {
-            wishes.remove(wish.id, wish);
-            wish.result.complete(extent);
+    private void complete(final PendingAllocation allocation, final Extent extent) {
+        if (extent.currentChunks().stream().allMatch(chunks::containsOrRefresh)) {
+            pending.remove(allocation.id, allocation);
+            allocation.result.complete(extent);
         } else {
-            due.add(wish, nowNs + PAUSE_NS / 10);
+            due.add(allocation, nowNs + RETRY_DELAY_NS / 10);
         }
     }
 
@@ -279,14 +279,14 @@ final class Allocations {
                 : request.erasureCode(kind.dataShards(), kind.segments() - kind.dataShards());
     }
 
-    private boolean ask(final ExtentProtocol protocol, final Wish wish) {
-        if (!chunks.isKnown() && (wish.policy.attachedNode() != 0 || wish.policy.preferredZone() != 0)) {
+    private boolean sendRequest(final ExtentProtocol protocol, final PendingAllocation allocation) {
+        if (!chunks.isLoaded() && (allocation.policy.attachedNode() != 0 || allocation.policy.preferredZone() != 0)) {
             return false;
         }
-        describeNew(request, wish.kind(), chunks.withKnownLocations(wish.policy), 1);
+        describeNew(request, allocation.kind(), chunks.withKnownLocations(allocation.policy), 1);
         final long correlationId = protocol.reserve(request, nowNs);
         if (correlationId > 0) {
-            asked.put(correlationId, wish);
+            inFlight.put(correlationId, allocation);
         }
         return correlationId > 0;
     }
@@ -294,26 +294,26 @@ final class Allocations {
     ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
         repliedAtNs = nowNs;
-        final Wish wish = asked.remove(correlationId);
+        final PendingAllocation allocation = inFlight.remove(correlationId);
         // An overdue allocation may have been served from stock, with a save whose outcome was unknown.
-        if (wish == null || wish.result.isDone() || (wish.isOverdue && !isNew(wish.id))) {
-            askAgain(wish, 0);
+        if (allocation == null || allocation.result.isDone() || (allocation.isOverdue && !isNew(allocation.id))) {
+            scheduleRetry(allocation, 0);
             return ReserveAction.ABANDON;
         }
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
-            final boolean waits = prefetcher.makesSpace(wish.kind(), item.reason()) || isWorthWaiting(wish, item);
+            final boolean waits = prefetcher.releaseSpaceFor(allocation.kind(), item.reason()) || isWorthWaiting(allocation, item);
             if (waits) {
                 // A space report frees the reserved space that thin extents do not use.
-                reports.want();
+                reports.request();
             }
-            if (wish.mayFallBack() && (item.result() == ResultCode.NO_SPACE || item.result() == ResultCode.NO_DOMAIN)) {
-                wish.isFallingBack = true;
-                prefetcher.onFallback(wish.kind(), wish.policy);
-                wish.mayWaitForFirst = waits;
-                askAgain(wish, 0);
+            if (allocation.mayFallBack() && (item.result() == ResultCode.NO_SPACE || item.result() == ResultCode.NO_DOMAIN)) {
+                allocation.isFallingBack = true;
+                prefetcher.onFallback(allocation.kind(), allocation.policy);
+                allocation.mayWaitForPerformance = waits;
+                scheduleRetry(allocation, 0);
             } else {
-                refuse(wish, waits || (wish.isFallingBack && wish.mayWaitForFirst), item.result(), item.reason(), 0, 0);
+                retryOrFail(allocation, waits || (allocation.isFallingBack && allocation.mayWaitForPerformance), item.result(), item.reason(), 0, 0);
             }
             return ReserveAction.ABANDON;
         }
@@ -321,12 +321,12 @@ final class Allocations {
                 .map(chunk -> new Segment(chunk, false))
                 .toList();
         try {
-            books.add(new Extent(wish.id, wish.kind(), 0, segments), version);
+            accounting.add(new Extent(allocation.id, allocation.kind(), 0, segments), version);
         } catch (final IOException notSaved) {
-            fail(wish, notSaved);
+            fail(allocation, notSaved);
             return ReserveAction.ABANDON;
         }
-        askAgain(wish, 0);
+        scheduleRetry(allocation, 0);
         return ReserveAction.ACCEPT;
     }
 
@@ -334,23 +334,23 @@ final class Allocations {
      * Returns whether to retry a refused allocation. Two ambiguous cases are retried for a limited time: a 0.2 server
      * gives no reason, and a grant whose reply was lost holds space until the next report.
      */
-    private boolean isWorthWaiting(final Wish wish, final AllocatedItem item) {
-        final boolean isTold = item.reason() != Reason.NONE;
-        if (isTold && item.waitingHelps()) {
+    private boolean isWorthWaiting(final PendingAllocation allocation, final AllocatedItem item) {
+        final boolean hasReason = item.reason() != Reason.NONE;
+        if (hasReason && item.waitingHelps()) {
             return true;
         }
         final boolean lacksSpace = item.result() == ResultCode.NO_SPACE;
-        if (lacksSpace && lostAtNs != null && nowNs - lostAtNs < DOUBT_NS) {
+        if (lacksSpace && replyLostAtNs != null && nowNs - replyLostAtNs < AMBIGUOUS_REFUSAL_RETRY_NS) {
             return true;
         }
-        final boolean isThin = SpaceClass.provision(wish.kind().spaceClass()) == Provision.THIN;
-        if (isTold || !(item.waitingHelps() || (lacksSpace && isThin))) {
+        final boolean isThin = SpaceClass.provision(allocation.kind().spaceClass()) == Provision.THIN;
+        if (hasReason || !(item.waitingHelps() || (lacksSpace && isThin))) {
             return false;
         }
-        if (wish.doubtedSinceNs == null) {
-            wish.doubtedSinceNs = nowNs;
+        if (allocation.firstAmbiguousRefusalNs == null) {
+            allocation.firstAmbiguousRefusalNs = nowNs;
         }
-        return nowNs - wish.doubtedSinceNs < DOUBT_NS;
+        return nowNs - allocation.firstAmbiguousRefusalNs < AMBIGUOUS_REFUSAL_RETRY_NS;
     }
 
     void onRefused(
@@ -359,51 +359,51 @@ final class Allocations {
             final Reason reason,
             final long expected,
             final long found) {
-        final Wish wish = asked.remove(correlationId);
-        if (wish != null) {
-            refuse(wish, isPassing(result), result, reason, expected, found);
+        final PendingAllocation allocation = inFlight.remove(correlationId);
+        if (allocation != null) {
+            retryOrFail(allocation, isTransient(result), result, reason, expected, found);
         }
     }
 
     /** Retries an allocation whose reply was lost. The next space report frees whatever the first attempt reserved. */
     void onUnknown(final long correlationId) {
-        final Wish wish = asked.remove(correlationId);
-        if (wish != null) {
-            lostAtNs = nowNs;
-            askAgain(wish, 0);
+        final PendingAllocation allocation = inFlight.remove(correlationId);
+        if (allocation != null) {
+            replyLostAtNs = nowNs;
+            scheduleRetry(allocation, 0);
         }
     }
 
-    static boolean isPassing(final ResultCode result) {
+    static boolean isTransient(final ResultCode result) {
         return switch (result) {
             case BUSY, NOT_READY, NOT_LEADER, STALE_VERSION, UNKNOWN_EM -> true;
             default -> false;
         };
     }
 
-    private void refuse(
-            final Wish wish,
+    private void retryOrFail(
+            final PendingAllocation allocation,
             final boolean waitingHelps,
             final ResultCode result,
             final Reason reason,
             final long expected,
             final long found) {
         if (waitingHelps) {
-            wish.isFallingBack = false;
-            askAgain(wish, PAUSE_NS);
+            allocation.isFallingBack = false;
+            scheduleRetry(allocation, RETRY_DELAY_NS);
         } else {
-            fail(wish, new StowageException(ResultText.of(result, reason, expected, found), result, reason));
+            fail(allocation, new StowageException(ResultText.of(result, reason, expected, found), result, reason));
         }
     }
 
-    private void askAgain(final @Nullable Wish wish, final long afterNs) {
-        if (wish != null) {
-            due.add(wish, nowNs + afterNs);
+    private void scheduleRetry(final @Nullable PendingAllocation allocation, final long afterNs) {
+        if (allocation != null) {
+            due.add(allocation, nowNs + afterNs);
         }
     }
 
-    private void fail(final Wish wish, final Exception why) {
-        wishes.remove(wish.id, wish);
-        answers.add(() -> wish.result.completeExceptionally(why));
+    private void fail(final PendingAllocation allocation, final Exception cause) {
+        pending.remove(allocation.id, allocation);
+        completions.add(() -> allocation.result.completeExceptionally(cause));
     }
 }

@@ -25,7 +25,7 @@ final class Attachments {
     private record Attachment(
             int node, long sinceNs, ExtentKind kind, int localChunk, int formerNode, int formerChunk) {}
 
-    private final Parts parts;
+    private final KeeperComponents components;
     private final Long2ObjectHashMap<Attachment> byExtent = new Long2ObjectHashMap<>();
 
     /** The nominal bytes of local replicas, by chunk and space class. */
@@ -34,8 +34,8 @@ final class Attachments {
     private long attached;
     private long local;
 
-    Attachments(final Parts parts) {
-        this.parts = parts;
+    Attachments(final KeeperComponents components) {
+        this.components = components;
     }
 
     /**
@@ -44,29 +44,29 @@ final class Attachments {
      */
     void review(final long id, final @Nullable Extent extent, final ExtentPolicy policy, final long nowNs) {
         final int node = policy.attachedNode();
-        final Attachment was = byExtent.get(id);
-        final boolean isSameNode = was != null && was.node == node;
-        final long sinceNs = was != null && isSameNode ? was.sinceNs : nowNs;
-        final int former = formerNode(was, node, nowNs - sinceNs);
-        final Attachment now = extent == null || (node == 0 && former == 0)
+        final Attachment previous = byExtent.get(id);
+        final boolean isSameNode = previous != null && previous.node == node;
+        final long sinceNs = previous != null && isSameNode ? previous.sinceNs : nowNs;
+        final int former = formerNode(previous, node, nowNs - sinceNs);
+        final Attachment current = extent == null || (node == 0 && former == 0)
                 ? null
                 : new Attachment(
                         node, sinceNs, extent.kind(), localChunk(extent, node), former, localChunk(extent, former));
-        count(was, -1);
-        count(now, 1);
-        if (now == null) {
+        count(previous, -1);
+        count(current, 1);
+        if (current == null) {
             byExtent.remove(id);
         } else {
-            byExtent.put(id, now);
+            byExtent.put(id, current);
         }
         if (extent == null) {
             return;
         }
-        final boolean mayMove = nowNs - sinceNs >= parts.settings().attachmentDelayNs;
-        parts.books().index().attach(id, extent.kind().dataShards() == 0 ? node : 0, policy.preferredZone(), mayMove);
-        if (was == null ? now != null && parts.books().isReported(id) : !isSameNode || former != was.formerNode) {
+        final boolean mayMove = nowNs - sinceNs >= components.settings().attachmentDelayNs;
+        components.accounting().index().attach(id, extent.kind().dataShards() == 0 ? node : 0, policy.preferredZone(), mayMove);
+        if (previous == null ? current != null && components.accounting().isReported(id) : !isSameNode || former != previous.formerNode) {
             // The ledger has not changed, so no report would be due.
-            parts.reports().want();
+            components.reports().request();
         }
     }
 
@@ -74,12 +74,12 @@ final class Attachments {
      * Returns the previous node whose replicas still count as local, or 0. They count for the attachment delay plus one
      * policy scan, so that the server first learns of the waiting locality moves, to which balancing yields.
      */
-    private int formerNode(final @Nullable Attachment was, final int node, final long attachedNs) {
-        final KeeperSettings settings = parts.settings();
-        if (was == null || attachedNs - settings.attachmentDelayNs >= settings.policyScanIntervalNs) {
+    private int formerNode(final @Nullable Attachment previous, final int node, final long attachedNs) {
+        final KeeperSettings settings = components.settings();
+        if (previous == null || attachedNs - settings.attachmentDelayNs >= settings.policyScanIntervalNs) {
             return 0;
         }
-        final int former = was.formerNode != 0 ? was.formerNode : was.node;
+        final int former = previous.formerNode != 0 ? previous.formerNode : previous.node;
         return former == node ? 0 : former;
     }
 
@@ -99,7 +99,7 @@ final class Attachments {
 
     private int localChunk(final Extent extent, final int node) {
         for (final Segment segment : extent.segments()) {
-            if (parts.chunks().isOn(segment.chunk(), node)) {
+            if (components.chunks().isOn(segment.chunk(), node)) {
                 return segment.chunk();
             }
         }

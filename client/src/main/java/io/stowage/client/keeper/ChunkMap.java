@@ -42,9 +42,9 @@ final class ChunkMap implements ChunkListing.Listener {
     private Runnable closeListener = () -> {};
     private @Nullable ChunkListing listing;
     private LeaseHintListener leaseHints = (_, _) -> {};
-    private boolean isKnown;
+    private boolean isLoaded;
 
-    void follow(final ChunkListing source) {
+    void subscribeTo(final ChunkListing source) {
         listing = source;
         source.subscribe(this);
     }
@@ -53,7 +53,7 @@ final class ChunkMap implements ChunkListing.Listener {
      * Sets the listener for lease hints. They are derived from the chunk states, as on the server, so hints sent while
      * there was no session are not missed.
      */
-    void hintLeases(final LeaseHintListener listener) {
+    void setLeaseHintListener(final LeaseHintListener listener) {
         leaseHints = listener;
     }
 
@@ -73,7 +73,7 @@ final class ChunkMap implements ChunkListing.Listener {
      * Sets the listener that runs when a listing or event shows that a chunk is no longer {@link #isOpen open}. It runs
      * before the protocol acts on the change.
      */
-    void listen(final Runnable listener) {
+    void setCloseListener(final Runnable listener) {
         closeListener = listener;
     }
 
@@ -128,8 +128,8 @@ final class ChunkMap implements ChunkListing.Listener {
      * Returns whether the full chunk list has been read in this session. Until then, a chunk that is missing from this
      * map may still exist.
      */
-    boolean isKnown() {
-        return isKnown;
+    boolean isLoaded() {
+        return isLoaded;
     }
 
     /** Returns whether a chunk is lost, removed or unknown. */
@@ -153,12 +153,12 @@ final class ChunkMap implements ChunkListing.Listener {
     /**
      * Returns whether this map contains a chunk that the server has just named. If not, requests the chunk list again.
      */
-    boolean require(final int id) {
-        final boolean isThere = chunks.containsKey(id);
-        if (!isThere && listing != null && !listing.isReading()) {
+    boolean containsOrRefresh(final int id) {
+        final boolean isPresent = chunks.containsKey(id);
+        if (!isPresent && listing != null && !listing.isReading()) {
             listing.refresh();
         }
-        return isThere;
+        return isPresent;
     }
 
     /**
@@ -185,7 +185,7 @@ final class ChunkMap implements ChunkListing.Listener {
 
     /** Marks the map as incomplete until the next listing, because events may have been missed between sessions. */
     void onNewSession() {
-        isKnown = false;
+        isLoaded = false;
     }
 
     void onTopology() {
@@ -217,11 +217,11 @@ final class ChunkMap implements ChunkListing.Listener {
                 count(locations.remove(chunk.id()), -1);
                 incarnations.remove(chunk.id());
                 tiers.remove(chunk.id());
-                open(chunk.id(), 0);
+                setOpenTiers(chunk.id(), 0);
                 changed.add(chunk.id());
             }
         }
-        isKnown = true;
+        isLoaded = true;
         reportClosed();
     }
 
@@ -252,13 +252,13 @@ final class ChunkMap implements ChunkListing.Listener {
         if (!chunk.equals(chunks.put(chunk.id(), chunk))) {
             changed.add(chunk.id());
         }
-        open(chunk.id(), mayOwnLeases(chunk.id()) ? tiers.get(chunk.id()) : 0);
+        setOpenTiers(chunk.id(), mayOwnLeases(chunk.id()) ? tiers.get(chunk.id()) : 0);
         if (couldOwn != mayOwnLeases(chunk.id())) {
             leaseHints.onLeaseHint(chunk.id(), !couldOwn);
         }
     }
 
-    private void open(final int id, final int bits) {
+    private void setOpenTiers(final int id, final int bits) {
         isAnyClosed |= (openTiers.get(id) & ~bits) != 0;
         openTiers.addAndGet(id, bits - openTiers.get(id));
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class ConversionJob {
     enum State {
         WAITING,
-        ASKED,
+        REQUESTED,
         /** The reservation was refused, or its reply was lost. */
         REFUSED,
         RESERVED,
@@ -63,7 +63,7 @@ final class ConversionJob {
      * always true for a conversion in place. The disk comparison after a restart did not check the new segments, and a
      * node in maintenance may have been cleared to stop on the basis of the old layout.
      */
-    boolean areDestinationsSound(final ExtentProtocol protocol, final ChunkMap chunks) {
+    boolean areDestinationsValid(final ExtentProtocol protocol, final ChunkMap chunks) {
         return plan.isInPlace()
                 || (currentIncarnations(chunks).equals(incarnations)
                         && destinations.stream().allMatch(id -> chunks.isAlive(id) && !protocol.isInMaintenance(id)));
@@ -78,7 +78,7 @@ final class ConversionJob {
         final boolean hasLostSource = running.sources().stream()
                 .limit(plan.isRepair() ? plan.from().needed() : plan.from().segments())
                 .anyMatch(source -> chunks.isLost(source.id()));
-        final boolean cancels = !running.isCancelled() && (hasLostSource || !areDestinationsSound(protocol, chunks));
+        final boolean cancels = !running.isCancelled() && (hasLostSource || !areDestinationsValid(protocol, chunks));
         if (cancels) {
             running.cancel();
         }

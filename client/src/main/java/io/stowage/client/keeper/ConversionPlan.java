@@ -79,22 +79,22 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
             final @Nullable RepairPlan blocked) {
         final ExtentKind kind = extent.kind();
         final boolean isFast = kind.tier() == Tier.PERFORMANCE;
-        final ExtentKind here = policy.kindIn(kind.tier());
-        final ExtentKind there = isFast ? policy.capacity() : policy.performance();
-        if (there != null && (here == null || isDue || (blocked != null && helps(blocked, there)))) {
+        final ExtentKind sameTierKind = policy.kindIn(kind.tier());
+        final ExtentKind otherTierKind = isFast ? policy.capacity() : policy.performance();
+        if (otherTierKind != null && (sameTierKind == null || isDue || (blocked != null && keepsRedundancy(blocked, otherTierKind)))) {
             final Cause cause = blocked != null
                     ? (blocked.isMove() ? Cause.DRAIN : Cause.REBUILD)
-                    : (here == null ? Cause.POLICY : Cause.USAGE);
+                    : (sameTierKind == null ? Cause.POLICY : Cause.USAGE);
             final Step step = isFast ? Step.SINK : policy.isPinned() ? Step.PIN : Step.ELEVATE;
-            return new ConversionPlan(cause, step, kind, extent.segments(), there, pool);
+            return new ConversionPlan(cause, step, kind, extent.segments(), otherTierKind, pool);
         }
-        if (here == null) {
+        if (sameTierKind == null) {
             return null;
         }
-        final Priority priority = SpaceClass.priority(here.spaceClass());
+        final Priority priority = SpaceClass.priority(sameTierKind.spaceClass());
         final boolean isThin = SpaceClass.provision(kind.spaceClass()) == Provision.THIN;
         final int spaceClass =
-                SpaceClass.of(kind.tier(), isThin ? Provision.THIN : SpaceClass.provision(here.spaceClass()), priority);
+                SpaceClass.of(kind.tier(), isThin ? Provision.THIN : SpaceClass.provision(sameTierKind.spaceClass()), priority);
         if (spaceClass == kind.spaceClass()) {
             return null;
         }
@@ -109,7 +109,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
                         kind.segments(),
                         kind.dataShards(),
                         kind.pool(),
-                        here.priority()),
+                        sameTierKind.priority()),
                 pool);
     }
 
@@ -117,7 +117,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
      * Returns whether converting to the other kind may replace a blocked repair. That is always so for a move, but a
      * rebuild must not end with less redundancy than the degraded extent still has.
      */
-    private static boolean helps(final RepairPlan blocked, final ExtentKind other) {
+    private static boolean keepsRedundancy(final RepairPlan blocked, final ExtentKind other) {
         return blocked.isMove() || other.segments() - other.needed() >= blocked.redundancyLeft();
     }
 
@@ -137,7 +137,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         return step != Step.THIN && ExtentPolicy.of(target).isPinned();
     }
 
-    boolean fits(final @Nullable Extent extent) {
+    boolean matches(final @Nullable Extent extent) {
         return extent != null && extent.kind().equals(from) && extent.segments().equals(segments);
     }
 

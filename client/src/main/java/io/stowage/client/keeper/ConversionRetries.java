@@ -15,44 +15,44 @@ import org.jspecify.annotations.Nullable;
  * wait.
  */
 final class ConversionRetries {
-    private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(8);
+    private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(8);
 
     /**
      * The maximum backoff for conversions in place. It is longer because their refusals concern only one extent's
      * chunks, so each extent sends its own requests.
      */
-    private static final long LONGEST_PAUSE_IN_PLACE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long MAX_BACKOFF_IN_PLACE_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** A conversion that is not retried within this time after its backoff is forgotten. */
-    private static final long FORGOTTEN_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long EXPIRY_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private static final int FORGOTTEN_PER_POLL = 256;
+    private static final int EXPIRIES_PER_POLL = 256;
     private static final int FAILURES_TO_REPORT = 5;
 
     /** A transient refusal is reported only after this many in a row. */
-    private static final int PASSING_REFUSALS = 6;
+    private static final int TRANSIENT_REFUSALS_TO_REPORT = 6;
 
     /**
      * The retry state after consecutive failures or refusals.
      *
      * @param avoided a chunk that the next reservation excludes, or 0.
      */
-    private record Pause(int tries, long untilNs, PolicyObstacle obstacle, int avoided) {}
+    private record Backoff(int tries, long untilNs, PolicyObstacle obstacle, int avoided) {}
 
     private record Demand(ConversionPlan.Lane lane, ExtentKind target, int pool) {}
 
     /** Identifies the counter that includes a refused extent. */
     private record Refused(Int2IntCounterMap counters, int key) {}
 
-    private static final Pause NONE = new Pause(0, 0, PolicyObstacle.NONE, 0);
+    private static final Backoff NONE = new Backoff(0, 0, PolicyObstacle.NONE, 0);
 
     /** The backoffs, keyed by extent id or by {@link Demand}. */
-    private final Map<Object, Pause> pauses = new HashMap<>();
+    private final Map<Object, Backoff> backoffs = new HashMap<>();
 
-    private final Agenda<Object> pauseExpiries = new Agenda<>();
+    private final DeadlineQueue<Object> backoffExpiries = new DeadlineQueue<>();
     private final Map<Long, Refused> refused = new HashMap<>();
-    private final Agenda<Long> refusalExpiries = new Agenda<>();
+    private final DeadlineQueue<Long> refusalExpiries = new DeadlineQueue<>();
     private final Int2IntCounterMap sinksByPool = new Int2IntCounterMap(0);
     private final Int2IntCounterMap pinsByPool = new Int2IntCounterMap(0);
     private final Int2IntCounterMap othersByObstacle = new Int2IntCounterMap(0);
@@ -64,21 +64,21 @@ final class ConversionRetries {
      * Returns whether a conversion may be tried now. If the backoff after a refusal delays it, counts it as refused.
      */
     boolean admit(final long extent, final ConversionPlan plan, final long nowNs) {
-        final Pause refusal = pauses.getOrDefault(demand(extent, plan), NONE);
-        if (isRunning(refusal, nowNs)) {
+        final Backoff refusal = backoffs.getOrDefault(demand(extent, plan), NONE);
+        if (isActive(refusal, nowNs)) {
             count(extent, plan, refusal);
             return false;
         }
-        return !isRunning(pauses.getOrDefault(extent, NONE), nowNs);
+        return !isActive(backoffs.getOrDefault(extent, NONE), nowNs);
     }
 
     int failures(final long extent) {
-        return pauses.getOrDefault(extent, NONE).tries;
+        return backoffs.getOrDefault(extent, NONE).tries;
     }
 
     /** Returns the destination of the extent's last failed conversion that the next attempt excludes, or 0. */
     int avoided(final long extent) {
-        return pauses.getOrDefault(extent, NONE).avoided;
+        return backoffs.getOrDefault(extent, NONE).avoided;
     }
 
     /**
@@ -88,7 +88,7 @@ final class ConversionRetries {
     void onFailed(final long extent, final List<Integer> destinations, final boolean areSuspect, final long nowNs) {
         final int tries = failures(extent) + 1;
         final int avoided = tries % 2 == 0 && areSuspect ? destinations.get((tries / 2 - 1) % destinations.size()) : 0;
-        put(extent, new Pause(tries, nowNs + pauseNs(tries, LONGEST_PAUSE_NS), PolicyObstacle.NONE, avoided));
+        put(extent, new Backoff(tries, nowNs + backoffNs(tries, MAX_BACKOFF_NS), PolicyObstacle.NONE, avoided));
         if (tries >= FAILURES_TO_REPORT && !destinations.isEmpty()) {
             failing.put(extent, destinations);
         }
@@ -114,20 +114,20 @@ final class ConversionRetries {
             final long extent,
             final ConversionPlan plan,
             final PolicyObstacle obstacle,
-            final boolean passes,
+            final boolean isTransient,
             final long nowNs) {
         final Object demand = demand(extent, plan);
-        final Pause last = pauses.getOrDefault(demand, NONE);
+        final Backoff last = backoffs.getOrDefault(demand, NONE);
         // Requests that were sent together count once.
-        final int tries = last.tries + (isRunning(last, nowNs) ? 0 : 1);
-        final long longestNs = plan.isInPlace() ? LONGEST_PAUSE_IN_PLACE_NS : LONGEST_PAUSE_NS;
-        final Pause pause = new Pause(
+        final int tries = last.tries + (isActive(last, nowNs) ? 0 : 1);
+        final long longestNs = plan.isInPlace() ? MAX_BACKOFF_IN_PLACE_NS : MAX_BACKOFF_NS;
+        final Backoff backoff = new Backoff(
                 tries,
-                nowNs + pauseNs(tries, longestNs),
-                !passes || tries >= PASSING_REFUSALS ? obstacle : PolicyObstacle.NONE,
+                nowNs + backoffNs(tries, longestNs),
+                !isTransient || tries >= TRANSIENT_REFUSALS_TO_REPORT ? obstacle : PolicyObstacle.NONE,
                 0);
-        put(demand, pause);
-        count(extent, plan, pause);
+        put(demand, backoff);
+        count(extent, plan, backoff);
         return last.tries == 0;
     }
 
@@ -159,11 +159,11 @@ final class ConversionRetries {
 
     void poll(final long nowNs) {
         int work = 0;
-        for (Object key; work < FORGOTTEN_PER_POLL && (key = pauseExpiries.next(nowNs)) != null; work++) {
-            pauses.remove(key);
+        for (Object key; work < EXPIRIES_PER_POLL && (key = backoffExpiries.pollDue(nowNs)) != null; work++) {
+            backoffs.remove(key);
             failing.remove(key);
         }
-        for (Long extent; work < FORGOTTEN_PER_POLL && (extent = refusalExpiries.next(nowNs)) != null; work++) {
+        for (Long extent; work < EXPIRIES_PER_POLL && (extent = refusalExpiries.pollDue(nowNs)) != null; work++) {
             uncount(extent);
         }
     }
@@ -172,31 +172,31 @@ final class ConversionRetries {
         return plan.isInPlace() ? (Object) extent : new Demand(plan.lane(), plan.target(), plan.pool());
     }
 
-    private static boolean isRunning(final Pause pause, final long nowNs) {
-        return pause.tries > 0 && nowNs - pause.untilNs < 0;
+    private static boolean isActive(final Backoff backoff, final long nowNs) {
+        return backoff.tries > 0 && nowNs - backoff.untilNs < 0;
     }
 
-    private static long pauseNs(final int tries, final long longestNs) {
-        return Math.min(longestNs, FIRST_PAUSE_NS << Math.min(tries - 1, Byte.SIZE));
+    private static long backoffNs(final int tries, final long longestNs) {
+        return Math.min(longestNs, MIN_BACKOFF_NS << Math.min(tries - 1, Byte.SIZE));
     }
 
-    private void put(final Object key, final Pause pause) {
+    private void put(final Object key, final Backoff backoff) {
         remove(key);
-        pauses.put(key, pause);
-        pauseExpiries.add(key, pause.untilNs + FORGOTTEN_NS);
+        backoffs.put(key, backoff);
+        backoffExpiries.add(key, backoff.untilNs + EXPIRY_NS);
     }
 
     private boolean remove(final Object key) {
-        pauseExpiries.remove(key);
-        return pauses.remove(key) != null;
+        backoffExpiries.remove(key);
+        return backoffs.remove(key) != null;
     }
 
-    private void count(final long extent, final ConversionPlan plan, final Pause pause) {
+    private void count(final long extent, final ConversionPlan plan, final Backoff backoff) {
         uncount(extent);
-        final Refused counted = pause.obstacle == PolicyObstacle.NONE ? null : classify(plan, pause.obstacle);
+        final Refused counted = backoff.obstacle == PolicyObstacle.NONE ? null : classify(plan, backoff.obstacle);
         if (counted != null) {
             refused.put(extent, counted);
-            refusalExpiries.add(extent, pause.untilNs + FORGOTTEN_NS);
+            refusalExpiries.add(extent, backoff.untilNs + EXPIRY_NS);
             counted.counters.incrementAndGet(counted.key);
         }
     }

@@ -65,7 +65,7 @@ final class ConversionSpread implements ChunkListing.Listener {
         final List<Position> before = lookUp(plan.chunks());
         final List<Position> after = lookUp(destinations);
         return IntStream.rangeClosed(0, ZONE)
-                .filter(level -> isWorse(plan, sizes(before, level), sizes(after, level)))
+                .filter(level -> isWorse(plan, segmentsPerDomain(before, level), segmentsPerDomain(after, level)))
                 .anyMatch(level -> positions.values().stream()
                         .anyMatch(other ->
                                 isWorthWaitingFor(other, plan) && improves(other, after, level, preferredZone)));
@@ -76,7 +76,7 @@ final class ConversionSpread implements ChunkListing.Listener {
     }
 
     /** Returns the number of segments in each failure domain of a level, in descending order. */
-    private static List<Long> sizes(final List<Position> layout, final int level) {
+    private static List<Long> segmentsPerDomain(final List<Position> layout, final int level) {
         return layout.stream()
                 .collect(Collectors.groupingBy(each -> each.domain(level), Collectors.counting()))
                 .values()
@@ -129,9 +129,9 @@ final class ConversionSpread implements ChunkListing.Listener {
             final Position other, final List<Position> layout, final int level, final int zone) {
         final int share = Math.min(layout.size() / 2 + 1, Math.max(1, layout.size() - 1));
         for (final Position moved : layout) {
-            if (change(layout, moved, other, level) < 0
+            if (siblingDelta(layout, moved, other, level) < 0
                     && !layout.contains(other)
-                    && IntStream.rangeClosed(0, ZONE).allMatch(each -> change(layout, moved, other, each) <= 0)
+                    && IntStream.rangeClosed(0, ZONE).allMatch(each -> siblingDelta(layout, moved, other, each) <= 0)
                     && (moved.domain(ZONE) != zone
                             || other.domain(ZONE) == zone
                             || count(layout, ZONE, zone) > share)) {
@@ -142,7 +142,7 @@ final class ConversionSpread implements ChunkListing.Listener {
     }
 
     /** Returns by how much a move changes the number of siblings in a segment's failure domain; negative is better. */
-    private static int change(final List<Position> layout, final Position from, final Position to, final int level) {
+    private static int siblingDelta(final List<Position> layout, final Position from, final Position to, final int level) {
         return from.domain(level) == to.domain(level)
                 ? 0
                 : count(layout, level, to.domain(level)) - count(layout, level, from.domain(level)) + 1;

@@ -43,7 +43,7 @@ final class Conversions {
      * After this many failures, a replica on the attached node is no longer requested, because that node's chunk may be
      * the cause.
      */
-    private static final int FAILURES_BEFORE_ELSEWHERE = 2;
+    private static final int MAX_LOCAL_FAILURES = 2;
 
     private static final long NO_QUOTA_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -66,8 +66,8 @@ final class Conversions {
         void onEnded(long extent, ConversionPlan plan, boolean isSaved);
     }
 
-    private final Parts parts;
-    private final Books books;
+    private final KeeperComponents components;
+    private final ExtentAccounting accounting;
     private final ChunkMap chunks;
     private final Repairs repairs;
     private final Planner planner;
@@ -76,19 +76,19 @@ final class Conversions {
     private final ConversionSpread spread;
     private final ReserveRequest request = new ReserveRequest();
     private final Map<Long, ConversionJob> jobs = new LinkedHashMap<>();
-    private final Map<Long, ConversionJob> asked = new HashMap<>();
+    private final Map<Long, ConversionJob> inFlight = new HashMap<>();
     private final Map<Lane, Integer> waiting = new HashMap<>();
     private int active;
-    private boolean hasNews;
+    private boolean needsAdvance;
     private long nowNs;
 
-    Conversions(final Parts parts, final Repairs repairs, final ConversionRetries retries, final Planner planner) {
-        this.parts = parts;
+    Conversions(final KeeperComponents components, final Repairs repairs, final ConversionRetries retries, final Planner planner) {
+        this.components = components;
         this.repairs = repairs;
         this.retries = retries;
         this.planner = planner;
-        books = parts.books();
-        chunks = parts.chunks();
+        accounting = components.accounting();
+        chunks = components.chunks();
         slots = new ConversionSlots(chunks::mayOwnLeases);
         spread = new ConversionSpread(chunks);
     }
@@ -97,8 +97,8 @@ final class Conversions {
         protocol.chunkListing().subscribe(spread);
     }
 
-    boolean hasRoom(final Lane lane) {
-        return waiting.getOrDefault(lane, 0) < parts.settings().maxCopies;
+    boolean hasQueueSpace(final Lane lane) {
+        return waiting.getOrDefault(lane, 0) < components.settings().maxCopies;
     }
 
     private boolean mayConvert(final Extent extent, final ConversionPlan plan) {
@@ -144,17 +144,17 @@ final class Conversions {
 
     /** Requests an early call of {@link #advance}, because a waiting job may be able to proceed. */
     void wake() {
-        hasNews = true;
+        needsAdvance = true;
     }
 
-    boolean hasNews() {
-        return hasNews;
+    boolean needsAdvance() {
+        return needsAdvance;
     }
 
     /** Advances each job by one step if possible, most urgent first. Returns the number of jobs that progressed. */
     int advance(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
-        hasNews = false;
+        needsAdvance = false;
         int work = 0;
         int rebuilds = 0;
         for (final ConversionJob job : jobs.values().stream()
@@ -176,7 +176,7 @@ final class Conversions {
         try {
             return switch (job.state) {
                 case WAITING -> start(protocol, job, isRebuilding);
-                case ASKED -> false;
+                case REQUESTED -> false;
                 case REFUSED -> end(protocol, job, false);
                 case RESERVED -> begin(protocol, job);
                 case RUNNING -> job.cancelIfObsolete(protocol, chunks);
@@ -192,19 +192,19 @@ final class Conversions {
     }
 
     /** Returns the job's extent, or null if it was deleted, the plan is outdated or a repair takes precedence. */
-    private @Nullable Extent stillWanted(final ConversionJob job) {
-        final Extent extent = books.extent(job.extent);
+    private @Nullable Extent extentIfPlanValid(final ConversionJob job) {
+        final Extent extent = accounting.extent(job.extent);
         return extent != null && mayConvert(extent, job.plan) && job.plan.equals(planner.plan(extent)) ? extent : null;
     }
 
     private boolean start(final ExtentProtocol protocol, final ConversionJob job, final boolean isRebuilding) {
         final ConversionPlan plan = job.plan;
-        final Extent extent = stillWanted(job);
+        final Extent extent = extentIfPlanValid(job);
         if (extent == null || !retries.admit(job.extent, plan, nowNs)) {
             return end(protocol, job, false);
         }
         final boolean yields = isRebuilding && !plan.isInPlace() && !planner.isUrgent(plan);
-        if (yields || active >= parts.settings().maxCopies) {
+        if (yields || active >= components.settings().maxCopies) {
             return false;
         }
         final CommandKind quota = plan.step().quota;
@@ -217,12 +217,12 @@ final class Conversions {
         final Purpose purpose = plan.step().purpose;
         if (purpose == null) {
             job.destinations = plan.chunks();
-            hasNews = true;
-        } else if (!ask(protocol, job, extent, purpose)) {
+            needsAdvance = true;
+        } else if (!requestSpace(protocol, job, extent, purpose)) {
             releaseSlot(protocol, job);
             return false;
         }
-        job.state = purpose == null ? State.RESERVED : State.ASKED;
+        job.state = purpose == null ? State.RESERVED : State.REQUESTED;
         waiting.merge(plan.lane(), -1, Integer::sum);
         active++;
         return true;
@@ -242,32 +242,32 @@ final class Conversions {
         if (nowNs - job.noQuotaSinceNs < NO_QUOTA_NS) {
             return false;
         }
-        pause(job, PolicyObstacle.REFUSED, false);
+        backOff(job, PolicyObstacle.REFUSED, false);
         return end(protocol, job, false);
     }
 
-    private boolean ask(
+    private boolean requestSpace(
             final ExtentProtocol protocol, final ConversionJob job, final Extent extent, final Purpose purpose) {
         final ConversionPlan plan = job.plan;
-        final ExtentPolicy policy = parts.policy(extent);
+        final ExtentPolicy policy = components.policy(extent);
         job.preferredZone = policy.preferredZone();
         Allocations.describe(request, plan.target(), purpose).pool(plan.pool()).preferZone(policy.preferredZone());
         if (plan.isInPlace()) {
             plan.chunks().forEach(request::existing);
         } else if (retries.avoided(job.extent) != 0) {
             request.exclude(retries.avoided(job.extent));
-        } else if (plan.target().dataShards() == 0 && retries.failures(job.extent) < FAILURES_BEFORE_ELSEWHERE) {
+        } else if (plan.target().dataShards() == 0 && retries.failures(job.extent) < MAX_LOCAL_FAILURES) {
             request.localNode(policy.attachedNode());
         }
         final long correlationId = protocol.reserve(request, nowNs);
         if (correlationId > 0) {
-            asked.put(correlationId, job);
+            inFlight.put(correlationId, job);
         }
         return correlationId > 0;
     }
 
     boolean awaits(final long correlationId) {
-        return asked.containsKey(correlationId);
+        return inFlight.containsKey(correlationId);
     }
 
     /**
@@ -276,7 +276,7 @@ final class Conversions {
      */
     ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
-        final ConversionJob job = answered(correlationId);
+        final ConversionJob job = takeInFlight(correlationId);
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
             refuse(job, item.result(), item.reason(), item.waitingHelps());
@@ -284,13 +284,13 @@ final class Conversions {
         }
 
         job.destinations = item.locations().getFirst();
-        if (!job.destinations.stream().allMatch(chunks::require)) {
+        if (!job.destinations.stream().allMatch(chunks::containsOrRefresh)) {
             return ReserveAction.ABANDON;
         }
         if (!job.plan.isInPlace()
                 && !planner.isUrgent(job.plan)
                 && spread.isLowered(job.plan, job.destinations, job.preferredZone)) {
-            pause(job, PolicyObstacle.SPREAD, true);
+            backOff(job, PolicyObstacle.SPREAD, true);
             return ReserveAction.ABANDON;
         }
         if (retries.onGranted(job.extent, job.plan)) {
@@ -302,29 +302,29 @@ final class Conversions {
     }
 
     void onRefused(final long correlationId, final ResultCode result, final Reason reason) {
-        refuse(answered(correlationId), result, reason, Allocations.isPassing(result));
+        refuse(takeInFlight(correlationId), result, reason, Allocations.isTransient(result));
     }
 
     /** Handles a lost reply: gives up the attempt and requests a space report, which releases whatever was reserved. */
     void onUnknown(final long correlationId) {
-        answered(correlationId);
-        parts.reports().want();
+        takeInFlight(correlationId);
+        components.reports().request();
     }
 
-    private ConversionJob answered(final long correlationId) {
-        final ConversionJob job = Objects.requireNonNull(asked.remove(correlationId));
+    private ConversionJob takeInFlight(final long correlationId) {
+        final ConversionJob job = Objects.requireNonNull(inFlight.remove(correlationId));
         job.state = State.REFUSED;
-        hasNews = true;
+        needsAdvance = true;
         return job;
     }
 
-    private void refuse(final ConversionJob job, final ResultCode result, final Reason reason, final boolean passes) {
-        if (passes) {
-            parts.reports().want();
+    private void refuse(final ConversionJob job, final ResultCode result, final Reason reason, final boolean isTransient) {
+        if (isTransient) {
+            components.reports().request();
         }
-        if (pause(job, PolicyObstacle.REFUSED, passes) && !passes && result != ResultCode.NO_SPACE) {
-            parts.calls()
-                    .tell(new StowageException(
+        if (backOff(job, PolicyObstacle.REFUSED, isTransient) && !isTransient && result != ResultCode.NO_SPACE) {
+            components.calls()
+                    .reportError(new StowageException(
                             "cannot convert extent " + job.extent + " to " + job.plan.target() + ": "
                                     + ResultText.of(result, reason, 0, 0),
                             result,
@@ -336,26 +336,26 @@ final class Conversions {
      * Starts the backoff after a refusal, and returns true for the first refusal of a series. A refusal that may be due
      * to an excluded chunk does not delay other extents.
      */
-    private boolean pause(final ConversionJob job, final PolicyObstacle obstacle, final boolean passes) {
+    private boolean backOff(final ConversionJob job, final PolicyObstacle obstacle, final boolean isTransient) {
         if (!job.plan.isInPlace() && retries.avoided(job.extent) != 0) {
             retries.onFailed(job.extent, List.of(), false, nowNs);
             return false;
         }
-        return retries.onRefused(job.extent, job.plan, obstacle, passes, nowNs);
+        return retries.onRefused(job.extent, job.plan, obstacle, isTransient, nowNs);
     }
 
     private boolean begin(final ExtentProtocol protocol, final ConversionJob job) {
-        final Extent extent = stillWanted(job);
-        if (extent == null || !job.destinations.stream().allMatch(chunks::require)) {
+        final Extent extent = extentIfPlanValid(job);
+        if (extent == null || !job.destinations.stream().allMatch(chunks::containsOrRefresh)) {
             return end(protocol, job, false);
         }
-        if (parts.leftovers().isDeleting(job.extent)) {
+        if (components.orphans().isDeleting(job.extent)) {
             // A deletion in flight could arrive after the conversion and remove a new segment.
             return false;
         }
         if (!job.plan.isInPlace()) {
             // The generation may be in memory only. After a crash, segments newer than the table would not be deleted.
-            books.table().saveAgain(extent);
+            accounting.table().saveAgain(extent);
         }
         final List<Integer> sources = job.sources(chunks.readable(extent), retries.failures(job.extent));
         final Conversion conversion =
@@ -363,14 +363,14 @@ final class Conversions {
         job.state = State.RUNNING;
         job.conversion = conversion;
         job.incarnations = job.currentIncarnations(chunks);
-        parts.copying().add(job.extent);
+        components.copying().add(job.extent);
         repairs.review(job.extent, nowNs);
-        parts.calls()
+        components.calls()
                 .start(
                         ApplicationCall.CONVERT,
                         job.extent,
                         "convert extent " + job.extent + " on chunks " + job.destinations,
-                        () -> parts.disks().convert(conversion),
+                        () -> components.disks().convert(conversion),
                         generation -> {
                             try {
                                 store(protocol, job, generation);
@@ -392,19 +392,19 @@ final class Conversions {
      */
     private boolean mayBeSaved(final ConversionPlan plan, final @Nullable Extent extent) {
         return extent != null
-                && plan.fits(extent)
+                && plan.matches(extent)
                 && (plan.isInPlace()
-                        || parts.policy(extent).kindIn(plan.target().tier()) != null);
+                        || components.policy(extent).kindIn(plan.target().tier()) != null);
     }
 
     private void store(final ExtentProtocol protocol, final ConversionJob job, final long generation) {
         final ConversionPlan plan = job.plan;
-        final Extent extent = books.extent(job.extent);
+        final Extent extent = accounting.extent(job.extent);
         if (extent == null || !mayBeSaved(plan, extent)) {
             end(protocol, job, false);
             return;
         }
-        if (!plan.isInPlace() && (generation < extent.generation() || !job.areDestinationsSound(protocol, chunks))) {
+        if (!plan.isInPlace() && (generation < extent.generation() || !job.areDestinationsValid(protocol, chunks))) {
             retryLater(protocol, job);
             return;
         }
@@ -413,9 +413,9 @@ final class Conversions {
                 plan.target(),
                 plan.isInPlace() ? extent.generation() : generation,
                 job.destinations.stream().map(id -> new Segment(id, false)).toList());
-        final boolean isReported = books.isReported(job.extent);
+        final boolean isReported = accounting.isReported(job.extent);
         try {
-            books.convert(protocol, extent, converted, job.version, isStored -> {
+            accounting.convert(protocol, extent, converted, job.version, isStored -> {
                 if (isStored) {
                     onStored(protocol, job, isReported);
                 } else {
@@ -423,14 +423,14 @@ final class Conversions {
                 }
             });
         } catch (final IOException notSaved) {
-            parts.calls().tell("save extent " + job.extent, notSaved);
+            components.calls().reportError("save extent " + job.extent, notSaved);
         }
     }
 
     private void onStored(final ExtentProtocol protocol, final ConversionJob job, final boolean isReported) {
         if (!isReported) {
             // No delta can release the old space, and a full tier cannot wait for the regular report.
-            parts.reports().want();
+            components.reports().request();
         }
         end(protocol, job, true);
     }
@@ -438,7 +438,7 @@ final class Conversions {
     private void fail(final ExtentProtocol protocol, final ConversionJob job) {
         retries.onFailed(job.extent, job.destinations, true, nowNs);
         end(protocol, job, false);
-        job.plan.chunks().forEach(repairs::doubt);
+        job.plan.chunks().forEach(repairs::markSuspect);
     }
 
     private boolean end(final ExtentProtocol protocol, final ConversionJob job, final boolean isSaved) {
@@ -448,7 +448,7 @@ final class Conversions {
             waiting.merge(plan.lane(), -1, Integer::sum);
         } else {
             active--;
-            hasNews = true;
+            needsAdvance = true;
         }
         releaseSlot(protocol, job);
         if (!isSaved && job.version != 0) {
@@ -457,13 +457,13 @@ final class Conversions {
                     protocol.removeSegments(job.version, chunk, target.spaceClass(), 1, target.segmentBytes()));
         }
         if (job.state == State.RUNNING) {
-            parts.copying().remove(job.extent);
+            components.copying().remove(job.extent);
             repairs.review(job.extent, nowNs);
             if (!plan.isInPlace()) {
                 final ExtentKind unused = isSaved ? plan.from() : plan.target();
                 (isSaved ? plan.chunks() : job.destinations)
                         .forEach(chunk ->
-                                parts.leftovers().add(parts.disks().segment(job.extent, unused, chunk, 0), nowNs));
+                                components.orphans().add(components.disks().segment(job.extent, unused, chunk, 0), nowNs));
             }
         }
         planner.onEnded(job.extent, plan, isSaved);

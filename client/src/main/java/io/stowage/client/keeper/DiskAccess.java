@@ -39,11 +39,11 @@ final class DiskAccess {
     /** Lists a chunk's segments in all tiers. */
     CompletableFuture<Iterator<DiskSegment>> list(final Chunk chunk) {
         if (disks instanceof TieredDisks tiered) {
-            return in(Tier.CAPACITY, tiered.list(chunk, Tier.CAPACITY))
-                    .thenCombine(in(Tier.PERFORMANCE, tiered.list(chunk, Tier.PERFORMANCE)), Stream::concat)
+            return withTier(Tier.CAPACITY, tiered.list(chunk, Tier.CAPACITY))
+                    .thenCombine(withTier(Tier.PERFORMANCE, tiered.list(chunk, Tier.PERFORMANCE)), Stream::concat)
                     .thenApply(Stream::iterator);
         }
-        return in(null, disks.list(chunk)).thenApply(Stream::iterator);
+        return withTier(null, disks.list(chunk)).thenApply(Stream::iterator);
     }
 
     CompletableFuture<?> delete(final Chunk chunk, final DiskSegment segment) {
@@ -56,7 +56,7 @@ final class DiskAccess {
      * Adds the tier to each segment of a listing. The list is copied, because it is read over many polls and the
      * application may reuse it.
      */
-    private static CompletableFuture<Stream<DiskSegment>> in(
+    private static CompletableFuture<Stream<DiskSegment>> withTier(
             final @Nullable Tier tier, final CompletableFuture<List<StoredSegment>> listing) {
         return listing.thenApply(segments -> List.copyOf(segments).stream()
                 .map(each -> new DiskSegment(each.extent(), each.chunk(), tier, each.generation())));

@@ -38,19 +38,19 @@ public final class ExtentKeeper implements AutoCloseable {
     private final ExtentManagerClient client;
     private final NanoClock clock;
 
-    private ExtentKeeper(final Context context, final boolean waits) {
+    private ExtentKeeper(final Context context, final boolean isBlocking) {
         final SessionContext session = context.session;
         keeper = new Keeper(
                 context.table,
                 context.disks,
                 context.options,
                 error -> session.errorHandler().onError(error));
-        final ExtentManagerClient.Context below = new ExtentManagerClient.Context()
+        final ExtentManagerClient.Context clientContext = new ExtentManagerClient.Context()
                 .session(session)
                 .settings(context.settings)
                 .ledger(keeper.ledger())
                 .listener(keeper);
-        client = waits ? ExtentManagerClient.connect(below) : ExtentManagerClient.asyncConnect(below);
+        client = isBlocking ? ExtentManagerClient.connect(clientContext) : ExtentManagerClient.asyncConnect(clientContext);
         clock = session.nanoClock();
         idleStrategy = session.idleStrategy();
         keeper.attach(client.protocol());
@@ -153,7 +153,7 @@ public final class ExtentKeeper implements AutoCloseable {
      *     negative.
      */
     public void prefetch(final ExtentPolicy policy, final double extentsPerSecond, final Duration outage) {
-        keeper.prefetch(requireKind(policy), Stock.covering(extentsPerSecond, outage), clock.nanoTime());
+        keeper.prefetch(requireKind(policy), Stock.extentsForOutage(extentsPerSecond, outage), clock.nanoTime());
     }
 
     private static ExtentPolicy requireKind(final ExtentPolicy policy) {

@@ -13,9 +13,9 @@ import org.agrona.collections.Int2ObjectHashMap;
  */
 final class ExtentsByChunk {
     /** The most ids that one step of a walk returns. */
-    static final int PAGE = 256;
+    static final int PAGE_SIZE = 256;
 
-    private static final int PENDING = 8_192;
+    private static final int MAX_PENDING = 8_192;
     private static final long[] NO_IDS = {};
 
     /** A sorted run of extent ids. A page in a chunk's list is never empty. */
@@ -50,7 +50,7 @@ final class ExtentsByChunk {
 
         private void growIfFull() {
             if (size == ids.length) {
-                ids = Arrays.copyOf(ids, Math.min(PAGE, 2 * size));
+                ids = Arrays.copyOf(ids, Math.min(PAGE_SIZE, 2 * size));
             }
         }
 
@@ -108,14 +108,14 @@ final class ExtentsByChunk {
     private final Int2ObjectHashMap<Page> tails = new Int2ObjectHashMap<>();
 
     /** Additions that are not in the pages yet. Each misses the cache; in a batch, these misses overlap. */
-    private final int[] pendingChunks = new int[PENDING];
+    private final int[] pendingChunks = new int[MAX_PENDING];
 
-    private final long[] pendingIds = new long[PENDING];
+    private final long[] pendingIds = new long[MAX_PENDING];
     private int pending;
-    private long turns;
+    private long walkCount;
 
     void add(final int chunk, final long id) {
-        if (pending == PENDING) {
+        if (pending == MAX_PENDING) {
             flush();
         }
         pendingChunks[pending] = chunk;
@@ -136,7 +136,7 @@ final class ExtentsByChunk {
 
     private void addNow(final int chunk, final long id) {
         final Page tail = tails.get(chunk);
-        if (tail != null && tail.size < PAGE && id > tail.last) {
+        if (tail != null && tail.size < PAGE_SIZE && id > tail.last) {
             tail.append(id);
         } else {
             final List<Page> pages = byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>());
@@ -146,15 +146,15 @@ final class ExtentsByChunk {
     }
 
     private static void add(final List<Page> pages, final long id) {
-        if (pages.isEmpty() || (pages.getLast().size == PAGE && id > pages.getLast().last)) {
+        if (pages.isEmpty() || (pages.getLast().size == PAGE_SIZE && id > pages.getLast().last)) {
             // A chunk that has filled a page is likely to fill the next.
-            pages.add(new Page(new long[pages.isEmpty() ? 4 : PAGE]).insert(0, id));
+            pages.add(new Page(new long[pages.isEmpty() ? 4 : PAGE_SIZE]).insert(0, id));
             return;
         }
         final int index = pageOf(pages, id);
         final Page page = pages.get(index);
         final int at = page.search(id);
-        if (at < 0 && page.size == PAGE) {
+        if (at < 0 && page.size == PAGE_SIZE) {
             pages.add(index + 1, page.splitOffUpperHalf());
             add(pages, id);
         } else if (at < 0) {
@@ -192,10 +192,10 @@ final class ExtentsByChunk {
 
     /** Like {@link #walk}, but each call begins at another page, so that extents which cannot move do not keep the others from being tried. It may
      * return an extent twice. */
-    Iterator<long[]> walkAround(final int chunk) {
+    Iterator<long[]> walkFromVaryingPage(final int chunk) {
         final List<Page> pages = pagesOf(chunk);
         final Walk rest = new Walk(chunk);
-        final int start = Math.floorMod(Hashing.hash(++turns), Math.max(1, pages.size()));
+        final int start = Math.floorMod(Hashing.hash(++walkCount), Math.max(1, pages.size()));
         if (start == 0) {
             return rest;
         }

@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 final class Findings {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Parts parts;
-    private final Comparisons comparisons;
+    private final KeeperComponents components;
+    private final DiskComparisons comparisons;
     private final Repairs repairs;
     private final Tiering tiering;
     private long reportedAtNs;
 
-    Findings(final Parts parts, final Comparisons comparisons, final Repairs repairs, final Tiering tiering) {
-        this.parts = parts;
+    Findings(final KeeperComponents components, final DiskComparisons comparisons, final Repairs repairs, final Tiering tiering) {
+        this.components = components;
         this.comparisons = comparisons;
         this.repairs = repairs;
         this.tiering = tiering;
@@ -35,19 +35,19 @@ final class Findings {
         final Map<Integer, Long> failing = new HashMap<>(repairs.failing());
         tiering.failing().forEach((chunk, count) -> failing.merge(chunk, count, Long::sum));
         protocol.diskFindings(
-                finding(parts.books().stale()),
+                finding(components.accounting().stale()),
                 finding(comparisons.lost()),
                 finding(comparisons.unknown()),
                 finding(failing));
-        final CallFailures.Call call = parts.calls().failures().worst(each -> isCovered(each, !failing.isEmpty()));
+        final CallFailures.Call call = components.calls().failures().worst(each -> isCovered(each, !failing.isEmpty()));
         protocol.failingCall(call.kind(), call.subject());
         tiering.obstacles().report(protocol);
     }
 
     private boolean isCovered(final CallFailures.Call call, final boolean areCopiesFailing) {
         return switch (call.kind()) {
-            case LIST, DELETE -> !parts.chunks().isAlive((int) call.subject());
-            case COPY -> areCopiesFailing || !parts.chunks().isAlive((int) call.subject());
+            case LIST, DELETE -> !components.chunks().isAlive((int) call.subject());
+            case COPY -> areCopiesFailing || !components.chunks().isAlive((int) call.subject());
             case CONVERT -> areCopiesFailing;
             default -> false;
         };
@@ -56,8 +56,8 @@ final class Findings {
     KeeperStatus status() {
         return new KeeperStatus(
                 repairs.count(),
-                sum(parts.books().stale()),
-                parts.leftovers().count(),
+                sum(components.accounting().stale()),
+                components.orphans().count(),
                 sum(comparisons.lost()),
                 sum(comparisons.unknown()));
     }

@@ -31,102 +31,102 @@ import org.jspecify.annotations.Nullable;
 public final class Keeper implements ExtentListener {
     private static final int CHUNKS_PER_POLL = 16;
 
-    private final Parts parts;
-    private final Books books;
+    private final KeeperComponents components;
+    private final ExtentAccounting accounting;
     private final ChunkMap chunks;
-    private final Calls calls;
+    private final CallDispatcher calls;
     private final Prefetcher prefetcher;
     private final Allocations allocations;
-    private final Leftovers leftovers;
-    private final Comparisons comparisons;
+    private final OrphanCollector orphans;
+    private final DiskComparisons comparisons;
     private final Repairs repairs;
     private final Tiering tiering;
     private final Conversions conversions;
     private final Attachments attachments;
     private final PolicyScan policies;
     private final LeaseOwners leaseOwners;
-    private final ExtentReviews reviews;
+    private final RepairScan repairScan;
     private final Findings findings;
 
     /**
      * False until the first chunk listing has been processed. That listing needs no repair scan for each chunk, because
      * all extents are scanned at startup.
      */
-    private boolean hasFollowed;
+    private boolean hasProcessedFirstListing;
 
     private long polledAtNs;
 
     public Keeper(
             final ExtentTable table, final Disks disks, final KeeperSettings settings, final ErrorHandler errors) {
-        parts = Parts.of(table, disks, settings, errors);
-        books = parts.books();
-        chunks = parts.chunks();
-        calls = parts.calls();
-        leftovers = parts.leftovers();
-        prefetcher = new Prefetcher(parts);
-        allocations = new Allocations(parts, prefetcher);
-        repairs = new Repairs(parts, this::onDoubt);
-        reviews = new ExtentReviews(books, repairs);
-        comparisons = new Comparisons(parts, repairs);
-        tiering = new Tiering(parts, repairs);
+        components = KeeperComponents.of(table, disks, settings, errors);
+        accounting = components.accounting();
+        chunks = components.chunks();
+        calls = components.calls();
+        orphans = components.orphans();
+        prefetcher = new Prefetcher(components);
+        allocations = new Allocations(components, prefetcher);
+        repairs = new Repairs(components, this::onSuspect);
+        repairScan = new RepairScan(accounting, repairs);
+        comparisons = new DiskComparisons(components, repairs);
+        tiering = new Tiering(components, repairs);
         conversions = tiering.conversions();
-        attachments = new Attachments(parts);
-        policies = new PolicyScan(parts, tiering, attachments);
+        attachments = new Attachments(components);
+        policies = new PolicyScan(components, tiering, attachments);
         leaseOwners = new LeaseOwners(chunks, calls, settings.leaseHintListener);
-        findings = new Findings(parts, comparisons, repairs, tiering);
-        books.listen(policies::review);
-        books.table().listen(this::onResolved);
-        repairs.listen(policies::review);
+        findings = new Findings(components, comparisons, repairs, tiering);
+        accounting.setChangeListener(policies::review);
+        accounting.table().setResolvedListener(this::onResolved);
+        repairs.setBlockedListener(policies::review);
     }
 
     public ExtentLedger ledger() {
-        return books.ledger();
+        return accounting.ledger();
     }
 
     /** Binds this keeper to its protocol. Must be called before the first poll. */
     public void attach(final ExtentProtocol protocol) {
-        chunks.follow(protocol.chunkListing());
-        books.attach(protocol);
+        chunks.subscribeTo(protocol.chunkListing());
+        accounting.attach(protocol);
         tiering.attach(protocol);
-        protocol.reportSpread(books.index(), chunk -> comparisons.isCompared(chunk) && !chunks.isChanged(chunk));
+        protocol.reportSpread(accounting.index(), chunk -> comparisons.isVerified(chunk) && !chunks.isChanged(chunk));
         repairs.pickMoves(protocol);
-        protocol.takeMoves(parts.settings().balances);
-        protocol.repositions().maxRunning(parts.settings().maxCopies);
+        protocol.takeMoves(components.settings().balances);
+        protocol.repositions().maxRunning(components.settings().maxCopies);
     }
 
     public int poll(final ExtentProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
-        final int work = pollParts(protocol, nowNs);
+        final int work = pollComponents(protocol, nowNs);
         calls.reportErrors();
         return work;
     }
 
-    private int pollParts(final ExtentProtocol protocol, final long nowNs) {
+    private int pollComponents(final ExtentProtocol protocol, final long nowNs) {
         int work = calls.poll(nowNs)
-                + books.table().poll(nowNs)
+                + accounting.table().poll(nowNs)
                 + prefetcher.poll(protocol, nowNs)
                 + allocations.poll(protocol, nowNs)
                 + leaseOwners.poll(nowNs);
-        parts.reports().poll(protocol, nowNs);
-        if (!chunks.isKnown()) {
+        components.reports().poll(protocol, nowNs);
+        if (!chunks.isLoaded()) {
             return work;
         }
-        work += followChunks(nowNs)
+        work += processChunkChanges(nowNs)
                 + repairs.poll(protocol, nowNs)
                 + policies.poll(nowNs)
                 + tiering.poll(protocol, nowNs)
                 + comparisons.poll(nowNs)
-                + leftovers.poll(protocol, comparisons::isCompared, repairs::isCopying, nowNs);
+                + orphans.poll(protocol, comparisons::isVerified, repairs::isCopying, nowNs);
         findings.poll(protocol, nowNs);
         return work;
     }
 
-    private int followChunks(final long nowNs) {
+    private int processChunkChanges(final long nowNs) {
         int work = 0;
-        for (int id; (work < CHUNKS_PER_POLL || !hasFollowed) && (id = chunks.nextChanged()) != 0; work++) {
+        for (int id; (work < CHUNKS_PER_POLL || !hasProcessedFirstListing) && (id = chunks.nextChanged()) != 0; work++) {
             comparisons.onChanged(id, nowNs);
-            if (hasFollowed) {
-                reviews.onChanged(id);
+            if (hasProcessedFirstListing) {
+                repairScan.onChanged(id);
                 repairs.onChunkChanged(id);
             }
             final Chunk chunk = chunks.get(id);
@@ -134,11 +134,11 @@ public final class Keeper implements ExtentListener {
                 calls.deliver(
                         ApplicationCall.CHUNK_LISTENER,
                         id,
-                        () -> parts.settings().chunkListener.accept(chunk));
+                        () -> components.settings().chunkListener.accept(chunk));
             }
         }
-        hasFollowed = true;
-        return work + reviews.poll(nowNs);
+        hasProcessedFirstListing = true;
+        return work + repairScan.poll(nowNs);
     }
 
     /**
@@ -147,7 +147,7 @@ public final class Keeper implements ExtentListener {
      */
     private void onResolved(final Extent extent) {
         repairs.review(extent.id(), polledAtNs);
-        extent.currentChunks().forEach(this::onDoubt);
+        extent.currentChunks().forEach(this::onSuspect);
     }
 
     // Calls from the application
@@ -184,11 +184,11 @@ public final class Keeper implements ExtentListener {
 
     public CompletableFuture<List<Chunk>> leaseOwners(final ExtentProtocol protocol, final long id, final long nowNs) {
         try {
-            final Extent extent = books.extent(id);
+            final Extent extent = accounting.extent(id);
             return extent == null
                     ? CompletableFuture.completedFuture(List.of())
                     : leaseOwners.find(
-                            protocol, extent, parts.policyOrNone(extent).attachedNode(), nowNs);
+                            protocol, extent, components.policyOrNone(extent).attachedNode(), nowNs);
         } catch (final TableUnavailableException unavailable) {
             return CompletableFuture.failedFuture(Objects.requireNonNull(unavailable.getCause()));
         }
@@ -196,27 +196,27 @@ public final class Keeper implements ExtentListener {
 
     public void delete(final ExtentProtocol protocol, final long id, final long nowNs) throws IOException {
         allocations.cancel(id);
-        final Extent extent = books.table().extentToChange(id);
+        final Extent extent = accounting.table().extentToChange(id);
         if (extent != null) {
-            books.remove(protocol, extent, () -> {
+            accounting.remove(protocol, extent, () -> {
                 repairs.review(id, nowNs);
                 extent.segments()
                         .forEach(each ->
-                                leftovers.add(parts.disks().segment(id, extent.kind(), each.chunk(), 0), nowNs));
+                                orphans.add(components.disks().segment(id, extent.kind(), each.chunk(), 0), nowNs));
             });
         }
     }
 
     public boolean markStale(final long id, final int chunk, final long nowNs) throws IOException {
-        final Extent extent = books.table().extentToChange(id);
+        final Extent extent = accounting.table().extentToChange(id);
         if (extent == null || !extent.isCurrentOn(chunk)) {
             return true;
         }
-        comparisons.onDoubt(chunk, nowNs);
+        comparisons.onSuspect(chunk, nowNs);
         if (extent.currentChunks().size() <= extent.kind().needed()) {
             return false;
         }
-        books.markStale(extent, chunk);
+        accounting.markStale(extent, chunk);
         repairs.review(id, nowNs);
         return true;
     }
@@ -226,7 +226,7 @@ public final class Keeper implements ExtentListener {
     }
 
     public boolean knowsChunks() {
-        return chunks.isKnown();
+        return chunks.isLoaded();
     }
 
     public @Nullable Chunk chunk(final int id) {
@@ -257,12 +257,12 @@ public final class Keeper implements ExtentListener {
 
     public void close() {
         allocations.stop(new StowageException("the keeper is closed"));
-        allocations.answer();
+        allocations.runCompletions();
         leaseOwners.close();
     }
 
-    private void onDoubt(final int chunk) {
-        comparisons.onDoubt(chunk, polledAtNs);
+    private void onSuspect(final int chunk) {
+        comparisons.onSuspect(chunk, polledAtNs);
     }
 
     // Replies and events from the server
@@ -270,7 +270,7 @@ public final class Keeper implements ExtentListener {
     @Override
     public void onReady(final long version) {
         chunks.onNewSession();
-        leftovers.isReported(false);
+        orphans.setReported(false);
     }
 
     @Override
@@ -384,7 +384,7 @@ public final class Keeper implements ExtentListener {
         calls.defer(() -> calls.deliver(
                 ApplicationCall.CAPABILITY_LISTENER,
                 0,
-                () -> parts.settings().chunkCapabilityListener.accept(enabled)));
+                () -> components.settings().chunkCapabilityListener.accept(enabled)));
     }
 
     @Override
@@ -394,23 +394,23 @@ public final class Keeper implements ExtentListener {
 
     @Override
     public void onReported(final long version, final long rows, final long position) {
-        books.onReported(version);
+        accounting.onReported(version);
         prefetcher.onReported(version);
-        leftovers.isReported(true);
+        orphans.setReported(true);
     }
 
     @Override
     public long extentWidths() {
-        return books.widths();
+        return accounting.widths();
     }
 
     @Override
     public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
-        final StowageException why = new StowageException(
+        final StowageException cause = new StowageException(
                 "stopped permanently: " + ResultText.of(result, reason, expected, found), result, reason);
-        allocations.stop(why);
+        allocations.stop(cause);
         prefetcher.dropAll();
-        leftovers.isReported(false);
-        calls.tell(why);
+        orphans.setReported(false);
+        calls.reportError(cause);
     }
 }

@@ -16,14 +16,14 @@ final class LeaseOwners {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final ChunkMap chunks;
-    private final Calls calls;
-    private final Map<Long, CompletableFuture<List<Chunk>>> asked = new HashMap<>();
-    private final Agenda<Long> deadlines = new Agenda<>();
+    private final CallDispatcher calls;
+    private final Map<Long, CompletableFuture<List<Chunk>>> inFlight = new HashMap<>();
+    private final DeadlineQueue<Long> deadlines = new DeadlineQueue<>();
 
-    LeaseOwners(final ChunkMap chunks, final Calls calls, final LeaseHintListener listener) {
+    LeaseOwners(final ChunkMap chunks, final CallDispatcher calls, final LeaseHintListener listener) {
         this.chunks = chunks;
         this.calls = calls;
-        chunks.hintLeases((chunk, mayOwn) -> calls.defer(
+        chunks.setLeaseHintListener((chunk, mayOwn) -> calls.defer(
                 () -> calls.deliver(ApplicationCall.LEASE_LISTENER, chunk, () -> listener.onLeaseHint(chunk, mayOwn))));
     }
 
@@ -42,13 +42,13 @@ final class LeaseOwners {
             return CompletableFuture.failedFuture(unanswered());
         }
         final CompletableFuture<List<Chunk>> result = new CompletableFuture<>();
-        asked.put(correlationId, result);
+        inFlight.put(correlationId, result);
         deadlines.add(correlationId, nowNs + TIMEOUT_NS);
         return result;
     }
 
     void onRanked(final long correlationId, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {
-        final CompletableFuture<List<Chunk>> result = asked.remove(correlationId);
+        final CompletableFuture<List<Chunk>> result = inFlight.remove(correlationId);
         if (result == null) {
             return;
         }
@@ -65,18 +65,18 @@ final class LeaseOwners {
 
     int poll(final long nowNs) {
         int work = 0;
-        for (Long correlationId; (correlationId = deadlines.next(nowNs)) != null; work++) {
+        for (Long correlationId; (correlationId = deadlines.pollDue(nowNs)) != null; work++) {
             fail(correlationId);
         }
         return work;
     }
 
     void close() {
-        List.copyOf(asked.keySet()).forEach(this::fail);
+        List.copyOf(inFlight.keySet()).forEach(this::fail);
     }
 
     private void fail(final long correlationId) {
-        final CompletableFuture<List<Chunk>> result = asked.remove(correlationId);
+        final CompletableFuture<List<Chunk>> result = inFlight.remove(correlationId);
         if (result != null) {
             result.completeExceptionally(unanswered());
         }

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the extents whose policies cannot be applied. Missing features also go to the error handler once, because an older server shows no finding. */
 final class PolicyObstacles {
-    private final Parts parts;
+    private final KeeperComponents components;
     private final ConversionRetries retries;
-    private final LongHashSet needLevel = new LongHashSet();
+    private final LongHashSet needFeatureLevel = new LongHashSet();
     private final LongHashSet needConversions = new LongHashSet();
     private final Set<PolicyObstacle> warned = EnumSet.noneOf(PolicyObstacle.class);
     private @Nullable ExtentProtocol session;
 
-    PolicyObstacles(final Parts parts, final ConversionRetries retries) {
-        this.parts = parts;
+    PolicyObstacles(final KeeperComponents components, final ConversionRetries retries) {
+        this.components = components;
         this.retries = retries;
     }
 
@@ -40,13 +40,13 @@ final class PolicyObstacles {
                 || policy.attachedNode() != 0
                 || policy.preferredZone() != 0
                 || (policy.performance() != null && policy.capacity() != null);
-        if (update(needLevel, id, hasEffect && isLevelTooLow())) {
+        if (update(needFeatureLevel, id, hasEffect && isLevelTooLow())) {
             warn(
                     PolicyObstacle.FEATURE_LEVEL,
                     id,
                     "requires feature level 4; upgrade the servers, and check upgrade.level");
         }
-        if (update(needConversions, id, converts && !parts.disks().isTiered())) {
+        if (update(needConversions, id, converts && !components.disks().isTiered())) {
             warn(
                     PolicyObstacle.NO_CONVERSIONS,
                     id,
@@ -64,7 +64,7 @@ final class PolicyObstacles {
 
     private void warn(final PolicyObstacle obstacle, final long id, final String text) {
         if (warned.add(obstacle)) {
-            parts.calls().tell(new StowageException("the policy of extent " + id + ' ' + text));
+            components.calls().reportError(new StowageException("the policy of extent " + id + ' ' + text));
         }
     }
 
@@ -72,7 +72,7 @@ final class PolicyObstacles {
     void report(final ExtentProtocol protocol) {
         for (final PolicyObstacle obstacle : PolicyObstacle.values()) {
             final int extents = switch (obstacle) {
-                case FEATURE_LEVEL -> isLevelTooLow() ? needLevel.size() : 0;
+                case FEATURE_LEVEL -> isLevelTooLow() ? needFeatureLevel.size() : 0;
                 case NO_CONVERSIONS -> needConversions.size();
                 default -> retries.blockedBy(obstacle);
             };

@@ -8,7 +8,7 @@ import org.agrona.collections.LongArrayList;
 final class PolicyScan {
     private static final int REVIEWS_PER_POLL = 256;
 
-    private final Parts parts;
+    private final KeeperComponents components;
     private final Tiering tiering;
     private final Attachments attachments;
 
@@ -20,16 +20,16 @@ final class PolicyScan {
 
     private final SequencedSet<Long> changed = new LinkedHashSet<>();
     private final LongArrayList slice = new LongArrayList();
-    private final Agenda<Long> retries = new Agenda<>();
+    private final DeadlineQueue<Long> retries = new DeadlineQueue<>();
     private int cursor;
     private boolean isFirst = true;
     private long begunAtNs;
 
-    PolicyScan(final Parts parts, final Tiering tiering, final Attachments attachments) {
-        this.parts = parts;
+    PolicyScan(final KeeperComponents components, final Tiering tiering, final Attachments attachments) {
+        this.components = components;
         this.tiering = tiering;
         this.attachments = attachments;
-        hasPolicies = parts.books().table().overridesPolicy();
+        hasPolicies = components.accounting().table().overridesPolicy();
     }
 
     boolean hasPolicies() {
@@ -47,11 +47,11 @@ final class PolicyScan {
         for (; work < REVIEWS_PER_POLL && !changed.isEmpty(); work++) {
             read(changed.removeFirst(), nowNs);
         }
-        for (Long id; work < REVIEWS_PER_POLL && (id = retries.next(nowNs)) != null; work++) {
+        for (Long id; work < REVIEWS_PER_POLL && (id = retries.pollDue(nowNs)) != null; work++) {
             read(id, nowNs);
         }
         if (slice.isEmpty() && hasPolicies && (cursor != 0 || begin(nowNs))) {
-            cursor = parts.books().index().slice(cursor, REVIEWS_PER_POLL, slice);
+            cursor = components.accounting().index().slice(cursor, REVIEWS_PER_POLL, slice);
         }
         for (int i = 0; i < REVIEWS_PER_POLL && !slice.isEmpty(); i++, work++) {
             read(slice.removeAt(slice.size() - 1), nowNs);
@@ -60,7 +60,7 @@ final class PolicyScan {
     }
 
     private boolean begin(final long nowNs) {
-        if (!isFirst && nowNs - begunAtNs < parts.settings().policyScanIntervalNs) {
+        if (!isFirst && nowNs - begunAtNs < components.settings().policyScanIntervalNs) {
             return false;
         }
         isFirst = false;
@@ -70,8 +70,8 @@ final class PolicyScan {
 
     private void read(final long id, final long nowNs) {
         try {
-            final Extent extent = parts.books().extent(id);
-            final ExtentPolicy policy = extent == null ? ExtentPolicy.NONE : parts.policy(extent);
+            final Extent extent = components.accounting().extent(id);
+            final ExtentPolicy policy = extent == null ? ExtentPolicy.NONE : components.policy(extent);
             attachments.review(id, extent, policy, nowNs);
             tiering.review(id, extent, policy, nowNs);
         } catch (final TableUnavailableException _) {

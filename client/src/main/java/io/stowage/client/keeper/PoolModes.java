@@ -10,10 +10,10 @@ final class PoolModes {
     private static final Modes UNKNOWN = new Modes(DrainMode.OFF, false);
 
     private final Int2ObjectHashMap<Modes> byPool = new Int2ObjectHashMap<>();
-    private Modes ofCluster = UNKNOWN;
+    private Modes clusterModes = UNKNOWN;
 
     void onClusterModes(final Modes modes) {
-        ofCluster = modes;
+        clusterModes = modes;
     }
 
     void onPoolModes(final int pool, final Modes modes) {
@@ -21,6 +21,6 @@ final class PoolModes {
     }
 
     Modes of(final int pool) {
-        return byPool.isEmpty() ? ofCluster : byPool.getOrDefault(pool, UNKNOWN);
+        return byPool.isEmpty() ? clusterModes : byPool.getOrDefault(pool, UNKNOWN);
     }
 }

@@ -39,7 +39,7 @@ final class Prefetcher {
      * The delay after a refill of mostly unusable placements. That is common in a small pool during a stop check, whose
      * nodes the server does not avoid.
      */
-    private static final long AFTER_USELESS_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long AFTER_UNUSABLE_REFILL_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long AFTER_RELEASE_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -52,7 +52,7 @@ final class Prefetcher {
     private record Refill(Stock stock, int extents) {}
 
     private final KeeperSettings settings;
-    private final Books books;
+    private final ExtentAccounting accounting;
     private final ChunkMap chunks;
     private final ReportRequests reports;
     private final StockTargets targets;
@@ -97,13 +97,13 @@ final class Prefetcher {
     private long misses;
     private long dropped;
 
-    Prefetcher(final Parts parts) {
-        settings = parts.settings();
-        books = parts.books();
-        chunks = parts.chunks();
-        reports = parts.reports();
+    Prefetcher(final KeeperComponents components) {
+        settings = components.settings();
+        accounting = components.accounting();
+        chunks = components.chunks();
+        reports = components.reports();
         targets = new StockTargets(settings);
-        chunks.listen(this::dropUnusable);
+        chunks.setCloseListener(this::dropUnusable);
     }
 
     boolean isEnabled() {
@@ -152,7 +152,7 @@ final class Prefetcher {
             return null;
         }
         final Extent extent = new Extent(id, kind, 0, stock.placements.first());
-        books.addPrefetched(extent);
+        accounting.addPrefetched(extent);
         stock.placements.removeFirst();
         isPlanDue |= stock.missing() > 0;
         onChanged();
@@ -185,7 +185,7 @@ final class Prefetcher {
     void keepAtLeast(final ExtentPolicy policy, final int extents, final long timeNs) {
         final Stock stock = warmUp(policy, timeNs);
         if (stock != null) {
-            stock.minimum(policy, extents);
+            stock.setMinimum(policy, extents);
         }
     }
 
@@ -215,13 +215,13 @@ final class Prefetcher {
      * back to.
      */
     private void planFallbacks(final List<Stock> all) {
-        all.forEach(stock -> stock.substituted = 0);
+        all.forEach(stock -> stock.fallbackDemand = 0);
         for (final Stock stock : all) {
             for (final Stock.Key key : stock.fallbacks) {
                 final long shortfall = targets.shortfall(stock, nowNs);
                 final Stock fallback = shortfall == 0 ? null : findOrAdd(key, nowNs);
                 if (fallback != null) {
-                    fallback.substituted += shortfall;
+                    fallback.fallbackDemand += shortfall;
                 }
             }
         }
@@ -248,7 +248,7 @@ final class Prefetcher {
         rejected.clear();
         if (stocks.isEmpty()
                 || !isConnected
-                || !chunks.isKnown()
+                || !chunks.isLoaded()
                 || (!isPlanDue && Math.abs(nowNs - plannedAtNs) < PLAN_INTERVAL_NS)) {
             return 0;
         }
@@ -270,7 +270,7 @@ final class Prefetcher {
                 && (nowNs - changedAtNs >= REPORT_DELAY_NS || extents > reportedExtents + reportedExtents / 4)) {
             changedAtNs = null;
             reportedExtents = extents;
-            reports.want();
+            reports.request();
         }
     }
 
@@ -368,12 +368,12 @@ final class Prefetcher {
                 usable++;
             } else {
                 final int[] unusable = placement.clone();
-                Arrays.stream(unusable).forEach(chunks::require);
+                Arrays.stream(unusable).forEach(chunks::containsOrRefresh);
                 rejected.add(() -> drop(stock, unusable));
             }
         }
         if (2 * usable < extents) {
-            stock.refillFromNs = nowNs + AFTER_USELESS_NS;
+            stock.refillFromNs = nowNs + AFTER_UNUSABLE_REFILL_NS;
         }
         onChanged();
         return ReserveAction.PREFETCH;
@@ -382,7 +382,7 @@ final class Prefetcher {
     /** Handles a refill that was refused or whose reply was lost. The next space report frees whatever it reserved. */
     void onFailed(final long correlationId) {
         end(correlationId).refillFromNs = nowNs + AFTER_FAILURE_NS;
-        reports.want();
+        reports.request();
     }
 
     private Stock end(final long correlationId) {
@@ -430,7 +430,7 @@ final class Prefetcher {
 
     void dropAll() {
         stocks.values().forEach(stock -> release(stock, stock.placements.size()));
-        targets.forget();
+        targets.clearAllowances();
     }
 
     /**
@@ -439,7 +439,7 @@ final class Prefetcher {
      *
      * @return whether space is about to be freed, so that a retry may succeed.
      */
-    boolean makesSpace(final ExtentKind kind, final Reason reason) {
+    boolean releaseSpaceFor(final ExtentKind kind, final Reason reason) {
         if (reason != Reason.CHUNKS_FULL
                 && reason != Reason.OVERSUBSCRIBED
                 && reason != Reason.REBUILD_HEADROOM
@@ -487,12 +487,12 @@ final class Prefetcher {
     private void drop(final Stock stock, final int[] placement) {
         final ExtentKind kind = stock.key.kind();
         for (final int chunk : placement) {
-            books.ledger().dropPrefetched(chunk, kind.spaceClass(), kind.segmentBytes());
+            accounting.ledger().dropPrefetched(chunk, kind.spaceClass(), kind.segmentBytes());
         }
         dropped++;
-        droppedInVersion = books.ledger().version();
+        droppedInVersion = accounting.ledger().version();
         reportedExtents = Math.max(0, reportedExtents - 1);
         isPlanDue = true;
-        reports.want();
+        reports.request();
     }
 }

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of one extent in {@link Repairs}. */
 final class RepairJob {
-    private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(8);
+    private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(8);
 
     /**
      * After this many failures a stale segment is rebuilt on another chunk. Their backoffs together outlast a daemon's
      * restart and the session timeout of a dead one.
      */
-    private static final int FAILURES_BEFORE_ELSEWHERE = 8;
+    private static final int MAX_IN_PLACE_FAILURES = 8;
 
-    private static final int FAILURES_TO_TELL = 5;
+    private static final int FAILURES_TO_REPORT = 5;
 
     /**
      * How long a repair must lack a destination before it may change tier. A space report or the release of a stock may
@@ -44,13 +44,13 @@ final class RepairJob {
     ExtentPolicy policy = ExtentPolicy.NONE;
 
     long destinationIncarnation;
-    boolean isPaused;
+    boolean isBackingOff;
     int failures;
     long failedAtNs;
-    int avoided;
+    int avoidedChunk;
 
     /** Moves of the extent's other segments off draining chunks, queued because this job has no destination. */
-    final List<Reposition> beside = new ArrayList<>();
+    final List<Reposition> siblingMoves = new ArrayList<>();
 
     /** If this job is a sibling move, the job without a destination that it overtakes; otherwise null. */
     @Nullable
@@ -59,7 +59,7 @@ final class RepairJob {
     /** Whether a move has overtaken this job, so that balancing need not wait for it. */
     boolean isOvertaken;
 
-    int failuresBeside;
+    int siblingMoveFailures;
 
     /** When the server first had no destination for this job; reset to null when a copy starts. */
     @Nullable
@@ -85,9 +85,9 @@ final class RepairJob {
         Collections.rotate(ids, -failures);
         final Integer moved = planned.chunk();
         // A segment that moves is either read from its own chunk or reconstructed from its siblings.
-        final boolean isThere = ids.contains(moved)
+        final boolean readsOriginal = ids.contains(moved)
                 && (ids.getFirst().equals(moved) || ids.size() <= extent.kind().needed());
-        return isThere
+        return readsOriginal
                 ? List.of(moved)
                 : ids.stream()
                         .filter(id -> !id.equals(moved))
@@ -99,20 +99,20 @@ final class RepairJob {
         failures++;
         failedAtNs = nowNs;
         final RepairPlan failed = Objects.requireNonNull(plan);
-        final boolean mayWait = failed.action() == RepairPlan.Action.RENEW
+        final boolean mayWait = failed.action() == RepairPlan.Action.REFRESH
                 && failed.redundancyLeft() >= minRedundancy
-                && failures < FAILURES_BEFORE_ELSEWHERE;
-        hasOnlyFailingDestination = failures > FAILURES_BEFORE_ELSEWHERE && destination == avoided;
+                && failures < MAX_IN_PLACE_FAILURES;
+        hasOnlyFailingDestination = failures > MAX_IN_PLACE_FAILURES && destination == avoidedChunk;
         // The source may be at fault, so a single failure does not exclude the destination.
-        avoided = mayWait || failures == 1 ? 0 : destination;
+        avoidedChunk = mayWait || failures == 1 ? 0 : destination;
     }
 
     boolean failsRepeatedly() {
-        return failures >= FAILURES_TO_TELL;
+        return failures >= FAILURES_TO_REPORT;
     }
 
-    long pauseNs() {
-        return Math.min(LONGEST_PAUSE_NS, FIRST_PAUSE_NS << Math.min(failures - 1, FAILURES_BEFORE_ELSEWHERE));
+    long backoffNs() {
+        return Math.min(MAX_BACKOFF_NS, MIN_BACKOFF_NS << Math.min(failures - 1, MAX_IN_PLACE_FAILURES));
     }
 
     /**

@@ -38,7 +38,7 @@ record RepairPlan(
         int redundancyLeft) {
     /** The operation on the segment, most urgent first. */
     enum Action {
-        RENEW,
+        REFRESH,
         REBUILD,
         MOVE,
         BALANCE
@@ -52,7 +52,7 @@ record RepairPlan(
      */
     static @Nullable RepairPlan of(
             final Extent extent, final ChunkMap chunks, final int avoided, final int minRedundancy) {
-        final boolean mayWait = Math.max(0, spare(extent, chunks)) >= minRedundancy;
+        final boolean mayWait = Math.max(0, spareSegments(extent, chunks)) >= minRedundancy;
         Action first = null;
         int index = 0;
         for (int i = 0; i < extent.segments().size(); i++) {
@@ -67,17 +67,17 @@ record RepairPlan(
     }
 
     /** Returns whether all segments are current and reachable, and none needs a repair or is on a draining chunk. */
-    static boolean isWhole(final Extent extent, final ChunkMap chunks) {
+    static boolean isIntact(final Extent extent, final ChunkMap chunks) {
         return extent.segments().stream().allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()))
                 && of(extent, chunks, 0, 0) == null;
     }
 
     /**
      * Returns a plan to move an extent's segment off a chunk, or null if it has none there or is not
-     * {@link #isWhole intact}.
+     * {@link #isIntact intact}.
      */
     static @Nullable RepairPlan forBalance(final Extent extent, final ChunkMap chunks, final int chunk) {
-        return isWhole(extent, chunks) && extent.indexOf(chunk) >= 0
+        return isIntact(extent, chunks) && extent.indexOf(chunk) >= 0
                 ? of(Action.BALANCE, extent.indexOf(chunk), extent, chunks, 0)
                 : null;
     }
@@ -90,7 +90,7 @@ record RepairPlan(
      * @param move {@link Action#MOVE} for a draining chunk, {@link Action#BALANCE} for any other.
      */
     @Nullable
-    RepairPlan meanwhile(final Action move, final Extent extent, final ChunkMap chunks, final int from) {
+    RepairPlan siblingMove(final Action move, final Extent extent, final ChunkMap chunks, final int from) {
         final Chunk source = chunks.get(from);
         if (source == null
                 || !source.isAlive()
@@ -100,23 +100,23 @@ record RepairPlan(
                 || source.isLeaving() != (move == Action.MOVE)) {
             return null;
         }
-        final boolean isAnyAway = extent.segments().stream()
+        final boolean isAnyUnresponsive = extent.segments().stream()
                 .map(segment -> chunks.get(segment.chunk()))
                 .anyMatch(other -> other != null && !other.isLost() && !other.isAlive());
-        return move == Action.BALANCE && isAnyAway ? null : of(move, extent.indexOf(from), extent, chunks, 0);
+        return move == Action.BALANCE && isAnyUnresponsive ? null : of(move, extent.indexOf(from), extent, chunks, 0);
     }
 
     /**
      * Returns the number of readable segments beyond those needed to read the extent; negative if there are too few.
      */
-    private static int spare(final Extent extent, final ChunkMap chunks) {
+    private static int spareSegments(final Extent extent, final ChunkMap chunks) {
         return (int) extent.currentChunks().stream().filter(chunks::isAlive).count()
                 - extent.kind().needed();
     }
 
     private static RepairPlan of(
             final Action action, final int index, final Extent extent, final ChunkMap chunks, final int avoided) {
-        final int spare = spare(extent, chunks);
+        final int spare = spareSegments(extent, chunks);
         final Segment replaced = extent.segments().get(index);
         final List<Integer> sources = new ArrayList<>();
         final List<Integer> excluded = new ArrayList<>();
@@ -147,7 +147,7 @@ record RepairPlan(
             return Action.REBUILD;
         }
         if (chunk.isAlive() && chunk.isolation() != Isolation.MAINTENANCE) {
-            return chunk.id() == avoided ? Action.REBUILD : Action.RENEW;
+            return chunk.id() == avoided ? Action.REBUILD : Action.REFRESH;
         }
         return mayWait ? null : Action.REBUILD;
     }
@@ -159,7 +159,7 @@ record RepairPlan(
 
     Reposition toReposition(final ExtentPolicy policy) {
         final Reposition reposition = switch (action) {
-            case RENEW -> Reposition.renew(kind.spaceClass(), chunk);
+            case REFRESH -> Reposition.renew(kind.spaceClass(), chunk);
             case REBUILD -> Reposition.recover(kind.spaceClass(), chunk);
             case MOVE, BALANCE -> Reposition.move(kind.spaceClass(), chunk);
         };

@@ -38,24 +38,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
-    private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RECHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /**
      * How long a destination is avoided after failed copies. It is then tried again, because there may be no other
      * chunk.
      */
-    private static final long AVOIDED_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long AVOID_DESTINATION_NS = TimeUnit.SECONDS.toNanos(20);
 
-    private final Parts parts;
-    private final Books books;
+    private final KeeperComponents components;
+    private final ExtentAccounting accounting;
     private final ChunkMap chunks;
-    private final Calls calls;
-    private final Leftovers leftovers;
+    private final CallDispatcher calls;
+    private final OrphanCollector orphans;
 
     /** Receives the id of each chunk whose disk may lack segments that the table expects. */
-    private final IntConsumer doubts;
+    private final IntConsumer suspectListener;
 
-    private final Agenda<Long> reviews = new Agenda<>();
+    private final DeadlineQueue<Long> reviews = new DeadlineQueue<>();
     private final Map<Long, RepairJob> jobs = new HashMap<>();
     private final Queue<Reposition> granted = new ArrayDeque<>();
     private final Queue<Reposition> refused = new ArrayDeque<>();
@@ -64,28 +64,28 @@ final class Repairs implements MovableSegments {
     private final Map<Long, Integer> failing = new HashMap<>();
 
     private final RunningCopies running = new RunningCopies();
-    private final Agenda<Long> blocked = new Agenda<>();
+    private final DeadlineQueue<Long> blocked = new DeadlineQueue<>();
     private LongConsumer blockedListener = _ -> {};
 
     private @Nullable MovePicker picker;
     private long nowNs;
 
-    Repairs(final Parts parts, final IntConsumer doubts) {
-        this.parts = parts;
-        this.doubts = doubts;
-        books = parts.books();
-        chunks = parts.chunks();
-        calls = parts.calls();
-        leftovers = parts.leftovers();
+    Repairs(final KeeperComponents components, final IntConsumer suspectListener) {
+        this.components = components;
+        this.suspectListener = suspectListener;
+        accounting = components.accounting();
+        chunks = components.chunks();
+        calls = components.calls();
+        orphans = components.orphans();
     }
 
     /** Returns whether an extent is intact and has no running or queued copy. */
     boolean isIdle(final Extent extent) {
-        return !jobs.containsKey(extent.id()) && !isCopying(extent.id()) && RepairPlan.isWhole(extent, chunks);
+        return !jobs.containsKey(extent.id()) && !isCopying(extent.id()) && RepairPlan.isIntact(extent, chunks);
     }
 
     /** Sets the listener that receives the id of each extent whose repair may be {@link #blockedPlan blocked}. */
-    void listen(final LongConsumer listener) {
+    void setBlockedListener(final LongConsumer listener) {
         blockedListener = listener;
     }
 
@@ -109,7 +109,7 @@ final class Repairs implements MovableSegments {
     }
 
     private @Nullable RepairPlan planRepair(final Extent extent, final RepairJob job) {
-        return RepairPlan.of(extent, chunks, job.avoided, parts.settings().minRedundancy);
+        return RepairPlan.of(extent, chunks, job.avoidedChunk, components.settings().minRedundancy);
     }
 
     /**
@@ -124,8 +124,8 @@ final class Repairs implements MovableSegments {
     }
 
     /** Requests a comparison of a chunk's disk with the table, because a read from it may have failed. */
-    void doubt(final int chunk) {
-        doubts.accept(chunk);
+    void markSuspect(final int chunk) {
+        suspectListener.accept(chunk);
     }
 
     void pickMoves(final ExtentProtocol protocol) {
@@ -141,7 +141,7 @@ final class Repairs implements MovableSegments {
 
     @Override
     public Iterator<long[]> pagesOn(final int chunk) {
-        return books.pagesForBalance(chunk);
+        return accounting.pagesForBalance(chunk);
     }
 
     @Override
@@ -154,21 +154,21 @@ final class Repairs implements MovableSegments {
     }
 
     private @Nullable Reposition describeMove(final long id, final int chunk) {
-        final Extent extent = books.extent(id);
+        final Extent extent = accounting.extent(id);
         final RepairPlan plan = extent == null || isCopying(id) ? null : planForBalance(extent, chunk);
         if (extent == null || plan == null) {
             return null;
         }
         final RepairJob job = new RepairJob(id);
         job.plan = plan;
-        job.policy = parts.policy(extent);
+        job.policy = components.policy(extent);
         job.reposition = plan.toReposition(job.policy).attach(job);
         return job.reposition;
     }
 
     private @Nullable RepairPlan planForBalance(final Extent extent, final int chunk) {
         return jobs.containsKey(extent.id())
-                ? planBeside(RepairPlan.Action.BALANCE, extent, chunk)
+                ? planSiblingMove(RepairPlan.Action.BALANCE, extent, chunk)
                 : RepairPlan.forBalance(extent, chunks, chunk);
     }
 
@@ -176,13 +176,13 @@ final class Repairs implements MovableSegments {
      * Plans the move of an extent's segment off a chunk while the repair of another segment waits. Returns null unless
      * that repair's plan is up to date and has no destination.
      */
-    private @Nullable RepairPlan planBeside(final RepairPlan.Action move, final Extent extent, final int chunk) {
+    private @Nullable RepairPlan planSiblingMove(final RepairPlan.Action move, final Extent extent, final int chunk) {
         final RepairJob job = jobs.get(extent.id());
         if (job == null || job.reposition == null || !job.reposition.lacksDestination() || isCopying(extent.id())) {
             return null;
         }
         final RepairPlan plan = planRepair(extent, job);
-        return plan != null && plan.equals(job.plan) ? plan.meanwhile(move, extent, chunks, chunk) : null;
+        return plan != null && plan.equals(job.plan) ? plan.siblingMove(move, extent, chunks, chunk) : null;
     }
 
     void onNoDestination(final Reposition reposition) {
@@ -193,34 +193,34 @@ final class Repairs implements MovableSegments {
         job.refusedSinceNs = Objects.requireNonNullElse(job.refusedSinceNs, nowNs);
         blocked.add(job.extent, job.refusedSinceNs + RepairJob.BLOCKED_AFTER_NS);
         try {
-            queueBeside(protocol, job);
+            queueSiblingMoves(protocol, job);
         } catch (final TableUnavailableException _) {
             // The request will be repeated, and its next refusal leads here again.
         }
     }
 
-    private void queueBeside(final ExtentProtocol protocol, final RepairJob job) {
-        final Extent extent = books.extent(job.extent);
-        if (extent == null || job.overtaken != null || !job.beside.isEmpty()) {
+    private void queueSiblingMoves(final ExtentProtocol protocol, final RepairJob job) {
+        final Extent extent = accounting.extent(job.extent);
+        if (extent == null || job.overtaken != null || !job.siblingMoves.isEmpty()) {
             return;
         }
         for (final int chunk : extent.currentChunks()) {
-            final RepairPlan plan = planBeside(RepairPlan.Action.MOVE, extent, chunk);
+            final RepairPlan plan = planSiblingMove(RepairPlan.Action.MOVE, extent, chunk);
             if (plan != null) {
                 final RepairJob move = new RepairJob(job.extent);
                 move.overtaken = job;
-                move.failures = job.failuresBeside;
+                move.failures = job.siblingMoveFailures;
                 move.plan = plan;
-                move.reposition = plan.toReposition(parts.policyOrNone(extent)).attach(move);
-                job.beside.add(move.reposition);
+                move.reposition = plan.toReposition(components.policyOrNone(extent)).attach(move);
+                job.siblingMoves.add(move.reposition);
                 protocol.repositions().add(move.reposition);
             }
         }
     }
 
     /** Removes a job's sibling moves from the queue. One whose request has been sent stays until a later review. */
-    private void withdrawBeside(final ExtentProtocol protocol, final RepairJob job) {
-        job.beside.removeIf(
+    private void withdrawSiblingMoves(final ExtentProtocol protocol, final RepairJob job) {
+        job.siblingMoves.removeIf(
                 move -> jobOf(move).reposition == null || protocol.repositions().remove(move));
     }
 
@@ -238,7 +238,7 @@ final class Repairs implements MovableSegments {
     }
 
     boolean isCopying(final long extent) {
-        return parts.copying().contains(extent) || books.table().isInDoubt(extent);
+        return components.copying().contains(extent) || accounting.table().isInDoubt(extent);
     }
 
     /** Returns the number of extents whose copy is running, queued or waiting for a retry. */
@@ -270,11 +270,11 @@ final class Repairs implements MovableSegments {
         for (Reposition next; (next = refused.poll()) != null; ) {
             onRefused(protocol, jobOf(next));
         }
-        for (Long extent; work < REVIEWS_PER_POLL && (extent = reviews.next(nowNs)) != null; work++) {
+        for (Long extent; work < REVIEWS_PER_POLL && (extent = reviews.pollDue(nowNs)) != null; work++) {
             try {
                 if (isCopying(extent)) {
                     // The end of a copy or conversion causes another review.
-                    running.review(extent, books);
+                    running.review(extent, accounting);
                 } else {
                     plan(protocol, jobs.computeIfAbsent(extent, RepairJob::new));
                 }
@@ -282,37 +282,37 @@ final class Repairs implements MovableSegments {
                 review(extent, nowNs + TableUnavailableException.RETRY_NS);
             }
         }
-        for (Long extent; work < 2 * REVIEWS_PER_POLL && (extent = blocked.next(nowNs)) != null; work++) {
+        for (Long extent; work < 2 * REVIEWS_PER_POLL && (extent = blocked.pollDue(nowNs)) != null; work++) {
             blockedListener.accept(extent);
         }
         return work;
     }
 
     private void plan(final ExtentProtocol protocol, final RepairJob job) {
-        withdrawBeside(protocol, job);
-        if (!job.beside.isEmpty()) {
-            review(job.extent, nowNs + SOON_NS);
+        withdrawSiblingMoves(protocol, job);
+        if (!job.siblingMoves.isEmpty()) {
+            review(job.extent, nowNs + RECHECK_NS);
             return;
         }
         final long sinceNs = nowNs - job.failedAtNs;
-        final boolean isPaused = job.failures > 0 && sinceNs < job.pauseNs();
-        if (isPaused) {
-            review(job.extent, job.failedAtNs + job.pauseNs());
+        final boolean isBackingOff = job.failures > 0 && sinceNs < job.backoffNs();
+        if (isBackingOff) {
+            review(job.extent, job.failedAtNs + job.backoffNs());
         }
-        if (job.avoided != 0 && sinceNs < AVOIDED_NS) {
-            review(job.extent, job.failedAtNs + AVOIDED_NS);
+        if (job.avoidedChunk != 0 && sinceNs < AVOID_DESTINATION_NS) {
+            review(job.extent, job.failedAtNs + AVOID_DESTINATION_NS);
         } else {
-            job.avoided = 0;
+            job.avoidedChunk = 0;
         }
-        final Extent extent = books.extent(job.extent);
+        final Extent extent = accounting.extent(job.extent);
         final RepairPlan plan = extent == null ? null : planRepair(extent, job);
         if (job.reposition != null) {
-            if (Objects.equals(plan, job.plan) && isPaused == job.isPaused) {
+            if (Objects.equals(plan, job.plan) && isBackingOff == job.isBackingOff) {
                 return;
             }
             if (!protocol.repositions().remove(job.reposition)) {
                 // The request has already been sent and cannot be withdrawn.
-                review(job.extent, nowNs + SOON_NS);
+                review(job.extent, nowNs + RECHECK_NS);
                 return;
             }
         }
@@ -322,11 +322,11 @@ final class Repairs implements MovableSegments {
             return;
         }
         job.plan = plan;
-        job.reposition = plan.toReposition(parts.policyOrNone(extent))
+        job.reposition = plan.toReposition(components.policyOrNone(extent))
                 .failsRepeatedly(job.failsRepeatedly() || job.isOvertaken)
                 .attach(job);
-        job.isPaused = isPaused;
-        if (isPaused) {
+        job.isBackingOff = isBackingOff;
+        if (isBackingOff) {
             protocol.repositions().postpone(job.reposition);
         } else {
             protocol.repositions().add(job.reposition);
@@ -339,14 +339,14 @@ final class Repairs implements MovableSegments {
      */
     private boolean begin(final ExtentProtocol protocol, final Reposition reposition) {
         final RepairJob job = jobOf(reposition);
-        final Extent extent = books.extent(job.extent);
+        final Extent extent = accounting.extent(job.extent);
         final RepairPlan plan = extent == null || isCopying(job.extent) ? null : planAgain(job, reposition, extent);
-        if (extent == null || plan == null || !plan.equals(job.plan) || !chunks.require(reposition.destination())) {
+        if (extent == null || plan == null || !plan.equals(job.plan) || !chunks.containsOrRefresh(reposition.destination())) {
             protocol.endReposition(reposition, false);
-            end(job, nowNs + SOON_NS);
+            end(job, nowNs + RECHECK_NS);
             return true;
         }
-        if (leftovers.isDeleting(job.extent)) {
+        if (orphans.isDeleting(job.extent)) {
             // A deletion in flight could arrive after the copy and remove the new segment.
             return false;
         }
@@ -360,15 +360,15 @@ final class Repairs implements MovableSegments {
         final RepairJob waiting = jobs.putIfAbsent(job.extent, job);
         if (waiting != null) {
             waiting.isOvertaken = !waiting.equals(job);
-            withdrawBeside(protocol, waiting);
+            withdrawSiblingMoves(protocol, waiting);
         }
-        parts.copying().add(job.extent);
+        components.copying().add(job.extent);
         running.add(reposition.number(), copy, plan, job.failsRepeatedly());
         calls.start(
                 ApplicationCall.COPY,
                 reposition.destination(),
                 "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
-                () -> parts.disks().copy(copy),
+                () -> components.disks().copy(copy),
                 generation -> store(protocol, job, reposition, copy, generation),
                 () -> fail(protocol, job, reposition, copy));
         return true;
@@ -376,15 +376,15 @@ final class Repairs implements MovableSegments {
 
     private @Nullable RepairPlan planAgain(final RepairJob job, final Reposition reposition, final Extent extent) {
         final int chunk = Objects.requireNonNull(job.plan).chunk();
-        if (isPicked(reposition)) {
+        if (isOptionalMove(reposition)) {
             // The server granted the move for the node and zone that the policy had at the time of the request.
-            final ExtentPolicy policy = parts.policy(extent);
+            final ExtentPolicy policy = components.policy(extent);
             return policy.attachedNode() == job.policy.attachedNode()
                             && policy.preferredZone() == job.policy.preferredZone()
                     ? planForBalance(extent, chunk)
                     : null;
         }
-        return job.overtaken == null ? planRepair(extent, job) : planBeside(RepairPlan.Action.MOVE, extent, chunk);
+        return job.overtaken == null ? planRepair(extent, job) : planSiblingMove(RepairPlan.Action.MOVE, extent, chunk);
     }
 
     private void store(
@@ -395,7 +395,7 @@ final class Repairs implements MovableSegments {
             final long generation) {
         final Extent extent;
         try {
-            extent = books.extent(job.extent);
+            extent = accounting.extent(job.extent);
         } catch (final TableUnavailableException _) {
             fail(protocol, job, reposition, copy);
             return;
@@ -417,64 +417,64 @@ final class Repairs implements MovableSegments {
             // replace.
             protocol.endReposition(reposition, false);
             end(job, nowNs);
-            leftovers.add(segment(copy, reposition.destination(), 0), nowNs);
+            orphans.add(segment(copy, reposition.destination(), 0), nowNs);
             return;
         }
         // Unlike a replica, a shard with an unfinished write cannot refresh its siblings, so its generation must not
         // make them stale.
-        final long saved = extent.kind().dataShards() == 0 ? generation : extent.generation();
+        final long savedGeneration = extent.kind().dataShards() == 0 ? generation : extent.generation();
         try {
-            books.replace(protocol, extent, copy.index(), saved, reposition, isStored -> {
+            accounting.replace(protocol, extent, copy.index(), savedGeneration, reposition, isStored -> {
                 if (isStored) {
-                    onStored(job, extent, copy, saved);
+                    onStored(job, extent, copy, savedGeneration);
                 } else {
                     fail(protocol, job, reposition, copy);
                 }
             });
         } catch (final IOException notSaved) {
-            calls.tell("save extent " + job.extent, notSaved);
+            calls.reportError("save extent " + job.extent, notSaved);
         }
     }
 
-    private void onStored(final RepairJob job, final Extent extent, final Copy copy, final long saved) {
+    private void onStored(final RepairJob job, final Extent extent, final Copy copy, final long savedGeneration) {
         job.failures = 0;
         job.hasOnlyFailingDestination = false;
         failing.remove(job.extent);
-        job.avoided = 0;
+        job.avoidedChunk = 0;
         end(job, nowNs);
-        final DiskSegment left =
-                segment(copy, extent.segments().get(copy.index()).chunk(), saved);
+        final DiskSegment oldSegment =
+                segment(copy, extent.segments().get(copy.index()).chunk(), savedGeneration);
         if (Objects.requireNonNull(job.plan).isMove()) {
-            leftovers.onMoved(left, extent);
+            orphans.onMoved(oldSegment, extent);
         }
-        leftovers.add(left, nowNs);
+        orphans.add(oldSegment, nowNs);
     }
 
     private void fail(
             final ExtentProtocol protocol, final RepairJob job, final Reposition reposition, final Copy copy) {
         protocol.endReposition(reposition, false);
         if (job.overtaken != null) {
-            job.overtaken.failuresBeside++;
-        } else if (!isPicked(reposition)) {
-            job.countFailure(reposition.destination(), parts.settings().minRedundancy, nowNs);
+            job.overtaken.siblingMoveFailures++;
+        } else if (!isOptionalMove(reposition)) {
+            job.countFailure(reposition.destination(), components.settings().minRedundancy, nowNs);
             if (job.failsRepeatedly()) {
                 failing.put(job.extent, reposition.destination());
-                blocked.add(job.extent, nowNs + SOON_NS);
+                blocked.add(job.extent, nowNs + RECHECK_NS);
             }
         }
         end(job, nowNs);
-        leftovers.add(segment(copy, reposition.destination(), 0), nowNs);
-        copy.sources().forEach(source -> doubt(source.id()));
+        orphans.add(segment(copy, reposition.destination(), 0), nowNs);
+        copy.sources().forEach(source -> markSuspect(source.id()));
     }
 
-    private static boolean isPicked(final Reposition reposition) {
+    private static boolean isOptionalMove(final Reposition reposition) {
         return reposition.isForBalance() || reposition.isForSpread() || reposition.isForLocality();
     }
 
     private void end(final RepairJob job, final long reviewAtNs) {
         if (job.copy != null) {
             running.remove(job.extent, nowNs);
-            parts.copying().remove(job.extent);
+            components.copying().remove(job.extent);
         }
         job.copy = null;
         job.reposition = null;
@@ -482,7 +482,7 @@ final class Repairs implements MovableSegments {
     }
 
     private DiskSegment segment(final Copy copy, final int chunk, final long generation) {
-        return parts.disks().segment(copy.extent().id(), copy.extent().kind(), chunk, generation);
+        return components.disks().segment(copy.extent().id(), copy.extent().kind(), chunk, generation);
     }
 
     private Chunk chunk(final int id) {

@@ -6,19 +6,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks for space reports ahead of their regular time, at most once a second. */
 final class ReportRequests {
-    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private boolean isWanted;
-    private @Nullable Long askedAtNs;
+    private boolean isRequested;
+    private @Nullable Long lastReportNs;
 
-    void want() {
-        isWanted = true;
+    void request() {
+        isRequested = true;
     }
 
     void poll(final ExtentProtocol protocol, final long nowNs) {
-        if (isWanted && (askedAtNs == null || nowNs - askedAtNs >= PAUSE_NS)) {
-            isWanted = false;
-            askedAtNs = nowNs;
+        if (isRequested && (lastReportNs == null || nowNs - lastReportNs >= MIN_INTERVAL_NS)) {
+            isRequested = false;
+            lastReportNs = nowNs;
             protocol.reportSpace();
         }
     }

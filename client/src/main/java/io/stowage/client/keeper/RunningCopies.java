@@ -57,7 +57,7 @@ final class RunningCopies {
      * Cancels an extent's running copy if the extent was deleted, or if the copy is a move and a segment has become
      * stale.
      */
-    void review(final long id, final Books books) {
+    void review(final long id, final ExtentAccounting books) {
         final Running running = byExtent.get(id);
         if (running != null) {
             final Extent extent = books.extent(id);

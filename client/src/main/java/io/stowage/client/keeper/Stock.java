@@ -34,7 +34,7 @@ final class Stock {
     final Set<Key> fallbacks = new LinkedHashSet<>();
 
     /** The number of placements that this stock should hold in place of PERFORMANCE stocks that cannot be filled. */
-    long substituted;
+    long fallbackDemand;
 
     /** The extents that the application wants to have in stock at all times, by policy and in total. */
     private final Map<ExtentPolicy, Integer> minimums = new HashMap<>();
@@ -74,7 +74,7 @@ final class Stock {
     }
 
     /** Returns the number of extents that are allocated at the given rate during an outage, rounded up. */
-    static int covering(final double extentsPerSecond, final Duration outage) {
+    static int extentsForOutage(final double extentsPerSecond, final Duration outage) {
         if (!Double.isFinite(extentsPerSecond) || extentsPerSecond < 0 || outage.isNegative()) {
             throw new IllegalArgumentException("the rate and the outage must be finite and not negative, found "
                     + extentsPerSecond + " extents per second and " + outage);
@@ -82,7 +82,7 @@ final class Stock {
         return (int) Math.ceil(extentsPerSecond * TimeUnit.MILLISECONDS.convert(outage) / 1_000);
     }
 
-    void minimum(final ExtentPolicy policy, final int extents) {
+    void setMinimum(final ExtentPolicy policy, final int extents) {
         final Integer before = extents == 0 ? minimums.remove(policy) : minimums.put(policy, extents);
         minimum += extents - (before == null ? 0 : before);
     }
@@ -112,7 +112,7 @@ final class Stock {
         }
         final long demand = nowNs - usedAtNs >= IDLE_NS ? 0 : Math.max(BATCH, 2 * Math.max(inWindow, inLastWindow));
         // Add a batch to the minimum, because a refill starts only when a batch is missing.
-        return Math.max(demand, substituted + (minimum == 0 ? 0 : minimum + BATCH));
+        return Math.max(demand, fallbackDemand + (minimum == 0 ? 0 : minimum + BATCH));
     }
 
     /** Returns how many placements to request; 0 until enough are missing for the smallest refill. */

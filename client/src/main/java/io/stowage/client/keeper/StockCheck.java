@@ -24,7 +24,7 @@ final class StockCheck {
     private long next;
     private long end;
 
-    private long awaited = NONE;
+    private long awaitedCorrelationId = NONE;
     private int awaitedCount;
     private long sentAtNs;
 
@@ -50,7 +50,7 @@ final class StockCheck {
             }
             fingerprint = current;
             end = placements.tail();
-            awaited = NONE;
+            awaitedCorrelationId = NONE;
         }
     }
 
@@ -61,7 +61,7 @@ final class StockCheck {
     void reset() {
         fingerprint = 0;
         end = 0;
-        awaited = NONE;
+        awaitedCorrelationId = NONE;
     }
 
     private long remaining() {
@@ -69,7 +69,7 @@ final class StockCheck {
     }
 
     boolean isInFlight(final long nowNs) {
-        return awaited != NONE && nowNs - sentAtNs < TIMEOUT_NS;
+        return awaitedCorrelationId != NONE && nowNs - sentAtNs < TIMEOUT_NS;
     }
 
     /** Sends the next query if one is due, and returns whether it did. */
@@ -79,13 +79,13 @@ final class StockCheck {
         }
         next = Math.max(next, placements.head());
         awaitedCount = (int) Math.min(remaining(), Math.max(1, protocol.maxCheckedSegments() / kind.segments()));
-        awaited = Math.max(NONE, protocol.checkPlacements(kind, placements.copy(next, awaitedCount)));
+        awaitedCorrelationId = Math.max(NONE, protocol.checkPlacements(kind, placements.copy(next, awaitedCount)));
         sentAtNs = nowNs;
-        return awaited != NONE;
+        return awaitedCorrelationId != NONE;
     }
 
     boolean awaits(final long correlationId) {
-        return awaited == correlationId;
+        return awaitedCorrelationId == correlationId;
     }
 
     /** Removes the rejected placements, and passes each to a consumer. */
@@ -97,6 +97,6 @@ final class StockCheck {
         final int count = before - placements.size();
         next += awaitedCount - count;
         end -= count;
-        awaited = NONE;
+        awaitedCorrelationId = NONE;
     }
 }

@@ -17,11 +17,11 @@ final class StockTargets {
         private long extents;
         private boolean isKnown;
         private long wanted;
-        private long awaited = NONE;
-        private long askAtNs;
+        private long awaitedCorrelationId = NONE;
+        private long nextQueryNs;
 
         private Allowance(final long nowNs) {
-            askAtNs = nowNs;
+            nextQueryNs = nowNs;
         }
     }
 
@@ -40,11 +40,11 @@ final class StockTargets {
     ExtentKind onAllowance(final long correlationId, final long extents) {
         for (final Map.Entry<ExtentKind, Allowance> entry : allowances.entrySet()) {
             final Allowance allowance = entry.getValue();
-            if (allowance.awaited == correlationId) {
-                allowance.awaited = NONE;
+            if (allowance.awaitedCorrelationId == correlationId) {
+                allowance.awaitedCorrelationId = NONE;
                 allowance.isKnown = true;
                 allowance.extents = extents;
-                allowance.askAtNs += QUERY_INTERVAL_NS - QUERY_TIMEOUT_NS;
+                allowance.nextQueryNs += QUERY_INTERVAL_NS - QUERY_TIMEOUT_NS;
                 return entry.getKey();
             }
         }
@@ -54,8 +54,8 @@ final class StockTargets {
     /** Abandons the queries in flight, so that they are repeated as soon as there is a session. */
     void onDisconnected(final long nowNs) {
         for (final Allowance allowance : allowances.values()) {
-            allowance.awaited = NONE;
-            allowance.askAtNs = nowNs;
+            allowance.awaitedCorrelationId = NONE;
+            allowance.nextQueryNs = nowNs;
         }
     }
 
@@ -73,7 +73,7 @@ final class StockTargets {
     }
 
     /** Discards all allowances, so that no stock is refilled until the server has answered a new query. */
-    void forget() {
+    void clearAllowances() {
         allowances.clear();
     }
 
@@ -108,12 +108,12 @@ final class StockTargets {
 
     private static void query(
             final ExtentProtocol protocol, final ExtentKind kind, final Allowance allowance, final long nowNs) {
-        if (nowNs - allowance.askAtNs >= 0) {
+        if (nowNs - allowance.nextQueryNs >= 0) {
             final long correlationId =
                     protocol.queryPrefetch(kind.pool(), kind.spaceClass(), kind.segmentBytes(), kind.segments());
             if (correlationId > 0) {
-                allowance.awaited = correlationId;
-                allowance.askAtNs = nowNs + QUERY_TIMEOUT_NS;
+                allowance.awaitedCorrelationId = correlationId;
+                allowance.nextQueryNs = nowNs + QUERY_TIMEOUT_NS;
             }
         }
     }

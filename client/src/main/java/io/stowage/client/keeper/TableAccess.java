@@ -33,12 +33,12 @@ final class TableAccess {
      *
      * @param written the extent that was being saved; null for a removal.
      */
-    private record Doubt(@Nullable Extent written, Exception cause, Outcome outcome) {}
+    private record InDoubtWrite(@Nullable Extent written, Exception cause, Outcome outcome) {}
 
     private final ExtentTable table;
-    private final Calls calls;
-    private final Long2ObjectHashMap<Doubt> doubts = new Long2ObjectHashMap<>();
-    private final Agenda<Long> retries = new Agenda<>();
+    private final CallDispatcher calls;
+    private final Long2ObjectHashMap<InDoubtWrite> inDoubtWrites = new Long2ObjectHashMap<>();
+    private final DeadlineQueue<Long> retries = new DeadlineQueue<>();
 
     /**
      * Extents that came into doubt since the last poll. The next poll schedules them, because the time is not known
@@ -46,16 +46,16 @@ final class TableAccess {
      */
     private final Queue<Long> unscheduled = new ArrayDeque<>();
 
-    private Consumer<Extent> resolved = _ -> {};
+    private Consumer<Extent> resolvedListener = _ -> {};
 
-    TableAccess(final ExtentTable table, final Calls calls) {
+    TableAccess(final ExtentTable table, final CallDispatcher calls) {
         this.table = table;
         this.calls = calls;
     }
 
     /** Sets the listener that receives each existing extent whose write in doubt has been resolved. */
-    void listen(final Consumer<Extent> listener) {
-        resolved = listener;
+    void setResolvedListener(final Consumer<Extent> listener) {
+        resolvedListener = listener;
     }
 
     boolean overridesPolicy() {
@@ -70,14 +70,14 @@ final class TableAccess {
     }
 
     boolean isInDoubt(final long id) {
-        return doubts.containsKey(id);
+        return inDoubtWrites.containsKey(id);
     }
 
     @Nullable
     Extent extent(final long id) {
-        final Doubt doubt = doubts.get(id);
-        if (doubt != null) {
-            throw new TableUnavailableException(doubt.cause);
+        final InDoubtWrite inDoubtWrite = inDoubtWrites.get(id);
+        if (inDoubtWrite != null) {
+            throw new TableUnavailableException(inDoubtWrite.cause);
         }
 
         return lookUp(id);
@@ -140,9 +140,9 @@ final class TableAccess {
     }
 
     private TableUnavailableException unavailable(
-            final ApplicationCall call, final String what, final long id, final Exception failure) {
+            final ApplicationCall call, final String action, final long id, final Exception failure) {
         calls.failures().onFailure(call, id);
-        calls.reportThrottled(what + id, failure);
+        calls.reportThrottled(action + id, failure);
         return new TableUnavailableException(failure);
     }
 
@@ -163,7 +163,7 @@ final class TableAccess {
                 throw new IOException(failure);
             }
             calls.reportThrottled("save extent " + extent.id(), failure);
-            addDoubt(extent.id(), new Doubt(extent, failure, isStored -> {
+            addInDoubt(extent.id(), new InDoubtWrite(extent, failure, isStored -> {
                 if (!isStored) {
                     undo.accept(extent);
                 }
@@ -190,7 +190,7 @@ final class TableAccess {
             outcome.onKnown(false);
             throw notStored;
         } catch (final Exception failure) {
-            addDoubt(id, new Doubt(extent, failure, outcome));
+            addInDoubt(id, new InDoubtWrite(extent, failure, outcome));
             throw new IOException(failure);
         }
         outcome.onKnown(true);
@@ -224,8 +224,8 @@ final class TableAccess {
         calls.failures().onSuccess(call, id);
     }
 
-    private void addDoubt(final long id, final Doubt doubt) {
-        doubts.put(id, doubt);
+    private void addInDoubt(final long id, final InDoubtWrite inDoubtWrite) {
+        inDoubtWrites.put(id, inDoubtWrite);
         unscheduled.add(id);
     }
 
@@ -234,7 +234,7 @@ final class TableAccess {
             retries.add(id, nowNs);
         }
         int work = 0;
-        for (Long id; work < RESOLVED_PER_POLL && (id = retries.next(nowNs)) != null; work++) {
+        for (Long id; work < RESOLVED_PER_POLL && (id = retries.pollDue(nowNs)) != null; work++) {
             try {
                 resolve(id);
             } catch (final TableUnavailableException _) {
@@ -245,19 +245,19 @@ final class TableAccess {
     }
 
     private void resolve(final long id) {
-        final Doubt doubt = doubts.get(id);
-        if (doubt == null) {
+        final InDoubtWrite inDoubtWrite = inDoubtWrites.get(id);
+        if (inDoubtWrite == null) {
             return;
         }
         final Extent found = lookUp(id);
         if (found != null) {
             saveAgain(found);
         }
-        doubts.remove(id);
+        inDoubtWrites.remove(id);
         retries.remove(id);
-        doubt.outcome.onKnown(isStored(doubt.written, found));
+        inDoubtWrite.outcome.onKnown(isStored(inDoubtWrite.written, found));
         if (found != null) {
-            resolved.accept(found);
+            resolvedListener.accept(found);
         }
     }
 

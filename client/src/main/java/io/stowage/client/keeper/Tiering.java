@@ -21,12 +21,12 @@ final class Tiering implements Conversions.Planner {
      * The maximum number of extents examined for each queue and pool in one round. Rounds are a tick apart unless a
      * conversion makes progress, so blocked extents cost little.
      */
-    private static final int LOOKS_PER_ROUND = 64;
+    private static final int CHECKS_PER_ROUND = 64;
 
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Parts parts;
+    private final KeeperComponents components;
     private final Repairs repairs;
     private final PolicyObstacles obstacles;
     private final PoolModes modes = new PoolModes();
@@ -39,7 +39,7 @@ final class Tiering implements Conversions.Planner {
      * The queues of extents that are hot, cannot be repaired in their tier, or differ from their policy. Extents that
      * may sink to free space are in {@link #candidates} instead.
      */
-    private final Map<Lane, Agenda<Long>> due = new LinkedHashMap<>();
+    private final Map<Lane, DeadlineQueue<Long>> due = new LinkedHashMap<>();
 
     /** The ids of all pools that ever had a sink candidate or a conversion. */
     private final Set<Integer> pools = new TreeSet<>();
@@ -49,13 +49,13 @@ final class Tiering implements Conversions.Planner {
     private long roundAtNs;
     private long nowNs;
 
-    Tiering(final Parts parts, final Repairs repairs) {
-        this.parts = parts;
+    Tiering(final KeeperComponents components, final Repairs repairs) {
+        this.components = components;
         this.repairs = repairs;
-        obstacles = new PolicyObstacles(parts, retries);
-        conversions = new Conversions(parts, repairs, retries, this);
-        candidates = new SinkCandidates(parts.settings());
-        history = new AccessHistory(parts.settings().elevationWindowNs);
+        obstacles = new PolicyObstacles(components, retries);
+        conversions = new Conversions(components, repairs, retries, this);
+        candidates = new SinkCandidates(components.settings());
+        history = new AccessHistory(components.settings().elevationWindowNs);
         Lane.ALL.forEach(this::queue);
     }
 
@@ -92,12 +92,12 @@ final class Tiering implements Conversions.Planner {
     void review(final long id, final @Nullable Extent extent, final ExtentPolicy policy, final long timeNs) {
         nowNs = timeNs;
         conversions.review(id, extent);
-        final int pool = extent == null ? 0 : parts.chunks().poolOf(extent);
+        final int pool = extent == null ? 0 : components.chunks().poolOf(extent);
         final boolean maySink = extent != null
                 && extent.kind().tier() == Tier.PERFORMANCE
                 && policy.performance() != null
                 && policy.capacity() != null;
-        if (extent != null && maySink && pool != 0 && parts.disks().isTiered()) {
+        if (extent != null && maySink && pool != 0 && components.disks().isTiered()) {
             candidates.review(extent, pool, nowNs);
             pools.add(pool);
         } else {
@@ -107,7 +107,7 @@ final class Tiering implements Conversions.Planner {
         obstacles.review(id, policy, maySink || plan != null);
         if (plan == null) {
             retries.forget(id);
-        } else if (parts.disks().isTiered()) {
+        } else if (components.disks().isTiered()) {
             pools.add(pool);
             enqueue(id, plan, nowNs);
         }
@@ -117,15 +117,15 @@ final class Tiering implements Conversions.Planner {
     public boolean isUrgent(final ConversionPlan plan) {
         return plan.cause() == Cause.REBUILD
                 || (plan.step() == Step.SINK && modes.of(plan.pool()).drain() == DrainMode.FAST)
-                || (plan.cause() == Cause.DRAIN && !plan.chunks().stream().allMatch(this::isSound));
+                || (plan.cause() == Cause.DRAIN && !plan.chunks().stream().allMatch(this::isSafeToWaitOn));
     }
 
     /**
      * Returns whether a segment can safely stay on a chunk while a drain waits: the chunk reports no error, and is
      * isolated at most for maintenance.
      */
-    private boolean isSound(final int id) {
-        final Chunk chunk = parts.chunks().get(id);
+    private boolean isSafeToWaitOn(final int id) {
+        final Chunk chunk = components.chunks().get(id);
         return chunk != null
                 && chunk.health() != Health.WARNING
                 && (chunk.isolation() == Isolation.NONE || chunk.isolation() == Isolation.MAINTENANCE);
@@ -133,7 +133,7 @@ final class Tiering implements Conversions.Planner {
 
     @Override
     public @Nullable ConversionPlan plan(final Extent extent) {
-        return plan(extent, parts.policy(extent), parts.chunks().poolOf(extent));
+        return plan(extent, components.policy(extent), components.chunks().poolOf(extent));
     }
 
     private @Nullable ConversionPlan plan(final Extent extent, final ExtentPolicy policy, final int pool) {
@@ -174,7 +174,7 @@ final class Tiering implements Conversions.Planner {
 
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
-        if (pools.isEmpty() || (!conversions.hasNews() && Math.abs(nowNs - roundAtNs) < TICK_NS)) {
+        if (pools.isEmpty() || (!conversions.needsAdvance() && Math.abs(nowNs - roundAtNs) < TICK_NS)) {
             return 0;
         }
         roundAtNs = nowNs;
@@ -190,9 +190,9 @@ final class Tiering implements Conversions.Planner {
         return work;
     }
 
-    private void offerDue(final Lane lane, final Agenda<Long> queue) {
+    private void offerDue(final Lane lane, final DeadlineQueue<Long> queue) {
         Long id;
-        for (int i = 0; i < LOOKS_PER_ROUND && conversions.hasRoom(lane) && (id = queue.next(nowNs)) != null; i++) {
+        for (int i = 0; i < CHECKS_PER_ROUND && conversions.hasQueueSpace(lane) && (id = queue.pollDue(nowNs)) != null; i++) {
             if (!offer(id, lane)) {
                 queue.add(id, nowNs + RETRY_NS);
             }
@@ -205,7 +205,7 @@ final class Tiering implements Conversions.Planner {
      */
     private boolean offer(final long id, final Lane lane) {
         try {
-            final Extent extent = parts.books().extent(id);
+            final Extent extent = components.accounting().extent(id);
             final ConversionPlan plan = extent == null ? null : plan(extent);
             if (extent == null || plan == null) {
                 retries.forget(id);
@@ -232,7 +232,7 @@ final class Tiering implements Conversions.Planner {
 
     private void offerIdle(final int pool) {
         final DrainMode mode = modes.of(pool).drain();
-        for (int i = 0; i < LOOKS_PER_ROUND && conversions.hasRoom(Lane.IDLE_SINKS); i++) {
+        for (int i = 0; i < CHECKS_PER_ROUND && conversions.hasQueueSpace(Lane.IDLE_SINKS); i++) {
             final SinkCandidates.Candidate next = candidates.next(pool, mode, nowNs);
             if (next == null) {
                 return;
@@ -243,8 +243,8 @@ final class Tiering implements Conversions.Planner {
         }
     }
 
-    private Agenda<Long> queue(final Lane lane) {
-        return due.computeIfAbsent(lane, _ -> new Agenda<>());
+    private DeadlineQueue<Long> queue(final Lane lane) {
+        return due.computeIfAbsent(lane, _ -> new DeadlineQueue<>());
     }
 
     private long bytesToSink(final int pool) {

@@ -28,9 +28,9 @@ final class ActiveRebuilds {
         }
     }
 
-    int count(final int tier, final IntPredicate isSourceMeant) {
+    int count(final int tier, final IntPredicate sourceFilter) {
         final int[] sum = {0};
-        bySource[tier].forEach((source, rebuilds) -> sum[0] += isSourceMeant.test(source) ? rebuilds : 0);
+        bySource[tier].forEach((source, rebuilds) -> sum[0] += sourceFilter.test(source) ? rebuilds : 0);
         return sum[0];
     }
 

@@ -61,7 +61,7 @@ public final class ChunkListing {
     private boolean isFirst = true;
     private int after;
     private long awaited = NONE;
-    private long askedAtNs;
+    private long requestedAtNs;
     private long safetyVersion;
     private long topologyVersion;
 
@@ -120,7 +120,7 @@ public final class ChunkListing {
     }
 
     int poll(final FrameSink out, final long nowNs) {
-        final long sinceNs = nowNs - askedAtNs;
+        final long sinceNs = nowNs - requestedAtNs;
         if (!isReading) {
             if (listeners.isEmpty() || (!isFirst && sinceNs < (isOutdated ? PAUSE_NS : REFRESH_NS))) {
                 return 0;
@@ -135,7 +135,7 @@ public final class ChunkListing {
             return 0;
         }
         awaited = Math.max(NONE, queries.chunks(out, after));
-        askedAtNs = nowNs;
+        requestedAtNs = nowNs;
         return awaited == NONE ? 0 : 1;
     }
 

@@ -18,26 +18,26 @@ final class CommandQuotas {
     private final ExtentListener listener;
     private final Long2LongHashMap rows = new Long2LongHashMap(NONE);
     private long[] keys = new long[16];
-    private long[] changes = new long[16];
+    private long[] grantNumbers = new long[16];
     private int[] allowed = new int[16];
-    private int[] runs = new int[16];
-    private int[] waits = new int[16];
+    private int[] running = new int[16];
+    private int[] waiting = new int[16];
 
     /**
      * The sequence number of each row's last change. The server has not acknowledged that change while this is greater
-     * than the row's entry in {@code told}.
+     * than the row's entry in {@code acknowledgedSequences}.
      */
-    private long[] news = new long[16];
+    private long[] changeSequences = new long[16];
 
-    private long[] told = new long[16];
+    private long[] acknowledgedSequences = new long[16];
 
-    /** The change of each row in the heartbeat that was encoded last. Equal to {@link #told} if it did not include the row. */
+    /** The change of each row in the heartbeat that was encoded last. Equal to {@link #acknowledgedSequences} if it did not include the row. */
     private long[] encoded = new long[16];
 
     /** The same for the last heartbeat that was sent: one that met back pressure was only encoded. */
     private long[] inFlight = new long[16];
 
-    private long newsCount;
+    private long lastSequence;
     private int count;
     private int next;
     private boolean isUrgent;
@@ -68,27 +68,27 @@ final class CommandQuotas {
 
     private void grow(final int length) {
         keys = Arrays.copyOf(keys, length);
-        changes = Arrays.copyOf(changes, length);
+        grantNumbers = Arrays.copyOf(grantNumbers, length);
         allowed = Arrays.copyOf(allowed, length);
-        runs = Arrays.copyOf(runs, length);
-        waits = Arrays.copyOf(waits, length);
-        news = Arrays.copyOf(news, length);
-        told = Arrays.copyOf(told, length);
+        running = Arrays.copyOf(running, length);
+        waiting = Arrays.copyOf(waiting, length);
+        changeSequences = Arrays.copyOf(changeSequences, length);
+        acknowledgedSequences = Arrays.copyOf(acknowledgedSequences, length);
         encoded = Arrays.copyOf(encoded, length);
         inFlight = Arrays.copyOf(inFlight, length);
     }
 
     private void changed(final int row) {
-        news[row] = ++newsCount;
+        changeSequences[row] = ++lastSequence;
     }
 
     /** Acquires a slot if the quota allows one more operation, and returns whether it did. */
     boolean tryAcquire(final CommandKind kind, final int chunk) {
         final int row = row(kind, chunk);
-        if (isSuspended || runs[row] >= allowed[row]) {
+        if (isSuspended || running[row] >= allowed[row]) {
             return false;
         }
-        runs[row]++;
+        running[row]++;
         runningCount++;
         changed(row);
         return true;
@@ -100,11 +100,11 @@ final class CommandQuotas {
      */
     void release(final CommandKind kind, final int chunk) {
         final int row = row(kind, chunk);
-        if (runs[row] == 0) {
+        if (running[row] == 0) {
             throw new IllegalStateException("no " + kind + " runs at chunk " + chunk + "; release each slot once");
         }
-        isUrgent |= runs[row] > allowed[row];
-        runs[row]--;
+        isUrgent |= running[row] > allowed[row];
+        running[row]--;
         runningCount--;
         changed(row);
     }
@@ -113,9 +113,9 @@ final class CommandQuotas {
     void want(final CommandKind kind, final int chunk, final int commands) {
         final int row = row(kind, chunk);
         final int wanted = Math.clamp(commands, 0, EmHeartbeatEncoder.QuotasEncoder.waitingMaxValue());
-        if (waits[row] != wanted) {
-            isUrgent |= waits[row] == 0 && runs[row] >= allowed[row];
-            waits[row] = wanted;
+        if (waiting[row] != wanted) {
+            isUrgent |= waiting[row] == 0 && running[row] >= allowed[row];
+            waiting[row] = wanted;
             changed(row);
         }
     }
@@ -123,17 +123,17 @@ final class CommandQuotas {
     /** Sets the number of operations that an earlier incarnation started and that are still running. */
     void preload(final CommandKind kind, final int chunk, final int commands) {
         final int row = row(kind, chunk);
-        runningCount += commands - runs[row];
-        runs[row] = commands;
+        runningCount += commands - running[row];
+        running[row] = commands;
         changed(row);
     }
 
     /** Resets all quotas for a new session, because the server may have lost its state meanwhile. */
     void onConnected() {
         for (int row = 0; row < count; row++) {
-            changes[row] = 0;
+            grantNumbers[row] = 0;
             allowed[row] = 0;
-            if ((runs[row] | waits[row]) != 0) {
+            if ((running[row] | waiting[row]) != 0) {
                 isUrgent = true;
                 changed(row);
             }
@@ -159,7 +159,7 @@ final class CommandQuotas {
      */
     void resume() {
         for (int row = 0; row < count && isSuspended; row++) {
-            if ((allowed[row] | runs[row] | waits[row]) != 0) {
+            if ((allowed[row] | running[row] | waiting[row]) != 0) {
                 allowed[row] = 0;
                 isUrgent = true;
                 changed(row);
@@ -168,16 +168,16 @@ final class CommandQuotas {
         isSuspended = false;
     }
 
-    void onAllowed(final CommandKind kind, final int chunk, final long change, final int commands) {
+    void onAllowed(final CommandKind kind, final int chunk, final long grantNumber, final int commands) {
         final int row = row(kind, chunk);
-        if (change <= changes[row]) {
+        if (grantNumber <= grantNumbers[row]) {
             return;
         }
-        changes[row] = change;
+        grantNumbers[row] = grantNumber;
         allowed[row] = commands;
         changed(row);
-        if (waits[row] > 0 && commands > runs[row] && !isSuspended) {
-            listener.onSlots(kind, chunk, commands - runs[row]);
+        if (waiting[row] > 0 && commands > running[row] && !isSuspended) {
+            listener.onSlots(kind, chunk, commands - running[row]);
         }
     }
 
@@ -190,27 +190,27 @@ final class CommandQuotas {
     }
 
     /**
-     * Adds the rows that have unacknowledged changes or need a larger quota to a heartbeat. Writes at most {@code most}
+     * Adds the rows that have unacknowledged changes or need a larger quota to a heartbeat. Writes at most {@code maxRows}
      * rows; the next call continues from there.
      */
-    void encode(final EmHeartbeatEncoder beat, final int most) {
-        final EmHeartbeatEncoder.QuotasEncoder quotas = beat.quotasCount(Math.min(most, count));
-        System.arraycopy(told, 0, encoded, 0, count);
+    void encode(final EmHeartbeatEncoder heartbeat, final int maxRows) {
+        final EmHeartbeatEncoder.QuotasEncoder quotas = heartbeat.quotasCount(Math.min(maxRows, count));
+        System.arraycopy(acknowledgedSequences, 0, encoded, 0, count);
         int sent = 0;
         int row = next;
-        for (int i = 0; i < count && sent < most; i++) {
+        for (int i = 0; i < count && sent < maxRows; i++) {
             row = row + 1 < count ? row + 1 : 0;
-            if (news[row] > told[row] || (waits[row] > 0 && runs[row] >= allowed[row])) {
+            if (changeSequences[row] > acknowledgedSequences[row] || (waiting[row] > 0 && running[row] >= allowed[row])) {
                 // Give back any quota for which there is no work.
-                allowed[row] = Math.min(allowed[row], runs[row] + waits[row]);
+                allowed[row] = Math.min(allowed[row], running[row] + waiting[row]);
                 quotas.next()
-                        .grantSeen(changes[row])
+                        .grantSeen(grantNumbers[row])
                         .chunk(keys[row] >>> Byte.SIZE)
-                        .executing(runs[row])
-                        .waiting(waits[row])
+                        .executing(running[row])
+                        .waiting(waiting[row])
                         .kind(CommandKind.get((short) (keys[row] & 0xFF)))
                         .allowed(allowed[row]);
-                encoded[row] = news[row];
+                encoded[row] = changeSequences[row];
                 sent++;
             }
         }
@@ -225,7 +225,7 @@ final class CommandQuotas {
     }
 
     /** Marks the changes made before the last heartbeat as acknowledged, because the server has replied to it. */
-    void onHeard() {
-        System.arraycopy(inFlight, 0, told, 0, count);
+    void onAcknowledged() {
+        System.arraycopy(inFlight, 0, acknowledgedSequences, 0, count);
     }
 }

@@ -44,7 +44,7 @@ final class DeltaSender {
     private final ExtentListener listener;
     private final DeltaQueue queue;
     private final DeltaMessage message = new DeltaMessage();
-    private boolean inStep;
+    private boolean inSync;
     private boolean needsReport;
 
     DeltaSender(
@@ -125,7 +125,7 @@ final class DeltaSender {
             final long version, final ResultCode result, final Reason reason, final long expected, final long found) {
         if (result != ResultCode.OK) {
             if (version == ledger.baseVersion()) {
-                diverge();
+                markOutOfSync();
             }
             listener.onDeltaFailed(result, reason, expected, found);
         }
@@ -134,29 +134,29 @@ final class DeltaSender {
     /** Clears the queue and marks it as in sync, because the ledger's base is about to be sent as a full report. */
     void onFolded() {
         queue.clear();
-        inStep = true;
+        inSync = true;
         needsReport = false;
     }
 
     /** Drops the queue and requests a full report, because the server's rows may no longer match the ledger. */
-    void diverge() {
+    void markOutOfSync() {
         queue.clear();
-        inStep = false;
+        inSync = false;
         needsReport = true;
     }
 
     /** Forces a full report if the version of the server's current report differs from that of the ledger's base. */
-    void onReportInForce(final long version) {
-        if (inStep && version != ledger.baseVersion()) {
-            diverge();
+    void onServerReportVersion(final long version) {
+        if (inSync && version != ledger.baseVersion()) {
+            markOutOfSync();
         }
     }
 
     /**
      * Returns whether the server's rows will match the ledger once all queued and in-flight messages have been applied.
      */
-    boolean isInStep() {
-        return inStep;
+    boolean isInSync() {
+        return inSync;
     }
 
     boolean needsReport() {
@@ -175,8 +175,8 @@ final class DeltaSender {
 
     private void enqueue(
             final Change change, final int chunk, final int spaceClass, final long segments, final long bytes) {
-        if (inStep && !queue.add(change, SpaceRows.key(chunk, spaceClass), segments, bytes)) {
-            diverge();
+        if (inSync && !queue.add(change, SpaceRows.key(chunk, spaceClass), segments, bytes)) {
+            markOutOfSync();
         }
     }
 }

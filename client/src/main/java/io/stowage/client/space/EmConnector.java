@@ -30,7 +30,7 @@ final class EmConnector {
     private final ExtentListener listener;
     private final SpaceReport report;
     private final DeltaSender deltas;
-    private final LastTold lastTold;
+    private final ChangeNotifier notifier;
     private final RunningRepositions running;
     private final CommandQuotas quotas;
     private final SlotLease lease;
@@ -60,12 +60,12 @@ final class EmConnector {
             final ExtentListener listener,
             final SpaceReport report,
             final DeltaSender deltas,
-            final LastTold lastTold,
+            final ChangeNotifier notifier,
             final RunningRepositions running,
             final CommandQuotas quotas,
             final SlotLease lease) {
         this.deltas = deltas;
-        this.lastTold = lastTold;
+        this.notifier = notifier;
         this.running = running;
         this.quotas = quotas;
         this.lease = lease;
@@ -128,10 +128,10 @@ final class EmConnector {
     void onForgotten() {
         if (state == ExtentState.READY) {
             state = ExtentState.CONNECT;
-            deltas.diverge();
+            deltas.markOutOfSync();
             listener.onReservationsLost();
             raiseBeforeNext = true;
-            report.want();
+            report.schedule();
         }
     }
 
@@ -175,16 +175,16 @@ final class EmConnector {
         lastReportedVersion = reply.lastVersion();
         extentBytes = reply.extentBytes();
         thinBlockBytes = reply.thinBlockBytes();
-        lastTold.topology(reply.topologyVersion(), reply.nodeMapVersion());
-        lastTold.capabilities(reply.enabledCapabilities());
-        lastTold.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
+        notifier.topology(reply.topologyVersion(), reply.nodeMapVersion());
+        notifier.capabilities(reply.enabledCapabilities());
+        notifier.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
         if (reply.reportWanted() == BooleanType.TRUE) {
-            report.want();
+            report.schedule();
         }
         running.onConnected(reply.repositions());
         quotas.onConnected();
         lease.onReply(deadlineNs - settings.requestTimeoutNs(), reply.sessionTimeoutMs(), reply.expiredReposition());
-        deltas.onReportInForce(lastReportedVersion);
+        deltas.onServerReportVersion(lastReportedVersion);
         // The server restarted with an older state, so granted reservations may be gone. Raise the version, so that
         // releasing them cannot reduce new reservations.
         raiseBeforeNext |= lastReportedVersion < report.acceptedVersion();
@@ -283,11 +283,11 @@ final class EmConnector {
         awaitedCorrelationId = NONE;
         if (!ledger.isStarted()) {
             ledger.start(usedVersion + 1);
-            report.want();
+            report.schedule();
         } else if (raiseBeforeNext || usedVersion > ledger.version()) {
             report.raiseFloor(usedVersion);
             ledger.raise(report.nextVersion());
-            report.want();
+            report.schedule();
         }
         raiseBeforeNext = false;
         listener.onReady(ledger.version());

@@ -96,12 +96,12 @@ public final class ExtentProtocol {
                 settings.maxRequestsInFlight(), settings.maxDeltasInFlight(), settings.maxItemsPerRequest());
         deltas = new DeltaSender(settings, ledger, requests, identity, listener);
         report = new SpaceReport(settings, ledger, requests, identity, listener, deltas);
-        final LastTold lastTold = new LastTold(listener);
+        final ChangeNotifier notifier = new ChangeNotifier(listener);
         running = new RunningRepositions(settings, identity, ledger, report);
         quotas = new CommandQuotas(listener);
         lease = new SlotLease(running, quotas, listener);
         connector =
-                new EmConnector(settings, ledger, identity, listener, report, deltas, lastTold, running, quotas, lease);
+                new EmConnector(settings, ledger, identity, listener, report, deltas, notifier, running, quotas, lease);
         queries = new Queries(identity);
         spread = new SpreadReporting(queries);
         poolModes = new PoolModeListing(queries, listener);
@@ -110,9 +110,9 @@ public final class ExtentProtocol {
         states = new RequestStates(
                 settings, ledger, identity, listener, requests, report, connector, deltas, running, lease);
         moves = new MoveQuotas(listener);
-        heartbeat = new Heartbeat(settings, identity, report, lastTold, quotas, running, states.queue(), lease, moves);
+        heartbeat = new Heartbeat(settings, identity, report, notifier, quotas, running, states.queue(), lease, moves);
         replies = new ReplyAdapter(
-                identity, listener, connector, heartbeat, lastTold, report, states, running, quotas, spread, poolModes);
+                identity, listener, connector, heartbeat, notifier, report, states, running, quotas, spread, poolModes);
     }
 
     /**
@@ -283,7 +283,7 @@ public final class ExtentProtocol {
             final long nowNs) {
         final long code = states.frees().free(true, version, spaceClass, segmentBytes, chunks, from, count, nowNs);
         for (int i = from; code > 0 && i < from + count; i++) {
-            running.endLike(version, chunks[i], spaceClass, segmentBytes);
+            running.endMatching(version, chunks[i], spaceClass, segmentBytes);
         }
         return code;
     }
@@ -397,7 +397,7 @@ public final class ExtentProtocol {
             final long segmentBytes,
             final boolean succeeded) {
         deltas.endReposition(version, chunk, spaceClass, segmentBytes, succeeded);
-        running.endLike(version, chunk, spaceClass, segmentBytes);
+        running.endMatching(version, chunk, spaceClass, segmentBytes);
     }
 
     /**
@@ -469,7 +469,7 @@ public final class ExtentProtocol {
      */
     public MovePicker balance(final MovableSegments segments) {
         final MovePicker picker = new MovePicker(segments, states.queue(), report, connector::extentBytes);
-        moves.pickBy(picker);
+        moves.setPicker(picker);
         return picker;
     }
 
@@ -699,7 +699,7 @@ public final class ExtentProtocol {
      * server has applied it.
      */
     public void reportSpace() {
-        report.want();
+        report.schedule();
     }
 
     /**

@@ -17,7 +17,7 @@ import org.agrona.collections.Hashing;
  */
 final class ExtentSpread {
     /** The cap on the number of survivable failures that is counted. */
-    static final int MOST_LOSSES = 3;
+    static final int MAX_LOSSES = 3;
 
     static final int NO_MOVE = -1;
 
@@ -160,12 +160,12 @@ final class ExtentSpread {
 
     /**
      * Returns how many simultaneous domain failures at a level the extent survives in the worst case, capped at
-     * {@link #MOST_LOSSES}.
+     * {@link #MAX_LOSSES}.
      */
     int survives(final int level) {
         final int spare = count - needed;
         if ((sharedLevels & (1 << level)) == 0) {
-            return Math.clamp(spare, 0, MOST_LOSSES);
+            return Math.clamp(spare, 0, MAX_LOSSES);
         }
         int largest = 0;
         int second = 0;
@@ -179,7 +179,7 @@ final class ExtentSpread {
         if (spare < 0 || largest > spare) {
             return 0;
         }
-        return largest + second > spare ? 1 : largest + second + third > spare ? 2 : MOST_LOSSES;
+        return largest + second > spare ? 1 : largest + second + third > spare ? 2 : MAX_LOSSES;
     }
 
     /** Returns the bit mask of the stop checks whose nodes hold one of the extent's copies. */
@@ -213,7 +213,7 @@ final class ExtentSpread {
      * helps at the most levels. The local replica is chosen last.
      */
     int bestMove() {
-        if ((sharedLevels == 0 && zoneSurplus >= 0) || !isAtRest()) {
+        if ((sharedLevels == 0 && zoneSurplus >= 0) || !isStable()) {
             return NO_MOVE;
         }
         int best = NO_MOVE;
@@ -228,7 +228,7 @@ final class ExtentSpread {
         }
         for (int level = POOL; level >= NODE; level--) {
             for (int anchor = 0; anchor < count; anchor++) {
-                if (isFirst(anchor, level) && hasEmptyPart(anchor, level)) {
+                if (isFirst(anchor, level) && hasEmptySubdomain(anchor, level)) {
                     best = mostCrowdedThatGains(anchor, level, start, best);
                 }
             }
@@ -240,7 +240,7 @@ final class ExtentSpread {
      * Returns whether the extent has all its segments and no rebuild or drain is going to change it. Spread and
      * locality moves wait until then.
      */
-    boolean isAtRest() {
+    boolean isStable() {
         for (int i = 0; i < count; i++) {
             if (view.isLeaving(copies[i]) || view.pool(copies[i]) != pool) {
                 return false;
@@ -256,7 +256,7 @@ final class ExtentSpread {
         }
         int empty = view.openNodes(pool, tier, zone);
         for (int i = 0; i < count; i++) {
-            empty -= isInZone(i) && isFirst(i, NODE) && view.openParts(copies[i], tier, NODE) > 0 ? 1 : 0;
+            empty -= isInZone(i) && isFirst(i, NODE) && view.openSubdomains(copies[i], tier, NODE) > 0 ? 1 : 0;
         }
         return empty > 0;
     }
@@ -269,7 +269,7 @@ final class ExtentSpread {
      */
     int localityMove(final IntToDoubleFunction fill) {
         final int destination = view.openChunk(pool, tier, node);
-        if (node == 0 || isLocal || destination == FleetView.NO_CHUNK || !isAtRest()) {
+        if (node == 0 || isLocal || destination == FleetView.NO_CHUNK || !isStable()) {
             return NO_MOVE;
         }
         int best = NO_MOVE;
@@ -284,11 +284,11 @@ final class ExtentSpread {
 
     private boolean keepsSpread(final int copy, final int destination) {
         for (int level = NODE; level <= ZONE; level++) {
-            int met = 0;
+            int siblings = 0;
             for (int other = 0; other < count; other++) {
-                met += other != copy && view.domain(copies[other], level) == view.domain(destination, level) ? 1 : 0;
+                siblings += other != copy && view.domain(copies[other], level) == view.domain(destination, level) ? 1 : 0;
             }
-            if (met > size(copy, level) - 1) {
+            if (siblings > size(copy, level) - 1) {
                 return false;
             }
         }
@@ -320,7 +320,7 @@ final class ExtentSpread {
         }
         int left = attempt;
         for (int copy = 0; copy < count; copy++) {
-            if (firstAlike(copy) == copy && copy != firstAlike(tried) && gainsAnywhere(copy) && --left == 0) {
+            if (firstEquivalent(copy) == copy && copy != firstEquivalent(tried) && gainsAnywhere(copy) && --left == 0) {
                 return copies[copy];
             }
         }
@@ -331,7 +331,7 @@ final class ExtentSpread {
      * Returns the first copy that has the same possible destinations as the given one: a copy on the same node, or in
      * the same rack if each is alone in its brick.
      */
-    private int firstAlike(final int copy) {
+    private int firstEquivalent(final int copy) {
         for (int other = 0; other < copy && size(copy, BRICK) == 1; other++) {
             if (size(other, BRICK) == 1 && firsts[RACK][other] == firsts[RACK][copy]) {
                 return other;
@@ -343,7 +343,7 @@ final class ExtentSpread {
     private boolean gainsAnywhere(final int copy) {
         for (int level = POOL; level >= NODE; level--) {
             for (int anchor = 0; anchor < count; anchor++) {
-                if (isFirst(anchor, level) && gains(copy, anchor, level) && hasEmptyPart(anchor, level)) {
+                if (isFirst(anchor, level) && gains(copy, anchor, level) && hasEmptySubdomain(anchor, level)) {
                     return true;
                 }
             }
@@ -359,11 +359,11 @@ final class ExtentSpread {
      * Returns whether the {@code anchor} copy's domain at a level has a direct subdomain that accepts segments and
      * holds no copy.
      */
-    private boolean hasEmptyPart(final int anchor, final int level) {
-        int empty = view.openParts(copies[anchor], tier, level);
+    private boolean hasEmptySubdomain(final int anchor, final int level) {
+        int empty = view.openSubdomains(copies[anchor], tier, level);
         for (int i = anchor; i < count; i++) {
             final boolean isInside = level == POOL || firsts[level][i] == anchor;
-            empty -= isInside && isFirst(i, level - 1) && view.openParts(copies[i], tier, level - 1) > 0 ? 1 : 0;
+            empty -= isInside && isFirst(i, level - 1) && view.openSubdomains(copies[i], tier, level - 1) > 0 ? 1 : 0;
         }
         return empty > 0;
     }

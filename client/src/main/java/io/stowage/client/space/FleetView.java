@@ -41,7 +41,7 @@ final class FleetView {
     private final char refusalMark;
     private final int[] flags;
     private final int[] domains;
-    private final int[] openParts;
+    private final int[] openSubdomains;
     private final int checks;
 
     /** By tier, then by pool and node: the ordinal of a chunk there that takes segments. */
@@ -61,7 +61,7 @@ final class FleetView {
         chunks.forEach(chunk -> index.ordinal(chunk.id()));
         flags = new int[index.ordinals()];
         domains = new int[flags.length * STRIDE];
-        openParts = new int[flags.length * STRIDE * TIERS];
+        openSubdomains = new int[flags.length * STRIDE * TIERS];
         int allChecks = 0;
         for (final ChunkLocation chunk : chunks) {
             final int ordinal = index.ordinal(chunk.id());
@@ -77,11 +77,11 @@ final class FleetView {
         }
         checks = allChecks;
         for (int tier = 0; tier < TIERS; tier++) {
-            countOpenParts(chunks, index, tier);
+            countOpenSubdomains(chunks, index, tier);
         }
     }
 
-    private void countOpenParts(final Collection<ChunkLocation> chunks, final ExtentIndex index, final int tier) {
+    private void countOpenSubdomains(final Collection<ChunkLocation> chunks, final ExtentIndex index, final int tier) {
         final Long2LongCounterMap[] open = new Long2LongCounterMap[STRIDE];
         Arrays.setAll(open, _ -> new Long2LongCounterMap(0));
         for (final ChunkLocation chunk : chunks) {
@@ -97,7 +97,7 @@ final class FleetView {
         }
         for (final ChunkLocation chunk : chunks) {
             for (int level = CHUNK; level <= POOL; level++) {
-                openParts[(index.ordinal(chunk.id()) * TIERS + tier) * STRIDE + level] =
+                openSubdomains[(index.ordinal(chunk.id()) * TIERS + tier) * STRIDE + level] =
                         (int) open[level].get(key(chunk, level));
             }
         }
@@ -177,7 +177,7 @@ final class FleetView {
      * Returns how many direct subdomains of a chunk's domain at a level accept segments in its pool and this tier. At
      * the chunk level, returns 1 if the chunk itself accepts them.
      */
-    int openParts(final int ordinal, final int tier, final int level) {
-        return openParts[(ordinal * TIERS + tier) * STRIDE + level];
+    int openSubdomains(final int ordinal, final int tier, final int level) {
+        return openSubdomains[(ordinal * TIERS + tier) * STRIDE + level];
     }
 }

@@ -57,7 +57,7 @@ final class FreeRequests {
      * Releases granted space that never entered the ledger. If the release cannot be sent, schedules a report, which
      * frees the rest.
      */
-    void giveBack(
+    void releaseUnused(
             final boolean rx,
             final long version,
             final int spaceClass,
@@ -66,14 +66,14 @@ final class FreeRequests {
             final int from,
             final int count,
             final long nowNs) {
-        final int atOnce = FreeRequest.maxChunks(states.maxFrameLength());
+        final int maxPerFrame = FreeRequest.maxChunks(states.maxFrameLength());
         int sent = 0;
         while (sent < count) {
-            final int part = Math.min(count - sent, atOnce);
+            final int part = Math.min(count - sent, maxPerFrame);
             final long code = send(
                     RequestKind.SILENT_FREE, rx, version, spaceClass, segmentBytes, chunks, from + sent, part, nowNs);
             if (code < 0) {
-                report.want();
+                report.schedule();
                 return;
             }
             sent += part;

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class GoalPicker {
     /** The maximum number of moves that wait in the queue. */
-    private static final int WAITING = 64;
+    private static final int MAX_WAITING = 64;
 
     /** The number of consecutive refusals after which the remaining marked extents wait for the next retry pass. */
-    private static final int REFUSALS = 256;
+    private static final int MAX_REFUSALS = 256;
 
-    private static final int LOOKS_PER_POLL = 256;
+    private static final int CHECKS_PER_POLL = 256;
     private static final long PASS_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long FIRST_SUSPENSION_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -43,19 +43,19 @@ final class GoalPicker {
     private final class Move implements Pick {
         private final long extent;
         private final int attempt;
-        private final long place;
+        private final long poolTierKey;
         private final Reposition reposition;
         private final int source;
         private final long bytes;
         private boolean isWithdrawn;
 
         private Move(
-                final long extent, final int attempt, final long place, final int source, final Reposition reposition) {
+                final long extent, final int attempt, final long poolTierKey, final int source, final Reposition reposition) {
             this.source = source;
             bytes = reposition.nominalBytes(extentBytes.getAsLong());
             this.extent = extent;
             this.attempt = attempt;
-            this.place = place;
+            this.poolTierKey = poolTierKey;
             this.reposition = reposition;
         }
 
@@ -67,20 +67,20 @@ final class GoalPicker {
         @Override
         public void onGranted() {
             waiting--;
-            suspensions.remove(place);
+            suspensions.remove(poolTierKey);
         }
 
         @Override
         public void onEnded(final boolean succeeded) {
             picks.remove(extent);
             if (succeeded) {
-                moved.incrementAndGet(place);
+                moved.incrementAndGet(poolTierKey);
                 monitor.fills().add(reposition.destination(), tier(), bytes);
                 refusals = 0;
                 retryNs = FIRST_RETRY_NS;
             } else {
                 monitor.fills().add(source, tier(), bytes);
-                refuse(extent);
+                markRefused(extent);
             }
         }
 
@@ -94,15 +94,15 @@ final class GoalPicker {
             picks.remove(extent);
             waiting--;
             if (reposition.reason() == goal.suspension) {
-                if (!suspensions.containsKey(place)) {
-                    suspensions.put(place, new Suspension(nowNs + FIRST_SUSPENSION_NS, FIRST_SUSPENSION_NS));
+                if (!suspensions.containsKey(poolTierKey)) {
+                    suspensions.put(poolTierKey, new Suspension(nowNs + FIRST_SUSPENSION_NS, FIRST_SUSPENSION_NS));
                 }
             } else if (!isWithdrawn) {
-                suspensions.remove(place);
+                suspensions.remove(poolTierKey);
                 if (reposition.reason() == Reason.SPREAD_NOT_IMPROVED) {
                     nextAttempts.add(new Attempt(extent, attempt + 1));
                 } else {
-                    refuse(extent);
+                    markRefused(extent);
                 }
             }
         }
@@ -197,15 +197,15 @@ final class GoalPicker {
     }
 
     private int pick(final SpreadCensus counts) {
-        int looks = 0;
-        for (int work = 0; waiting < WAITING && looks < LOOKS_PER_POLL && work < SpreadCensus.SLICE; ) {
+        int checks = 0;
+        for (int work = 0; waiting < MAX_WAITING && checks < CHECKS_PER_POLL && work < SpreadCensus.SLICE; ) {
             if (!nextAttempts.isEmpty()) {
                 final Attempt next = nextAttempts.remove();
                 pick(counts, next.extent, next.number);
-                looks++;
+                checks++;
             } else if (!candidates.isEmpty()) {
                 pick(counts, candidates.removeAt(candidates.size() - 1), 0);
-                looks++;
+                checks++;
             } else if (bucketsLeft > 0) {
                 bucketsLeft--;
                 bucket = (bucket + 1) % ExtentIndex.BUCKETS;
@@ -215,7 +215,7 @@ final class GoalPicker {
                 break;
             }
         }
-        return looks;
+        return checks;
     }
 
     private void beginPass(final SpreadCensus counts) {
@@ -239,18 +239,18 @@ final class GoalPicker {
         return false;
     }
 
-    private boolean isSuspended(final long place) {
-        final Suspension suspension = suspensions.get(place);
+    private boolean isSuspended(final long poolTierKey) {
+        final Suspension suspension = suspensions.get(poolTierKey);
         return suspension != null && nowNs - suspension.untilNs < 0;
     }
 
-    private static long place(final ExtentSpread extent) {
+    private static long poolTierKey(final ExtentSpread extent) {
         return Hashing.compoundKey(extent.pool(), extent.tier());
     }
 
     /** Adds the current bucket's extents that need a move to the candidates, and returns the cost of the scan. */
     private int collect(final SpreadCensus counts) {
-        if (isRetrying && refusals >= REFUSALS) {
+        if (isRetrying && refusals >= MAX_REFUSALS) {
             // End this pass. The next one resumes here, so that every marked extent is retried eventually.
             bucketsLeft = 0;
             return 0;
@@ -260,7 +260,7 @@ final class GoalPicker {
         final int end = counts.backlog(goal).hasExtents(bucket, isRetrying) ? ExtentIndex.end(records) : 0;
         for (int offset = ExtentIndex.FIRST; offset < end; offset = ExtentIndex.next(records, offset)) {
             if ((isRetrying || !counts.isRefused(goal, records, offset))
-                    && !isSuspended(place(counts.judge(records, offset)))
+                    && !isSuspended(poolTierKey(counts.evaluate(records, offset)))
                     && counts.wantsMove(goal, records, offset)) {
                 candidates.addLong(ExtentIndex.id(records, offset));
             }
@@ -275,10 +275,10 @@ final class GoalPicker {
             return;
         }
         final int[] records = index.records(ExtentIndex.bucketOf(id));
-        final ExtentSpread extent = counts.judge(records, offset);
-        final long place = place(extent);
+        final ExtentSpread extent = counts.evaluate(records, offset);
+        final long poolTierKey = poolTierKey(extent);
         final int tier = extent.tier();
-        if (!counts.wantsMove(goal, records, offset) || isSuspended(place)) {
+        if (!counts.wantsMove(goal, records, offset) || isSuspended(poolTierKey)) {
             return;
         }
         final int source = goal == Goal.SPREAD
@@ -286,23 +286,23 @@ final class GoalPicker {
                 : extent.localityMove(ordinal -> monitor.fills().fill(index.chunkId(ordinal), tier));
         final Reposition reposition = source == ExtentSpread.NO_MOVE ? null : segments.move(id, index.chunkId(source));
         if (reposition == null) {
-            refuse(id);
+            markRefused(id);
             return;
         }
-        final Move move = new Move(id, attempt, place, index.chunkId(source), reposition);
+        final Move move = new Move(id, attempt, poolTierKey, index.chunkId(source), reposition);
         queue.add(goal == Goal.SPREAD ? reposition.forSpread() : reposition.forLocality());
         reposition.pick = move;
         picks.put(id, move);
         monitor.fills().add(move.source, tier, -move.bytes);
         waiting++;
-        final Suspension last = suspensions.get(place);
+        final Suspension last = suspensions.get(poolTierKey);
         if (last != null) {
             final long pauseNs = Math.min(goal.longestSuspensionNs, 2 * last.pauseNs);
-            suspensions.put(place, new Suspension(nowNs + pauseNs, pauseNs));
+            suspensions.put(poolTierKey, new Suspension(nowNs + pauseNs, pauseNs));
         }
     }
 
-    private void refuse(final long extent) {
+    private void markRefused(final long extent) {
         refusals++;
         if (goal == Goal.SPREAD) {
             index.mark(extent, Objects.requireNonNull(census).view().refusalMark());

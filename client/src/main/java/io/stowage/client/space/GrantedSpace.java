@@ -58,7 +58,7 @@ final class GrantedSpace {
                 while (chunks.hasNext()) {
                     ids[count++] = (int) chunks.next().chunk();
                 }
-                frees.giveBack(false, version, spaceClass, segmentBytes, ids, 0, count, nowNs);
+                frees.releaseUnused(false, version, spaceClass, segmentBytes, ids, 0, count, nowNs);
             }
         }
     }
@@ -92,7 +92,7 @@ final class GrantedSpace {
                 running.end(number);
                 final int[] ids = frees.idsFor(1);
                 ids[0] = destination;
-                frees.giveBack(true, version, spaceClass, segmentBytes, ids, 0, 1, nowNs);
+                frees.releaseUnused(true, version, spaceClass, segmentBytes, ids, 0, 1, nowNs);
             }
         }
     }

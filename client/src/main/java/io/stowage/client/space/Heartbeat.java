@@ -28,7 +28,7 @@ final class Heartbeat {
     private final ExtentSettings settings;
     private final CommandIdentity identity;
     private final SpaceReport report;
-    private final LastTold lastTold;
+    private final ChangeNotifier notifier;
     private final CommandQuotas quotas;
     private final RunningRepositions running;
     private final RepositionQueue repositions;
@@ -36,7 +36,7 @@ final class Heartbeat {
     private final MoveQuotas moves;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(128);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
-    private final EmHeartbeatEncoder beat = new EmHeartbeatEncoder();
+    private final EmHeartbeatEncoder heartbeat = new EmHeartbeatEncoder();
     private boolean needsRecover;
     private long recoverChanges;
     private boolean reportsSpread;
@@ -52,14 +52,14 @@ final class Heartbeat {
     private long awaitedCorrelationId = NONE;
     private long sentNs;
     private long deadlineNs;
-    private boolean timed;
+    private boolean isScheduled;
     private long dueNs;
 
     Heartbeat(
             final ExtentSettings settings,
             final CommandIdentity identity,
             final SpaceReport report,
-            final LastTold lastTold,
+            final ChangeNotifier notifier,
             final CommandQuotas quotas,
             final RunningRepositions running,
             final RepositionQueue repositions,
@@ -68,7 +68,7 @@ final class Heartbeat {
         this.settings = settings;
         this.identity = identity;
         this.report = report;
-        this.lastTold = lastTold;
+        this.notifier = notifier;
         this.quotas = quotas;
         this.running = running;
         this.repositions = repositions;
@@ -81,7 +81,7 @@ final class Heartbeat {
         if (needsRecover != needed) {
             needsRecover = needed;
             recoverChanges++;
-            timed = false;
+            isScheduled = false;
         }
     }
 
@@ -125,26 +125,26 @@ final class Heartbeat {
     /** Discards the outstanding heartbeat, and makes one due as soon as the next session is ready. */
     void onDisconnected() {
         awaitedCorrelationId = NONE;
-        timed = false;
+        isScheduled = false;
     }
 
     int poll(final FrameSink out, final long nowNs) {
         final boolean isAwaiting = awaitedCorrelationId != NONE && nowNs - deadlineNs < 0;
         final boolean isDue =
-                settings.heartbeatIntervalNs() != 0 && (!timed || quotas.isUrgent() || nowNs - dueNs >= 0);
-        final boolean keepsSlots = lease.isToRenew(nowNs) && (!timed || nowNs - sentNs >= lease.beatIntervalNs());
+                settings.heartbeatIntervalNs() != 0 && (!isScheduled || quotas.isUrgent() || nowNs - dueNs >= 0);
+        final boolean keepsSlots = lease.needsRenewal(nowNs) && (!isScheduled || nowNs - sentNs >= lease.renewalIntervalNs());
         if (isAwaiting || !(isDue || keepsSlots)) {
             return 0;
         }
         final long correlationId = identity.nextCorrelationId();
-        Blank.message(beat, buffer, messageHeader);
-        identity.writeTo(beat.header(), correlationId);
+        Blank.message(heartbeat, buffer, messageHeader);
+        identity.writeTo(heartbeat.header(), correlationId);
         final boolean isAnyMissing = needsRecover || repositions.isAnyMissing();
-        beat.topologyVersion(topologyVersion).needsRecover(isAnyMissing ? BooleanType.TRUE : BooleanType.FALSE);
-        beat.takesMoves(moves.takesMoves() ? BooleanType.TRUE : BooleanType.FALSE);
-        beat.reportsSpread(reportsSpread ? BooleanType.TRUE : BooleanType.FALSE);
-        repositions.encode(beat);
-        beat.staleSegments(stale.segments())
+        heartbeat.topologyVersion(topologyVersion).needsRecover(isAnyMissing ? BooleanType.TRUE : BooleanType.FALSE);
+        heartbeat.takesMoves(moves.takesMoves() ? BooleanType.TRUE : BooleanType.FALSE);
+        heartbeat.reportsSpread(reportsSpread ? BooleanType.TRUE : BooleanType.FALSE);
+        repositions.encode(heartbeat);
+        heartbeat.staleSegments(stale.segments())
                 .staleChunk(stale.chunk())
                 .goneSegments(gone.segments())
                 .goneChunk(gone.chunk())
@@ -156,17 +156,17 @@ final class Heartbeat {
                 .failingCallSubject(failingCallSubject)
                 .policyObstacle(policyObstacle)
                 .policyExtents(policyExtents);
-        quotas.encode(beat, (out.maxFrameLength() - OVERHEAD) / QUOTA_LENGTH);
-        beat.unusableCount(0);
-        if (out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + beat.encodedLength()) < 0) {
+        quotas.encode(heartbeat, (out.maxFrameLength() - OVERHEAD) / QUOTA_LENGTH);
+        heartbeat.unusableCount(0);
+        if (out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + heartbeat.encodedLength()) < 0) {
             return 0;
         }
         quotas.onSent();
-        running.beforeBeat();
+        running.onHeartbeatSent();
         awaitedCorrelationId = correlationId;
         deadlineNs = nowNs + settings.requestTimeoutNs();
         sentNs = nowNs;
-        timed = true;
+        isScheduled = true;
         dueNs = nowNs + settings.heartbeatIntervalNs();
         return 1;
     }
@@ -180,20 +180,20 @@ final class Heartbeat {
         if (reply.header().result() != ResultCode.OK) {
             return;
         }
-        lastTold.topology(reply.topologyVersion(), reply.nodeMapVersion());
-        lastTold.modes(reply.migrate(), reply.drain(), reply.elevate() == BooleanType.TRUE);
-        lastTold.performanceLoad(reply.performanceLoadPpm());
-        lastTold.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
+        notifier.topology(reply.topologyVersion(), reply.nodeMapVersion());
+        notifier.modes(reply.migrate(), reply.drain(), reply.elevate() == BooleanType.TRUE);
+        notifier.performanceLoad(reply.performanceLoadPpm());
+        notifier.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
         // A report in progress may already satisfy the request; if not, the next reply repeats it.
         if (reply.reportWanted() == BooleanType.TRUE && report.state() == ReportState.IDLE) {
-            report.want();
+            report.schedule();
         }
         lease.onReply(sentNs, reply.sessionTimeoutMs(), reply.expiredReposition());
-        running.onBeat(reply.repositions());
-        quotas.onHeard();
+        running.onHeartbeatReply(reply.repositions());
+        quotas.onAcknowledged();
         for (final EmHeartbeatReplyDecoder.QuotasDecoder each = reply.quotas(); each.hasNext(); ) {
-            final long change = each.next().grant();
-            quotas.onAllowed(each.kind(), (int) each.chunk(), change, each.allowed());
+            final long grantNumber = each.next().grant();
+            quotas.onAllowed(each.kind(), (int) each.chunk(), grantNumber, each.allowed());
         }
         moves.onReply(reply);
     }

@@ -39,16 +39,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MovePicker {
     /** The maximum number of queued moves off one tier of a chunk. */
-    private static final int WAITING = 4;
+    private static final int MAX_WAITING = 4;
 
     /** The number of consecutive refusals after which a chunk is skipped until the next plan. */
-    private static final int REFUSALS = 32;
+    private static final int MAX_REFUSALS = 32;
 
     /**
      * The number of consecutive failed copies after which a chunk is skipped until the next plan. Each failure costs
      * I/O, and holds space until the next report.
      */
-    private static final int FAILURES = 4;
+    private static final int MAX_FAILURES = 4;
 
     /**
      * The number of plans without any move after which a balancing run counts as ended. The server does not announce
@@ -56,15 +56,15 @@ public final class MovePicker {
      */
     private static final int IDLE_PLANS = 10;
 
-    private static final int LOOKS_PER_POLL = 256;
+    private static final int CHECKS_PER_POLL = 256;
 
-    private record Place(int chunk, Tier tier) {}
+    private record ChunkTier(int chunk, Tier tier) {}
 
     private record Segment(long extent, int chunk) {}
 
     /** The bytes that one plan wants moved off one tier of a chunk, and the progress of choosing segments for them. */
     private static final class Quota {
-        private final Place place;
+        private final ChunkTier chunkTier;
         private long leftBytes;
 
         /**
@@ -89,12 +89,12 @@ public final class MovePicker {
         private boolean isClosed;
         private boolean isDue;
 
-        private Quota(final Place place) {
-            this.place = place;
+        private Quota(final ChunkTier chunkTier) {
+            this.chunkTier = chunkTier;
         }
 
         private boolean wantsMore() {
-            return !isClosed && leftBytes > 0 && untried > 0 && waiting < WAITING;
+            return !isClosed && leftBytes > 0 && untried > 0 && waiting < MAX_WAITING;
         }
     }
 
@@ -141,7 +141,7 @@ public final class MovePicker {
                 quota.failures = 0;
                 isReportDue |= SpaceClass.provision(move.spaceClass()) == Provision.THIN;
                 moved.add(new Segment(extent, move.destination()));
-            } else if (++quota.failures >= FAILURES) {
+            } else if (++quota.failures >= MAX_FAILURES) {
                 close(quota);
             }
         }
@@ -153,7 +153,7 @@ public final class MovePicker {
             quota.leftBytes += bytes;
             if (move.reason() == Reason.NOTHING_TO_BALANCE
                     || (move.reason() == Reason.REPLICA_IS_LOCAL && quota.local == null)
-                    || ++quota.refusals >= REFUSALS) {
+                    || ++quota.refusals >= MAX_REFUSALS) {
                 close(quota);
             }
             schedule(quota);
@@ -164,7 +164,7 @@ public final class MovePicker {
     private final RepositionQueue queue;
     private final SpaceReport report;
     private final LongSupplier extentBytes;
-    private final Map<Place, Quota> quotas = new HashMap<>();
+    private final Map<ChunkTier, Quota> quotas = new HashMap<>();
     private final ArrayDeque<Quota> due = new ArrayDeque<>();
     private final Long2ObjectHashMap<BalanceMove> picks = new Long2ObjectHashMap<>();
 
@@ -241,7 +241,7 @@ public final class MovePicker {
     }
 
     void onMoves(final int chunk, final Tier tier, final long bytes) {
-        final Quota quota = quotas.computeIfAbsent(new Place(chunk, tier), Quota::new);
+        final Quota quota = quotas.computeIfAbsent(new ChunkTier(chunk, tier), Quota::new);
         quota.leftBytes += bytes;
         schedule(quota);
     }
@@ -259,9 +259,9 @@ public final class MovePicker {
      * whole chunk.
      */
     private int pickForBalance() {
-        int looks = 0;
+        int checks = 0;
         boolean hasListed = false;
-        while (!due.isEmpty() && looks < LOOKS_PER_POLL) {
+        while (!due.isEmpty() && checks < CHECKS_PER_POLL) {
             final Quota quota = due.element();
             if (!quota.wantsMore()) {
                 due.remove().isDue = false;
@@ -271,21 +271,21 @@ public final class MovePicker {
             } else if (hasListed) {
                 break;
             } else {
-                quota.pages = quota.pages == null ? segments.pagesOn(quota.place.chunk) : quota.pages;
+                quota.pages = quota.pages == null ? segments.pagesOn(quota.chunkTier.chunk) : quota.pages;
                 quota.extents = quota.pages.next();
                 quota.untried = quota.extents.length;
                 advance(quota);
                 hasListed = true;
             }
-            looks++;
+            checks++;
         }
         if (isReportDue && picks.isEmpty() && due.isEmpty()) {
             // Until it is reported, a moved thin segment counts twice at its destination: as reserved and as measured.
             // Report now, so that this does not distort the next plan.
             isReportDue = false;
-            report.want();
+            report.schedule();
         }
-        return looks;
+        return checks;
     }
 
     /**
@@ -305,7 +305,7 @@ public final class MovePicker {
 
     /** Removes and returns a pseudo-random untried extent, by one step of a Fisher-Yates shuffle. */
     private long draw(final Quota quota, final long[] extents) {
-        final int seed = Hashing.hash(Hashing.compoundKey(Hashing.hash(plan) + quota.place.chunk, quota.untried));
+        final int seed = Hashing.hash(Hashing.compoundKey(Hashing.hash(plan) + quota.chunkTier.chunk, quota.untried));
         final int index = Math.floorMod(seed, quota.untried);
         final long extent = extents[index];
         extents[index] = extents[--quota.untried];
@@ -313,7 +313,7 @@ public final class MovePicker {
     }
 
     private void pick(final Quota quota, final long extent) {
-        final int chunk = quota.place.chunk;
+        final int chunk = quota.chunkTier.chunk;
         if (isPicked(extent) || moved.contains(new Segment(extent, chunk))) {
             return;
         }
@@ -322,7 +322,7 @@ public final class MovePicker {
             return;
         }
         final Reposition move = segments.move(extent, chunk);
-        if (move == null || SpaceClass.tier(move.spaceClass()) != quota.place.tier) {
+        if (move == null || SpaceClass.tier(move.spaceClass()) != quota.chunkTier.tier) {
             return;
         }
         final long bytes = move.nominalBytes(extentBytes.getAsLong());

@@ -12,7 +12,7 @@ final class MoveQuotas {
     private @Nullable MovePicker picker;
     private @Nullable SpreadMonitor monitor;
     private boolean takesMoves;
-    private boolean hasTold;
+    private boolean hasNotified;
     private long plan;
 
     MoveQuotas(final ExtentListener listener) {
@@ -27,7 +27,7 @@ final class MoveQuotas {
         takesMoves = takes;
     }
 
-    void pickBy(final MovePicker newPicker) {
+    void setPicker(final MovePicker newPicker) {
         if (picker != null) {
             throw new IllegalStateException("balance is already enabled; call balance once");
         }
@@ -69,7 +69,7 @@ final class MoveQuotas {
         }
         for (final EmHeartbeatReplyDecoder.MovesDecoder each = reply.moves(); each.hasNext(); ) {
             final int chunk = (int) each.next().source();
-            hasTold = true;
+            hasNotified = true;
             if (picker != null) {
                 picker.onMoves(chunk, each.tier(), each.bytes());
             }
@@ -82,8 +82,8 @@ final class MoveQuotas {
         if (picker != null) {
             picker.onPlan(newest);
         }
-        if (hasTold) {
-            hasTold = false;
+        if (hasNotified) {
+            hasNotified = false;
             listener.onMovesVoid();
         }
     }

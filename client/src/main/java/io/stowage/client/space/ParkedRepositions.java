@@ -15,13 +15,13 @@ final class ParkedRepositions {
      * The number of rounds after which a few parked repositions are retried without any event, because events can be
      * dropped even within a session.
      */
-    private static final int ROUNDS = 10;
+    private static final int PERIODIC_RETRY_ROUNDS = 10;
 
-    private static final int WITHOUT_NEWS = 16;
+    private static final int PERIODIC_RETRY_COUNT = 16;
 
     private final SequencedSet<Reposition> parked = new LinkedHashSet<>();
     private final IntHashSet changed = new IntHashSet();
-    private boolean mayHaveMissedNews;
+    private boolean mayHaveMissedEvents;
     private int rounds;
 
     void add(final Reposition segment) {
@@ -43,28 +43,28 @@ final class ParkedRepositions {
     }
 
     void onDisconnected() {
-        mayHaveMissedNews = !parked.isEmpty();
+        mayHaveMissedEvents = !parked.isEmpty();
     }
 
     /**
      * Requeues the parked repositions whose chunks may have changed. It runs once per round instead of once per event,
      * so that a returning rack costs only one pass.
      */
-    void wake(final Consumer<Reposition> line) {
-        if (mayHaveMissedNews || !changed.isEmpty()) {
+    void wake(final Consumer<Reposition> requeue) {
+        if (mayHaveMissedEvents || !changed.isEmpty()) {
             for (final var each = parked.iterator(); each.hasNext(); ) {
                 final Reposition segment = each.next();
-                if (mayHaveMissedNews || segment.dependsOnAny(changed)) {
+                if (mayHaveMissedEvents || segment.dependsOnAny(changed)) {
                     each.remove();
-                    line.accept(segment);
+                    requeue.accept(segment);
                 }
             }
             changed.clear();
-            mayHaveMissedNews = false;
+            mayHaveMissedEvents = false;
         }
-        rounds = parked.isEmpty() ? 0 : (rounds + 1) % ROUNDS;
-        for (int i = 0; rounds == 0 && i < WITHOUT_NEWS && !parked.isEmpty(); i++) {
-            line.accept(parked.removeFirst());
+        rounds = parked.isEmpty() ? 0 : (rounds + 1) % PERIODIC_RETRY_ROUNDS;
+        for (int i = 0; rounds == 0 && i < PERIODIC_RETRY_COUNT && !parked.isEmpty(); i++) {
+            requeue.accept(parked.removeFirst());
         }
     }
 }

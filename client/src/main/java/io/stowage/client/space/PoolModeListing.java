@@ -23,7 +23,7 @@ final class PoolModeListing {
     private boolean isReading;
     private int after;
     private long awaited = NONE;
-    private long askedAtNs;
+    private long requestedAtNs;
 
     PoolModeListing(final Queries queries, final ExtentListener listener) {
         this.queries = queries;
@@ -48,11 +48,11 @@ final class PoolModeListing {
             listedVersion = version;
             after = 0;
         }
-        if (!isReading || (awaited != NONE && nowNs - askedAtNs < TIMEOUT_NS)) {
+        if (!isReading || (awaited != NONE && nowNs - requestedAtNs < TIMEOUT_NS)) {
             return 0;
         }
         awaited = Math.max(NONE, queries.pools(out, after));
-        askedAtNs = nowNs;
+        requestedAtNs = nowNs;
         return awaited == NONE ? 0 : 1;
     }
 

@@ -38,7 +38,7 @@ final class ReplyAdapter {
     private final ExtentListener listener;
     private final EmConnector connector;
     private final Heartbeat heartbeat;
-    private final LastTold lastTold;
+    private final ChangeNotifier notifier;
     private final SpaceReport report;
     private final RequestStates requests;
     private final RunningRepositions running;
@@ -73,7 +73,7 @@ final class ReplyAdapter {
             final ExtentListener listener,
             final EmConnector connector,
             final Heartbeat heartbeat,
-            final LastTold lastTold,
+            final ChangeNotifier notifier,
             final SpaceReport report,
             final RequestStates requests,
             final RunningRepositions running,
@@ -86,7 +86,7 @@ final class ReplyAdapter {
         this.listener = listener;
         this.connector = connector;
         this.heartbeat = heartbeat;
-        this.lastTold = lastTold;
+        this.notifier = notifier;
         this.report = report;
         this.requests = requests;
         this.running = running;
@@ -171,21 +171,21 @@ final class ReplyAdapter {
             case ReportWantedDecoder.TEMPLATE_ID -> {
                 reportWanted.wrapAndApplyHeader(frame, offset, reader.header());
                 if (reportWanted.em() == identity.sender()) {
-                    report.want();
+                    report.schedule();
                 }
             }
             case ModeChangedDecoder.TEMPLATE_ID -> {
                 modeChanged.wrapAndApplyHeader(frame, offset, reader.header());
                 poolModes.onVersion(modeChanged.modesVersion());
-                lastTold.modes(modeChanged.migrate(), modeChanged.drain(), modeChanged.elevate() == BooleanType.TRUE);
+                notifier.modes(modeChanged.migrate(), modeChanged.drain(), modeChanged.elevate() == BooleanType.TRUE);
                 if (modeChanged.capacityLoadPpm() != ModeChangedDecoder.capacityLoadPpmNullValue()) {
-                    lastTold.performanceLoad(modeChanged.performanceLoadPpm());
+                    notifier.performanceLoad(modeChanged.performanceLoadPpm());
                     listener.onModeCause(modeChanged.capacityLoadPpm(), modeChanged.performanceLoadPpm());
                 }
             }
             case TopologyChangedDecoder.TEMPLATE_ID -> {
                 topologyChanged.wrapAndApplyHeader(frame, offset, reader.header());
-                lastTold.topology(topologyChanged.topologyVersion(), topologyChanged.nodeMapVersion());
+                notifier.topology(topologyChanged.topologyVersion(), topologyChanged.nodeMapVersion());
             }
             case LeaseOwnerHintDecoder.TEMPLATE_ID -> {
                 leaseHint.wrapAndApplyHeader(frame, offset, reader.header());
@@ -194,12 +194,12 @@ final class ReplyAdapter {
             }
             case CapabilityEnabledDecoder.TEMPLATE_ID -> {
                 capabilityEnabled.wrapAndApplyHeader(frame, offset, reader.header());
-                lastTold.capabilities(capabilityEnabled.capabilities());
+                notifier.capabilities(capabilityEnabled.capabilities());
                 listener.onEvent(reader.templateId(), frame, offset, length);
             }
             case ChunkCapabilitiesEnabledDecoder.TEMPLATE_ID -> {
                 chunkCapabilities.wrapAndApplyHeader(frame, offset, reader.header());
-                lastTold.chunkCapabilities(chunkCapabilities.actingVersion(), chunkCapabilities.capabilities());
+                notifier.chunkCapabilities(chunkCapabilities.actingVersion(), chunkCapabilities.capabilities());
                 listener.onEvent(reader.templateId(), frame, offset, length);
             }
             case SlotsFreedDecoder.TEMPLATE_ID -> {
@@ -329,19 +329,19 @@ final class ReplyAdapter {
                 if (reason == Reason.VERSION_BELOW_REPORT) {
                     report.raiseFloor(expected);
                 }
-                report.want();
+                report.schedule();
             }
-            case LEDGER_MISMATCH -> report.want();
+            case LEDGER_MISMATCH -> report.schedule();
             case NOT_READY -> {
                 // The reply does not identify whose report is missing. Sending ours helps only if the server has no
                 // current one from us.
                 if (!report.isInForce()) {
-                    report.want();
+                    report.schedule();
                 }
             }
             case BUSY -> {
                 if (reason == Reason.VERSIONS_IN_FLIGHT) {
-                    report.want();
+                    report.schedule();
                 }
             }
             case UNKNOWN_EM -> connector.onForgotten();

@@ -466,10 +466,10 @@ public final class Reposition {
         number = item.reposition();
         destination = (int) item.destination();
         grantedBytes = item.segmentBytes();
-        final ReserveForRepositionReplyDecoder.ItemsDecoder.RankedDecoder sourcesThere = item.ranked();
-        ranked = new int[sourcesThere.count()];
+        final ReserveForRepositionReplyDecoder.ItemsDecoder.RankedDecoder rankedSources = item.ranked();
+        ranked = new int[rankedSources.count()];
         for (int i = 0; i < ranked.length; i++) {
-            ranked[i] = (int) sourcesThere.next().chunk();
+            ranked[i] = (int) rankedSources.next().chunk();
         }
     }
 

@@ -62,7 +62,7 @@ public final class RepositionQueue {
      * The segments of an unanswered request, and the chunk whose free slots triggered it; chunk 0 for a request from
      * the head of the queue.
      */
-    private record Asked(List<Reposition> items, int chunk) {}
+    private record InFlightBatch(List<Reposition> items, int chunk) {}
 
     private final ExtentListener listener;
     private final RequestStates requests;
@@ -71,10 +71,10 @@ public final class RepositionQueue {
     private final RepositionRequest request = new RepositionRequest();
 
     /** The segments that are ready to be requested, in priority order. */
-    private final TreeSet<Reposition> line = new TreeSet<>(Comparator.comparingLong(each -> each.order));
+    private final TreeSet<Reposition> ready = new TreeSet<>(Comparator.comparingLong(each -> each.order));
 
     /** The segments that are waiting for a slot. */
-    private final TreeSet<Reposition> blocked = new TreeSet<>(line.comparator());
+    private final TreeSet<Reposition> blocked = new TreeSet<>(ready.comparator());
 
     /** The segments that are waiting for a slot, indexed by each of their source chunks. */
     private final Int2ObjectHashMap<TreeSet<Reposition>> blockedAt = new Int2ObjectHashMap<>();
@@ -91,7 +91,7 @@ public final class RepositionQueue {
      */
     private final SequencedSet<Reposition> stuckMoves = new LinkedHashSet<>();
 
-    private final Long2ObjectHashMap<Asked> asked = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<InFlightBatch> inFlight = new Long2ObjectHashMap<>();
 
     /**
      * Unprocessed announcements of free slots. It is a set, so that duplicates do not accumulate while the concurrency
@@ -113,14 +113,14 @@ public final class RepositionQueue {
     private int maxRunning = Integer.MAX_VALUE;
 
     /** The number of copies that are running, or are requested and may start soon. */
-    private int underWay;
+    private int activeCount;
 
     private int unrecoverable;
     private int inOtherTier;
     private long slotsNeeded;
     private long added;
-    private boolean isTurnUnderWay;
-    private boolean isTimed;
+    private boolean isHeadRequestInFlight;
+    private boolean isRetryScheduled;
     private long retryAtNs;
 
     RepositionQueue(
@@ -171,7 +171,7 @@ public final class RepositionQueue {
         segment.order = ((rank << (2 * Byte.SIZE)) | urgency) << AGE_BITS | ++added;
         segment.refusal = ResultCode.OK;
         segment.state = State.WAITING;
-        line.add(segment);
+        ready.add(segment);
         count(segment, 1);
         rebuilds.set(segment, true);
     }
@@ -184,7 +184,7 @@ public final class RepositionQueue {
      */
     public void postpone(final Reposition segment) {
         add(segment);
-        line.remove(segment);
+        ready.remove(segment);
         segment.state = State.REFUSED;
         rebuilds.set(segment, false);
     }
@@ -206,12 +206,12 @@ public final class RepositionQueue {
 
     /** {@return the number of queued segments whose copies have not started, excluding postponed ones} */
     public int size() {
-        return line.size()
+        return ready.size()
                 + blocked.size()
                 + stuck.size()
                 + stuckMoves.size()
                 + parked.size()
-                + asked.values().stream().mapToInt(each -> each.items.size()).sum();
+                + inFlight.values().stream().mapToInt(each -> each.items.size()).sum();
     }
 
     /** {@return the number of queued segments that were refused for lack of a slot and are waiting for one} */
@@ -223,8 +223,8 @@ public final class RepositionQueue {
      * Writes the numbers of missing segments, and of those waiting for slots or space, into a heartbeat. Moves do not
      * count as missing.
      */
-    void encode(final EmHeartbeatEncoder beat) {
-        beat.missingAtRisk(missing[0])
+    void encode(final EmHeartbeatEncoder heartbeat) {
+        heartbeat.missingAtRisk(missing[0])
                 .missingOneLeft(missing[1])
                 .missingMoreLeft(missing[2])
                 .waitingForSlot(waiting[Wait.SLOT.ordinal()])
@@ -259,7 +259,7 @@ public final class RepositionQueue {
 
     /** Updates the counts and notifies the picker after a reposition has finished or been removed. */
     void onEnd(final Reposition segment, final boolean succeeded) {
-        underWay -= segment.state == State.RUNNING ? 1 : 0;
+        activeCount -= segment.state == State.RUNNING ? 1 : 0;
         leave(segment, succeeded);
         reason(segment, Reason.NONE);
         count(segment, -1);
@@ -290,26 +290,26 @@ public final class RepositionQueue {
     }
 
     int poll(final long nowNs) {
-        if (asked.isEmpty()
-                && line.isEmpty()
+        if (inFlight.isEmpty()
+                && ready.isEmpty()
                 && blocked.isEmpty()
                 && stuck.isEmpty()
                 && stuckMoves.isEmpty()
                 && parked.size() == 0) {
             return 0;
         }
-        if (!isTimed || nowNs - retryAtNs >= 0) {
-            isTimed = true;
+        if (!isRetryScheduled || nowNs - retryAtNs >= 0) {
+            isRetryScheduled = true;
             retryAtNs = nowNs + RETRY_NS;
             retry();
         }
         int sent = 0;
-        while (room() > 0 && !freed.isEmpty() && askAt(freed.getFirst(), nowNs)) {
+        while (batchLimit() > 0 && !freed.isEmpty() && requestForFreedSlots(freed.getFirst(), nowNs)) {
             freed.removeFirst();
             sent++;
         }
-        if (room() > 0 && !isTurnUnderWay && !line.isEmpty() && ask(first(line, room()), 0, nowNs)) {
-            isTurnUnderWay = true;
+        if (batchLimit() > 0 && !isHeadRequestInFlight && !ready.isEmpty() && sendRequest(first(ready, batchLimit()), 0, nowNs)) {
+            isHeadRequestInFlight = true;
             sent++;
         }
         return sent;
@@ -319,8 +319,8 @@ public final class RepositionQueue {
      * Returns the maximum number of segments for the next request, such that granting all of them stays within the
      * concurrency limit.
      */
-    private int room() {
-        return Math.min(maxItems, maxRunning - underWay);
+    private int batchLimit() {
+        return Math.min(maxItems, maxRunning - activeCount);
     }
 
     /**
@@ -332,23 +332,23 @@ public final class RepositionQueue {
         final int retries = Math.min(RETRIES, maxRunning);
         for (final Reposition each : first(blocked, retries)) {
             take(each);
-            lineUp(each);
+            requeue(each);
         }
-        lineUp(stuck, retries);
-        lineUp(stuckMoves, retries);
-        parked.wake(this::lineUp);
+        requeue(stuck, retries);
+        requeue(stuckMoves, retries);
+        parked.wake(this::requeue);
     }
 
-    private void lineUp(final SequencedSet<Reposition> from, final int count) {
+    private void requeue(final SequencedSet<Reposition> from, final int count) {
         for (int i = Math.min(count, from.size()); i > 0; i--) {
-            lineUp(from.removeFirst());
+            requeue(from.removeFirst());
         }
     }
 
-    private void lineUp(final Reposition segment) {
+    private void requeue(final Reposition segment) {
         waitFor(segment, Wait.NOTHING);
         segment.state = State.WAITING;
-        line.add(segment);
+        ready.add(segment);
     }
 
     void onChunkChanged(final int chunk) {
@@ -369,21 +369,21 @@ public final class RepositionQueue {
      * Requests blocked segments for a chunk with free slots: those that can be read from it or, if there are none, any
      * that might be written to it. Returns false if the request must wait.
      */
-    private boolean askAt(final Freed there, final long nowNs) {
-        final TreeSet<Reposition> readable = blockedAt.get(there.chunk);
+    private boolean requestForFreedSlots(final Freed atChunk, final long nowNs) {
+        final TreeSet<Reposition> readable = blockedAt.get(atChunk.chunk);
         final List<Reposition> items =
-                first(readable == null ? blocked : readable, Math.min(room(), there.slots + LOOK_AHEAD));
-        return items.isEmpty() || (!yieldsToLine(items.getFirst()) && ask(items, there.chunk, nowNs));
+                first(readable == null ? blocked : readable, Math.min(batchLimit(), atChunk.slots + LOOK_AHEAD));
+        return items.isEmpty() || (!yieldsToReady(items.getFirst()) && sendRequest(items, atChunk.chunk, nowNs));
     }
 
     /**
      * Returns whether a blocked segment must wait for a more urgent one that is ready. This matters only with a
      * concurrency limit, under which copies compete even if they use different chunks.
      */
-    private boolean yieldsToLine(final Reposition segment) {
+    private boolean yieldsToReady(final Reposition segment) {
         return maxRunning != Integer.MAX_VALUE
-                && !line.isEmpty()
-                && line.first().order >> AGE_BITS < segment.order >> AGE_BITS;
+                && !ready.isEmpty()
+                && ready.first().order >> AGE_BITS < segment.order >> AGE_BITS;
     }
 
     /**
@@ -401,7 +401,7 @@ public final class RepositionQueue {
         return items;
     }
 
-    private boolean ask(final List<Reposition> items, final int chunk, final long nowNs) {
+    private boolean sendRequest(final List<Reposition> items, final int chunk, final long nowNs) {
         request.clear(items.getFirst().kind());
         for (final Reposition each : items) {
             each.writeTo(request);
@@ -414,8 +414,8 @@ public final class RepositionQueue {
             take(each);
             each.state = State.ASKED;
         }
-        asked.put(correlationId, new Asked(items, chunk));
-        underWay += items.size();
+        inFlight.put(correlationId, new InFlightBatch(items, chunk));
+        activeCount += items.size();
         return true;
     }
 
@@ -423,25 +423,25 @@ public final class RepositionQueue {
     private void take(final Reposition segment) {
         waitFor(segment, Wait.NOTHING);
         if (segment.state == State.WAITING) {
-            line.remove(segment);
+            ready.remove(segment);
         } else if (blocked.remove(segment)) {
             for (final int source : segment.readable()) {
-                final TreeSet<Reposition> there = blockedAt.get(source);
-                if (there != null && there.remove(segment) && there.isEmpty()) {
+                final TreeSet<Reposition> atChunk = blockedAt.get(source);
+                if (atChunk != null && atChunk.remove(segment) && atChunk.isEmpty()) {
                     blockedAt.remove(source);
                 }
             }
         } else if (!parked.remove(segment)) {
-            stuckLike(segment).remove(segment);
+            stuckSetFor(segment).remove(segment);
         }
     }
 
-    private SequencedSet<Reposition> stuckLike(final Reposition segment) {
+    private SequencedSet<Reposition> stuckSetFor(final Reposition segment) {
         return segment.kind() == RepositionKind.RECOVER ? stuck : stuckMoves;
     }
 
     boolean owns(final long correlationId) {
-        return asked.containsKey(correlationId);
+        return inFlight.containsKey(correlationId);
     }
 
     /**
@@ -449,16 +449,16 @@ public final class RepositionQueue {
      * the ledger, and sets aside or drops the refused ones.
      */
     void onReply(final long correlationId, final long version, final ReserveForRepositionReplyDecoder reply) {
-        final Asked request = end(correlationId);
+        final InFlightBatch request = end(correlationId);
         boolean isAllGranted = true;
         int item = 0;
         for (final ReserveForRepositionReplyDecoder.ItemsDecoder items = reply.items(); items.hasNext(); ) {
             items.next();
             final Reposition segment = request.items.get(item++);
-            if (segment.kind() == RepositionKind.MIGRATE && !hasRoom(segment.refusal) && hasRoom(items.result())) {
+            if (segment.kind() == RepositionKind.MIGRATE && !hasSpace(segment.refusal) && hasSpace(items.result())) {
                 // This move has found space again. A whole drain may have been blocked for the same reason, so requeue
                 // more moves now instead of waiting for the periodic retry.
-                lineUp(stuckMoves, 2);
+                requeue(stuckMoves, 2);
             }
             segment.refusal = items.result();
             rebuilds.set(segment, true);
@@ -466,10 +466,10 @@ public final class RepositionQueue {
                     reason(segment, items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason());
             if (segment.refusal == ResultCode.OK) {
                 segment.granted(version, items);
-                underWay++;
+                activeCount++;
                 if (segment.number <= 0) {
                     // An older server assigns no reposition numbers.
-                    segment.number = running.addOwn(
+                    segment.number = running.addWithLocalNumber(
                             segment.version(), segment.destination(), segment.spaceClass(), segment.grantedBytes);
                 }
                 if (segment.pick != null) {
@@ -496,7 +496,7 @@ public final class RepositionQueue {
         }
     }
 
-    private static boolean hasRoom(final ResultCode result) {
+    private static boolean hasSpace(final ResultCode result) {
         return result == ResultCode.OK || result == ResultCode.NO_SLOT;
     }
 
@@ -525,7 +525,7 @@ public final class RepositionQueue {
         switch (segment.refusal) {
             case NO_SLOT -> block(segment);
             case NO_SOURCE, UNKNOWN_CHUNK, MALFORMED, CONFLICT -> parked.add(segment);
-            default -> stuckLike(segment).add(segment);
+            default -> stuckSetFor(segment).add(segment);
         }
     }
 
@@ -533,7 +533,7 @@ public final class RepositionQueue {
         blocked.add(segment);
         for (final int source : segment.readable()) {
             blockedAt
-                    .computeIfAbsent(source, chunk -> new TreeSet<>(line.comparator()))
+                    .computeIfAbsent(source, chunk -> new TreeSet<>(ready.comparator()))
                     .add(segment);
         }
     }
@@ -543,14 +543,14 @@ public final class RepositionQueue {
         for (final Reposition each : end(correlationId).items) {
             each.state = State.REFUSED;
             waitFor(each, Wait.SPACE);
-            stuckLike(each).add(each);
+            stuckSetFor(each).add(each);
         }
     }
 
-    private Asked end(final long correlationId) {
-        final Asked request = asked.remove(correlationId);
-        underWay -= request.items.size();
-        isTurnUnderWay &= request.chunk != 0;
+    private InFlightBatch end(final long correlationId) {
+        final InFlightBatch request = inFlight.remove(correlationId);
+        activeCount -= request.items.size();
+        isHeadRequestInFlight &= request.chunk != 0;
         return request;
     }
 }

@@ -25,9 +25,9 @@ import org.agrona.ExpandableArrayBuffer;
 public final class RepositionRequest extends ItemizedRequest {
     private final ReserveForRepositionWriter writer = new ReserveForRepositionWriter();
     /** A dummy item that is never sent. It absorbs setter calls made while there is no current item. */
-    private final ItemsEncoder nobody = nobody();
+    private final ItemsEncoder dummyItem = newDummyItem();
 
-    private ItemsEncoder item = nobody;
+    private ItemsEncoder item = dummyItem;
 
     /** Creates an empty request for rebuilds. */
     public RepositionRequest() {
@@ -37,13 +37,13 @@ public final class RepositionRequest extends ItemizedRequest {
     /**
      * Removes all items and sets the kind of the request.
      *
-     * @param why whether the segments are rebuilt ({@code RECOVER}) or moved ({@code MIGRATE}).
+     * @param kind whether the segments are rebuilt ({@code RECOVER}) or moved ({@code MIGRATE}).
      * @return this request.
      */
-    public RepositionRequest clear(final RepositionKind why) {
-        begin(why);
+    public RepositionRequest clear(final RepositionKind kind) {
+        begin(kind);
         startOver();
-        item = nobody;
+        item = dummyItem;
         return this;
     }
 
@@ -51,8 +51,8 @@ public final class RepositionRequest extends ItemizedRequest {
      * Starts encoding a request. Its copies take slots, which is possible because the protocol reports when each one
      * ends.
      */
-    private void begin(final RepositionKind why) {
-        writer.wrap(buffer, 0, why);
+    private void begin(final RepositionKind kind) {
+        writer.wrap(buffer, 0, kind);
         writer.takeSlots();
     }
 
@@ -215,7 +215,7 @@ public final class RepositionRequest extends ItemizedRequest {
     @Override
     public int finish(final CommandIdentity identity, final long correlationId, final long version) {
         finished();
-        item = nobody;
+        item = dummyItem;
         identity.writeTo(writer.header(version), correlationId);
         return MessageHeaderEncoder.ENCODED_LENGTH + writer.encodedLength();
     }
@@ -225,7 +225,7 @@ public final class RepositionRequest extends ItemizedRequest {
         return this;
     }
 
-    private static ItemsEncoder nobody() {
+    private static ItemsEncoder newDummyItem() {
         final ReserveForRepositionWriter unsent = new ReserveForRepositionWriter();
         unsent.wrap(new ExpandableArrayBuffer(), 0, RepositionKind.RECOVER);
         return unsent.item(0, 0);

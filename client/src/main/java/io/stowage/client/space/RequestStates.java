@@ -319,9 +319,9 @@ final class RequestStates {
         }
         final boolean rx = requests.kind(slot) == RequestKind.REPOSITION;
         for (int i = from; rx && i < from + count; i++) {
-            running.endLike(requests.version(slot), chunks[i], spaceClass, segmentBytes);
+            running.endMatching(requests.version(slot), chunks[i], spaceClass, segmentBytes);
         }
-        frees.giveBack(rx, requests.version(slot), spaceClass, segmentBytes, chunks, from, count, nowNs);
+        frees.releaseUnused(rx, requests.version(slot), spaceClass, segmentBytes, chunks, from, count, nowNs);
         return true;
     }
 
@@ -407,7 +407,7 @@ final class RequestStates {
      */
     private void loseGrants(final RequestKind kind) {
         if (kind == RequestKind.REPOSITION) {
-            running.lost();
+            running.scheduleOrphanCleanup();
         }
     }
 }

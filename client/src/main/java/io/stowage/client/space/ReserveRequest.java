@@ -24,9 +24,9 @@ import org.agrona.ExpandableArrayBuffer;
 public final class ReserveRequest extends ItemizedRequest {
     private final ReserveForAllocationWriter writer = new ReserveForAllocationWriter();
     /** A dummy item that is never sent. It absorbs setter calls made while there is no current item. */
-    private final ItemsEncoder nobody = nobody();
+    private final ItemsEncoder dummyItem = newDummyItem();
 
-    private ItemsEncoder item = nobody;
+    private ItemsEncoder item = dummyItem;
 
     /** Creates an empty request. */
     public ReserveRequest() {
@@ -41,7 +41,7 @@ public final class ReserveRequest extends ItemizedRequest {
     public ReserveRequest clear() {
         writer.wrap(buffer, 0);
         startOver();
-        item = nobody;
+        item = dummyItem;
         return this;
     }
 
@@ -50,13 +50,13 @@ public final class ReserveRequest extends ItemizedRequest {
      * placed in the default pool.
      *
      * @param spaceClass the {@link SpaceClass} number.
-     * @param whatFor what the space is for.
+     * @param purpose what the space is for.
      * @param extentCount the number of extents.
      * @return this request.
      */
-    public ReserveRequest item(final int spaceClass, final Purpose whatFor, final long extentCount) {
+    public ReserveRequest item(final int spaceClass, final Purpose purpose, final long extentCount) {
         count(spaceClass);
-        item = writer.item(spaceClass).purpose(whatFor).extents(extentCount).replicas(REPLICAS);
+        item = writer.item(spaceClass).purpose(purpose).extents(extentCount).replicas(REPLICAS);
         return this;
     }
 
@@ -214,7 +214,7 @@ public final class ReserveRequest extends ItemizedRequest {
             final int em,
             final long incarnation) {
         finished();
-        item = nobody;
+        item = dummyItem;
         identity.writeTo(writer.header(version), correlationId, em, incarnation);
         return MessageHeaderEncoder.ENCODED_LENGTH + writer.encodedLength();
     }
@@ -224,7 +224,7 @@ public final class ReserveRequest extends ItemizedRequest {
         return this;
     }
 
-    private static ItemsEncoder nobody() {
+    private static ItemsEncoder newDummyItem() {
         final ReserveForAllocationWriter unsent = new ReserveForAllocationWriter();
         unsent.wrap(new ExpandableArrayBuffer(), 0);
         return unsent.item(0);

@@ -41,12 +41,12 @@ final class RunningRepositions {
         private int chunk;
         private int spaceClass;
         private long segmentBytes;
-        private boolean isToEnd;
-        private boolean isToldToStop;
+        private boolean hasEnded;
+        private boolean isStopRequested;
 
         private Running() {}
 
-        private boolean isLike(
+        private boolean matches(
                 final long ofVersion,
                 final int toChunk,
                 final int ofClass,
@@ -91,25 +91,25 @@ final class RunningRepositions {
      * The queue of ended copies to report, oldest first. Each entry is three values: the first and last number of a
      * range, and a space version. Only copies reserved below that version have ended; 0 means any version.
      */
-    private final LongArrayList news = new LongArrayList();
+    private final LongArrayList endedRanges = new LongArrayList();
 
-    private final LongArrayList alike = new LongArrayList();
+    private final LongArrayList matching = new LongArrayList();
 
     /** The number of running copies that hold slots on the server. */
     private int counted;
 
     /** The lowest, and thus most recent, locally assigned number. */
-    private long lastOwn;
+    private long lastLocalNumber;
 
-    /** The index of the first entry in {@code news} that the server has not acknowledged. */
-    private int heard;
+    /** The index of the first entry in {@code endedRanges} that the server has not acknowledged. */
+    private int acknowledged;
 
     /** The report version after which orphaned copies on the server can be ended; 0 if none are suspected. */
     private long settledBy;
 
     private long awaitedCorrelationId = NONE;
     private long deadlineNs;
-    private int underWay;
+    private int entriesInFlight;
     private boolean isComparable;
 
     RunningRepositions(
@@ -128,8 +128,8 @@ final class RunningRepositions {
     }
 
     /** Adds a copy to which the server assigned no number, and returns its negative local number. */
-    long addOwn(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
-        final long number = lastOwn - 1;
+    long addWithLocalNumber(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
+        final long number = lastLocalNumber - 1;
         add(number, version, chunk, spaceClass, segmentBytes);
         return number;
     }
@@ -143,11 +143,11 @@ final class RunningRepositions {
             added.chunk = chunk;
             added.spaceClass = spaceClass;
             added.segmentBytes = segmentBytes;
-            added.isToEnd = false;
-            added.isToldToStop = false;
+            added.hasEnded = false;
+            added.isStopRequested = false;
             final boolean isNew = running.put(number, added) == null;
             counted += isNew && number > 0 ? 1 : 0;
-            lastOwn = Math.min(lastOwn, number);
+            lastLocalNumber = Math.min(lastLocalNumber, number);
             isComparable = false;
         }
     }
@@ -162,7 +162,7 @@ final class RunningRepositions {
         if (found != null) {
             if (number > 0) {
                 counted--;
-                tell(number, number, 0);
+                queueEnded(number, number, 0);
             }
             spare.add(found);
         }
@@ -173,11 +173,11 @@ final class RunningRepositions {
      * Ends a copy that is identified only by its destination. Several matching copies cannot be distinguished, and may
      * hold slots at different sources, so their ends are reported only once all of them have ended.
      */
-    void endLike(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
+    void endMatching(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         Running ended = null;
         int left = 0;
         for (final Running each : running.values()) {
-            if (each.isLike(version, chunk, spaceClass, segmentBytes, ledger) && !each.isToEnd) {
+            if (each.matches(version, chunk, spaceClass, segmentBytes, ledger) && !each.hasEnded) {
                 ended = each;
                 left++;
             }
@@ -185,16 +185,16 @@ final class RunningRepositions {
         if (ended == null) {
             return;
         }
-        ended.isToEnd = true;
+        ended.hasEnded = true;
         if (left == 1) {
-            alike.clear();
+            matching.clear();
             for (final Running each : running.values()) {
-                if (each.isLike(version, chunk, spaceClass, segmentBytes, ledger)) {
-                    alike.addLong(each.number);
+                if (each.matches(version, chunk, spaceClass, segmentBytes, ledger)) {
+                    matching.addLong(each.number);
                 }
             }
-            for (int i = 0; i < alike.size(); i++) {
-                end(alike.getLong(i));
+            for (int i = 0; i < matching.size(); i++) {
+                end(matching.getLong(i));
             }
         }
     }
@@ -206,8 +206,8 @@ final class RunningRepositions {
         for (final long number : countedNumbers()) {
             // The listener may have ended it meanwhile.
             final Running each = running.get(number);
-            if (number <= last && each != null && !each.isToldToStop) {
-                each.isToldToStop = true;
+            if (number <= last && each != null && !each.isStopRequested) {
+                each.isStopRequested = true;
                 listener.onStopReposition(number);
             }
         }
@@ -225,9 +225,9 @@ final class RunningRepositions {
      * Schedules a cleanup if, at the start of a session, the server counts more running copies than this client. The
      * surplus may just be copies that ended recently.
      */
-    void onConnected(final long there) {
-        if (there != NOT_COUNTED && there > counted) {
-            lost();
+    void onConnected(final long serverCount) {
+        if (serverCount != NOT_COUNTED && serverCount > counted) {
+            scheduleOrphanCleanup();
         }
     }
 
@@ -235,17 +235,17 @@ final class RunningRepositions {
      * Records, as a heartbeat is sent, whether the count of running copies in its reply will be comparable with the
      * local one.
      */
-    void beforeBeat() {
-        isComparable = heard == news.size();
+    void onHeartbeatSent() {
+        isComparable = acknowledged == endedRanges.size();
     }
 
     /**
      * Schedules a cleanup if a heartbeat reply counts more running copies than this client, although nothing changed
      * meanwhile. That happens if a request reached the server twice.
      */
-    void onBeat(final long there) {
-        if (isComparable && there != NOT_COUNTED && there > counted) {
-            lost();
+    void onHeartbeatReply(final long serverCount) {
+        if (isComparable && serverCount != NOT_COUNTED && serverCount > counted) {
+            scheduleOrphanCleanup();
         }
     }
 
@@ -253,11 +253,11 @@ final class RunningRepositions {
      * Schedules a space report, after which any copies that only the server counts are ended. Needed after a lost
      * reply, for example.
      */
-    void lost() {
+    void scheduleOrphanCleanup() {
         if (settledBy == 0) {
             // Copies that are orphaned after this are detected by later heartbeats.
             settledBy = ledger.version() + 1;
-            report.want();
+            report.schedule();
         }
     }
 
@@ -275,10 +275,10 @@ final class RunningRepositions {
      */
     void onReply() {
         awaitedCorrelationId = NONE;
-        heard += underWay * FIELDS;
-        if (heard == news.size()) {
-            news.clear();
-            heard = 0;
+        acknowledged += entriesInFlight * FIELDS;
+        if (acknowledged == endedRanges.size()) {
+            endedRanges.clear();
+            acknowledged = 0;
         }
     }
 
@@ -290,7 +290,7 @@ final class RunningRepositions {
             settledBy = 0;
             endUnknown(report.acceptedVersion());
         }
-        return heard == news.size() ? 0 : send(out, nowNs);
+        return acknowledged == endedRanges.size() ? 0 : send(out, nowNs);
     }
 
     /**
@@ -309,39 +309,39 @@ final class RunningRepositions {
 
     private void endUnknown(final long first, final long last, final long below) {
         if (first <= last) {
-            tell(first, last, below);
+            queueEnded(first, last, below);
         }
     }
 
-    private void tell(final long first, final long last, final long below) {
-        news.addLong(first);
-        news.addLong(last);
-        news.addLong(below);
+    private void queueEnded(final long first, final long last, final long below) {
+        endedRanges.addLong(first);
+        endedRanges.addLong(last);
+        endedRanges.addLong(below);
         isComparable = false;
     }
 
     /** Sends the oldest queued ranges that have the same version limit and fit into one message. */
     private int send(final FrameSink out, final long nowNs) {
-        final int most = Math.clamp((out.maxFrameLength() - OVERHEAD) / ENTRY_LENGTH, 1, settings.maxRowsPerMessage());
-        final long below = news.getLong(heard + 2);
+        final int maxEntries = Math.clamp((out.maxFrameLength() - OVERHEAD) / ENTRY_LENGTH, 1, settings.maxRowsPerMessage());
+        final long below = endedRanges.getLong(acknowledged + 2);
         final long correlationId = identity.nextCorrelationId();
         Blank.message(message, buffer, messageHeader);
         identity.writeTo(message.header(), correlationId);
         int count = 0;
-        for (int at = heard; at < news.size() && count < most && news.getLong(at + 2) == below; at += FIELDS) {
+        for (int at = acknowledged; at < endedRanges.size() && count < maxEntries && endedRanges.getLong(at + 2) == below; at += FIELDS) {
             count++;
         }
         final EndRepositionsEncoder.EndedEncoder entries =
                 message.version(below).endedCount(count);
-        for (int at = heard; at < heard + count * FIELDS; at += FIELDS) {
-            entries.next().first(news.getLong(at)).last(news.getLong(at + 1));
+        for (int at = acknowledged; at < acknowledged + count * FIELDS; at += FIELDS) {
+            entries.next().first(endedRanges.getLong(at)).last(endedRanges.getLong(at + 1));
         }
         if (out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength()) < 0) {
             return 0;
         }
         awaitedCorrelationId = correlationId;
         deadlineNs = nowNs + settings.requestTimeoutNs();
-        underWay = count;
+        entriesInFlight = count;
         return 1;
     }
 }

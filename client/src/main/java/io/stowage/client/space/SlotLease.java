@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SlotLease {
     /** The minimum number of heartbeats per session timeout while slots are held. */
-    private static final int BEATS = 3;
+    private static final int HEARTBEATS_PER_TIMEOUT = 3;
 
     private final RunningRepositions running;
     private final CommandQuotas quotas;
@@ -23,7 +23,7 @@ final class SlotLease {
     private long timeoutNs;
 
     private long renewedAtNs;
-    private boolean isInForce;
+    private boolean isValid;
     private long expiredReposition;
 
     SlotLease(final RunningRepositions running, final CommandQuotas quotas, final ExtentListener listener) {
@@ -37,10 +37,10 @@ final class SlotLease {
      * Servers before version 0.3 send neither the timeout nor that number.
      */
     void onReply(final long sentNs, final long sessionTimeoutMs, final long expired) {
-        final boolean isTold = sessionTimeoutMs != ConnectEmReplyDecoder.sessionTimeoutMsNullValue();
+        final boolean hasTimeout = sessionTimeoutMs != ConnectEmReplyDecoder.sessionTimeoutMsNullValue();
         renew(sentNs);
-        timeoutNs = isTold ? TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMs) : 0;
-        if (isTold && expired != expiredReposition) {
+        timeoutNs = hasTimeout ? TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMs) : 0;
+        if (hasTimeout && expired != expiredReposition) {
             expiredReposition = expired;
             running.stopUpTo(expired, listener);
         }
@@ -49,18 +49,18 @@ final class SlotLease {
     /** Renews the lease, because the server has answered a command that was sent at the given time. */
     void renew(final long sentNs) {
         poll(sentNs);
-        if (!isInForce || sentNs - renewedAtNs > 0) {
+        if (!isValid || sentNs - renewedAtNs > 0) {
             renewedAtNs = sentNs;
         }
-        isInForce = true;
+        isValid = true;
         quotas.resume();
     }
 
     int poll(final long nowNs) {
-        if (!isInForce || timeoutNs == 0 || nowNs - renewedAtNs <= timeoutNs) {
+        if (!isValid || timeoutNs == 0 || nowNs - renewedAtNs <= timeoutNs) {
             return 0;
         }
-        isInForce = false;
+        isValid = false;
         final boolean areCommandsRunning = quotas.suspend();
         running.stopUpTo(Long.MAX_VALUE, listener);
         if (areCommandsRunning) {
@@ -73,14 +73,14 @@ final class SlotLease {
      * Returns whether a heartbeat is needed now to keep the held slots, regardless of the configured heartbeat
      * interval.
      */
-    boolean isToRenew(final long nowNs) {
+    boolean needsRenewal(final long nowNs) {
         return timeoutNs != 0
-                && nowNs - renewedAtNs >= timeoutNs / BEATS
+                && nowNs - renewedAtNs >= timeoutNs / HEARTBEATS_PER_TIMEOUT
                 && (running.count() > 0 || quotas.isAnyRunning());
     }
 
     /** Returns the minimum time between heartbeats that are sent only to renew the lease. */
-    long beatIntervalNs() {
-        return timeoutNs / BEATS;
+    long renewalIntervalNs() {
+        return timeoutNs / HEARTBEATS_PER_TIMEOUT;
     }
 }

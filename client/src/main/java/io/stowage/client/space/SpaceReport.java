@@ -52,7 +52,7 @@ final class SpaceReport {
     private int rowCount;
     private long checksum;
     private long deadlineNs;
-    private boolean timed;
+    private boolean isTimerStarted;
     private long dueNs;
     private long notBeforeNs;
     private long delayNs;
@@ -85,7 +85,7 @@ final class SpaceReport {
      * Schedules a report as soon as possible. A report in progress does not satisfy this, because its version may have
      * been raised before the relevant change.
      */
-    void want() {
+    void schedule() {
         wanted = true;
     }
 
@@ -94,7 +94,7 @@ final class SpaceReport {
      * have diverged since.
      */
     boolean isInForce() {
-        return deltas.isInStep();
+        return deltas.isInSync();
     }
 
     /** Returns the version of the last report that is known to have been applied, or 0 if there is none. */
@@ -127,7 +127,7 @@ final class SpaceReport {
             wanted = true;
         }
         notBeforeNs = 0;
-        timed = false;
+        isTimerStarted = false;
         delayNs = settings.retryDelayNs();
     }
 
@@ -173,8 +173,8 @@ final class SpaceReport {
     }
 
     private int raiseIfDue(final long nowNs) {
-        if (!timed) {
-            timed = true;
+        if (!isTimerStarted) {
+            isTimerStarted = true;
             dueNs = nowNs + settings.reportIntervalNs();
             notBeforeNs = nowNs;
         }
@@ -309,7 +309,7 @@ final class SpaceReport {
     private void thawIfFolded() {
         if (ledger.isFrozen()) {
             ledger.thaw();
-            deltas.diverge();
+            deltas.markOutOfSync();
         }
     }
 }

@@ -23,7 +23,7 @@ final class SpreadCensus {
         final int tier;
 
         /** The number of extents, by failure domain level and by the number of failures that they survive. */
-        final int[][] survival = new int[FleetView.LEVELS][ExtentSpread.MOST_LOSSES + 1];
+        final int[][] survival = new int[FleetView.LEVELS][ExtentSpread.MAX_LOSSES + 1];
 
         int extents;
         int unreadable;
@@ -120,7 +120,7 @@ final class SpreadCensus {
     }
 
     /**
-     * Returns whether the most recently {@link #judge evaluated} extent needs a move for a goal. A locality move waits
+     * Returns whether the most recently {@link #evaluate evaluated} extent needs a move for a goal. A locality move waits
      * for any spread move, unless that was refused.
      */
     boolean wantsMove(final Goal goal, final int[] records, final int offset) {
@@ -130,7 +130,7 @@ final class SpreadCensus {
         return extent.isAttached()
                 && !extent.isLocal()
                 && ExtentIndex.mayFollow(records, offset)
-                && extent.isAtRest()
+                && extent.isStable()
                 && (isRefused(Goal.SPREAD, records, offset) || extent.bestMove() == ExtentSpread.NO_MOVE);
     }
 
@@ -203,7 +203,7 @@ final class SpreadCensus {
      * Evaluates an extent against this census's view. The result is reused, and valid until the next call or index
      * change.
      */
-    ExtentSpread judge(final int[] records, final int offset) {
+    ExtentSpread evaluate(final int[] records, final int offset) {
         extent.load(records, offset);
         return extent;
     }

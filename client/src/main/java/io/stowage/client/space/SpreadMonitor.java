@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpreadMonitor implements ChunkListing.Listener {
     /** The interval at which changes to the disks' verification status are checked during a stop check. */
-    private static final long VERIFIED_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long VERIFICATION_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ExtentIndex index;
     private final IntPredicate isVerified;
@@ -101,9 +101,9 @@ final class SpreadMonitor implements ChunkListing.Listener {
         if (scanning == null
                 && complete != null
                 && complete.view().checks() != 0
-                && Math.abs(nowNs - verifiedAtNs) >= VERIFIED_NS) {
+                && Math.abs(nowNs - verifiedAtNs) >= VERIFICATION_CHECK_INTERVAL_NS) {
             verifiedAtNs = nowNs;
-            isOutdated |= complete.lacksExample() || isVerifiedOtherwise(complete.view());
+            isOutdated |= complete.lacksExample() || hasVerificationChanged(complete.view());
         }
         if (isOutdated && (scanning == null || (!wasRestarted && scanning.view().safetyVersion() != safetyVersion))) {
             isOutdated = false;
@@ -122,7 +122,7 @@ final class SpreadMonitor implements ChunkListing.Listener {
         return 1;
     }
 
-    private boolean isVerifiedOtherwise(final FleetView view) {
+    private boolean hasVerificationChanged(final FleetView view) {
         for (int ordinal = 0; ordinal < index.ordinals(); ordinal++) {
             if (view.isReachable(ordinal) && view.isVerified(ordinal) != isVerified.test(index.chunkId(ordinal))) {
                 return true;

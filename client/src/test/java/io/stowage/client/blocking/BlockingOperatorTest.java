@@ -9,7 +9,7 @@ import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.Waiting;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class BlockingOperatorTest {
     private static final TestDriver DRIVER = new TestDriver();
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc").script(this::answer);
     private ResultCode removal = ResultCode.OK;
-    private boolean silent;
+    private boolean dropsReplies;
 
     @AfterAll
     static void stop() {
@@ -55,7 +55,7 @@ class BlockingOperatorTest {
         final long id = command.correlationId();
         assertThat(command.command().role()).isEqualTo(Role.OPERATOR);
         assertThat(command.command().clusterLow()).isEqualTo(server.cluster().getLeastSignificantBits());
-        return silent
+        return dropsReplies
                 ? 0
                 : switch (command.templateId()) {
                     case RegisterNodeDecoder.TEMPLATE_ID -> frames.registerNode(id, 3);
@@ -80,15 +80,15 @@ class BlockingOperatorTest {
         return BlockingOperator.connect(
                 new SessionContext()
                         .aeron(DRIVER.aeron())
-                        .idleStrategy(new Waiting(server::poll))
+                        .idleStrategy(new PollingWaiter(server::poll))
                         .reconnectDelayNs(TimeUnit.MILLISECONDS.toNanos(1))
-                        .connectTimeoutNs(PATIENCE_NS),
+                        .connectTimeoutNs(TIMEOUT_NS),
                 timeoutNs);
     }
 
     @Test
-    void shouldReturnHowACommandEnded() {
-        try (BlockingOperator operator = connect(PATIENCE_NS)) {
+    void shouldReturnTheOutcomeOfACommand() {
+        try (BlockingOperator operator = connect(TIMEOUT_NS)) {
             final Created node = operator.registerNode("10.0.0.1", "n1", "z1", "r1", "");
             assertThat(node.outcome().isOk()).isTrue();
             assertThat(node.outcome().position()).isPositive();
@@ -104,8 +104,8 @@ class BlockingOperatorTest {
     }
 
     @Test
-    void shouldPutPagesTogether() {
-        try (BlockingOperator operator = connect(PATIENCE_NS)) {
+    void shouldConcatenatePages() {
+        try (BlockingOperator operator = connect(TIMEOUT_NS)) {
             final List<NodeRow> nodes = operator.nodes();
             assertThat(nodes).extracting(NodeRow::node).containsExactly(1, 2, 5, 6, 7);
             assertThat(nodes.getFirst()).isEqualTo(new NodeRow(1, "n1", "10.0.0.1", "z1", "r1", "", 2, false, 0));
@@ -114,7 +114,7 @@ class BlockingOperatorTest {
 
     @Test
     void shouldThrowWhenAQueryIsRefused() {
-        try (BlockingOperator operator = connect(PATIENCE_NS)) {
+        try (BlockingOperator operator = connect(TIMEOUT_NS)) {
             assertThatThrownBy(operator::status)
                     .isInstanceOf(StowageException.class)
                     .hasMessage(
@@ -124,7 +124,7 @@ class BlockingOperatorTest {
 
     @Test
     void shouldReserveForAnExtentManager() {
-        try (BlockingOperator operator = connect(PATIENCE_NS)) {
+        try (BlockingOperator operator = connect(TIMEOUT_NS)) {
             final Allocation allocation = operator.reserve(new ReserveRequest().item(0, Purpose.NEW, 1), 4, 1, 1);
             assertThat(allocation.outcome().isOk()).isTrue();
             assertThat(allocation.items()).hasSize(1);
@@ -134,7 +134,7 @@ class BlockingOperatorTest {
 
     @Test
     void shouldSendFramesThatWereEncodedElsewhere() {
-        try (BlockingOperator operator = connect(PATIENCE_NS)) {
+        try (BlockingOperator operator = connect(TIMEOUT_NS)) {
             final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
             final RemoveChunkEncoder command =
                     new RemoveChunkEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
@@ -151,9 +151,9 @@ class BlockingOperatorTest {
     }
 
     @Test
-    void shouldSayThatTheOutcomeIsUnknown() {
+    void shouldReportAnUnknownOutcomeOnTimeout() {
         try (BlockingOperator operator = connect(TimeUnit.SECONDS.toNanos(1))) {
-            silent = true;
+            dropsReplies = true;
             assertThatThrownBy(() -> operator.command(() -> operator.client().removeChunk(7)))
                     .isInstanceOf(StowageException.class)
                     .hasMessage(
@@ -164,7 +164,7 @@ class BlockingOperatorTest {
 
     @Test
     void shouldReconnectForTheNextCall() {
-        try (BlockingOperator operator = connect(PATIENCE_NS)) {
+        try (BlockingOperator operator = connect(TIMEOUT_NS)) {
             operator.nodes();
             server.closeSessions("idle for too long; connect again");
             server.poll();
@@ -173,8 +173,8 @@ class BlockingOperatorTest {
     }
 
     @Test
-    void shouldRefuseNamesAndAddressesThatDoNotFit() {
-        try (BlockingOperator operator = connect(PATIENCE_NS)) {
+    void shouldRejectInvalidNamesAndAddresses() {
+        try (BlockingOperator operator = connect(TIMEOUT_NS)) {
             final String name = "n".repeat(65);
             assertThatThrownBy(() -> operator.createPool(name))
                     .isInstanceOf(IllegalArgumentException.class)

@@ -16,7 +16,7 @@ class ChunkIdentityTest {
     private Path directory = Path.of("");
 
     @Test
-    void shouldBeFoundAgain() throws IOException {
+    void shouldReadBackAWrittenIdentity() throws IOException {
         final ChunkIdentity identity = new ChunkIdentity(UUID.randomUUID(), 17, "fd00::7", 10201);
 
         identity.write(directory);
@@ -27,13 +27,13 @@ class ChunkIdentityTest {
     }
 
     @Test
-    void shouldTellAnEmptyDirectoryFromNone() throws IOException {
+    void shouldDistinguishAnEmptyDirectoryFromAMissingOne() throws IOException {
         assertThat(ChunkIdentity.read(directory)).isNull();
         assertThatThrownBy(() -> ChunkIdentity.read(directory.resolve("gone"))).isInstanceOf(NoSuchFileException.class);
     }
 
     @Test
-    void shouldNotTakeHalfAFileForAnIdentity() throws IOException {
+    void shouldRejectATruncatedFile() throws IOException {
         Files.writeString(directory.resolve(ChunkIdentity.FILE), "cluster=" + UUID.randomUUID() + "\nchunk=17\n");
 
         assertThatThrownBy(() -> ChunkIdentity.read(directory))

@@ -30,35 +30,35 @@ class ChunkProtocolTest {
 
     private final SentFrames sent = new SentFrames();
     private final ServerFrames server = new ServerFrames();
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private long nowNs = 1;
     private int measurements;
 
     private final class Listener implements ChunkListener {
         @Override
         public void onRegistered(final int chunk, final int node) {
-            heard.add("registered " + chunk + " on " + node);
+            events.add("registered " + chunk + " on " + node);
         }
 
         @Override
         public void onAck(
                 final long fence, final Health health, final AdminState adminState, final Isolation isolation) {
-            heard.add("ack " + fence + " " + health + " " + adminState + " " + isolation);
+            events.add("ack " + fence + " " + health + " " + adminState + " " + isolation);
         }
 
         @Override
         public void onCapabilities(final long enabled) {
-            heard.add("capabilities " + enabled);
+            events.add("capabilities " + enabled);
         }
 
         @Override
         public void onRefused(final ResultCode result, final Reason reason, final long expected, final long found) {
-            heard.add("refused " + result + " " + reason);
+            events.add("refused " + result + " " + reason);
         }
 
         @Override
         public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
-            heard.add("stopped " + result + " " + reason);
+            events.add("stopped " + result + " " + reason);
         }
     }
 
@@ -68,7 +68,7 @@ class ChunkProtocolTest {
                 new ChunkSettings(SECOND_NS, 3 * SECOND_NS, SECOND_NS), REGISTRATION, identity, probe, new Listener());
     }
 
-    private ChunkProtocol alive(final @Nullable ChunkProbe probe) {
+    private ChunkProtocol connectedProtocol(final @Nullable ChunkProbe probe) {
         final ChunkProtocol protocol = protocol(7, probe);
         protocol.onConnected(sent);
         return protocol;
@@ -97,7 +97,7 @@ class ChunkProtocolTest {
     }
 
     @Test
-    void shouldRegisterNodeAndChunkAndAskForASessionUnderItsId() {
+    void shouldRegisterAndReopenTheSessionWithItsChunkId() {
         // given
         final ChunkProtocol protocol = protocol(0, this::measure);
         protocol.onConnected(sent);
@@ -120,7 +120,7 @@ class ChunkProtocolTest {
                         .wrapAndApplyHeader(chunk.buffer(), 0, chunk.header())
                         .port())
                 .isEqualTo(10_201);
-        assertThat(heard).containsExactly("registered 7 on 4", "capabilities 0");
+        assertThat(events).containsExactly("registered 7 on 4", "capabilities 0");
         assertThat(protocol.state()).isEqualTo(ChunkState.REOPEN);
         protocol.onDisconnected();
         protocol.onConnected(sent);
@@ -132,7 +132,7 @@ class ChunkProtocolTest {
     }
 
     @Test
-    void shouldLeaveANodeWhereAnOperatorPutIt() {
+    void shouldRegisterTheChunkEvenIfTheNodeDiffers() {
         final ChunkProtocol protocol = protocol(0, this::measure);
         protocol.onConnected(sent);
         protocol.poll(nowNs);
@@ -140,11 +140,11 @@ class ChunkProtocolTest {
         deliver(protocol, server.command(node, ResultCode.CONFLICT, Reason.NODE_DIFFERS, 0, 4));
         protocol.poll(nowNs);
         assertThat(sent.take(RegisterChunkDecoder.TEMPLATE_ID).correlationId()).isGreaterThan(node);
-        assertThat(heard).containsExactly("refused CONFLICT NODE_DIFFERS");
+        assertThat(events).containsExactly("refused CONFLICT NODE_DIFFERS");
     }
 
     @Test
-    void shouldJoinTheNodeAtItsAddressWhereItsOwnCannotFollowForAMinute() {
+    void shouldSkipNodeRegistrationAfterAMinuteOfChunkElsewhere() {
         final ChunkProtocol protocol = protocol(7, this::measure);
         protocol.register();
         protocol.onConnected(sent);
@@ -173,9 +173,9 @@ class ChunkProtocolTest {
     }
 
     @Test
-    void shouldSendIoErrorsBesideTheWarningsOfTheDisk() {
+    void shouldCombineIoErrorsWithSmartWarnings() {
         final ChunkProtocol protocol =
-                alive(measurement -> measurement.ioErrors(true).smart(2, 100, 0, 0, 350));
+                connectedProtocol(measurement -> measurement.ioErrors(true).smart(2, 100, 0, 0, 350));
         protocol.poll(nowNs);
 
         assertThat(takeKeepAlive().diskWarnings()).isEqualTo((short) 130);
@@ -183,7 +183,7 @@ class ChunkProtocolTest {
 
     @Test
     void shouldSendWhatItMeasured() {
-        final ChunkProtocol protocol = alive(this::measure);
+        final ChunkProtocol protocol = connectedProtocol(this::measure);
         protocol.poll(nowNs);
         final KeepAliveDecoder keepAlive = takeKeepAlive();
         assertThat(keepAlive.fence()).isEqualTo(ChunkMeasurement.NO_FENCE);
@@ -218,9 +218,9 @@ class ChunkProtocolTest {
     }
 
     @Test
-    void shouldReturnTheNewestFenceThatCameBeforeItMeasured() {
+    void shouldSendTheLastFenceReceivedBeforeMeasuring() {
         // given
-        final ChunkProtocol protocol = alive(this::measure);
+        final ChunkProtocol protocol = connectedProtocol(this::measure);
         protocol.poll(nowNs);
         ack(protocol, takeKeepAlive(), 100);
 
@@ -236,14 +236,14 @@ class ChunkProtocolTest {
         protocol.poll(nowNs);
         assertThat(takeKeepAlive().fence()).isEqualTo(200);
         assertThat(measurements).isEqualTo(3);
-        assertThat(heard)
+        assertThat(events)
                 .containsExactly("capabilities 1", "ack 100 HEALTHY IN_USE NONE", "ack 200 HEALTHY IN_USE NONE");
     }
 
     @Test
-    void shouldNotGiveASlowMeasurementAFenceThatCameWhileItRan() {
+    void shouldNotUseAFenceReceivedDuringAMeasurement() {
         // given: a first measurement, acked; a second begins under fence 100
-        final ChunkProtocol protocol = alive(null);
+        final ChunkProtocol protocol = connectedProtocol(null);
         protocol.poll(nowNs);
         assertThat(sent.isEmpty()).as("nothing is measured yet").isTrue();
         final ChunkMeasurement first = new ChunkMeasurement();
@@ -273,7 +273,7 @@ class ChunkProtocolTest {
 
     @Test
     void shouldForgetFencesWithTheSession() {
-        final ChunkProtocol protocol = alive(null);
+        final ChunkProtocol protocol = connectedProtocol(null);
         final ChunkMeasurement first = new ChunkMeasurement();
         protocol.startMeasurement(first);
         protocol.completeMeasurement(first);
@@ -291,7 +291,7 @@ class ChunkProtocolTest {
 
     @Test
     void shouldForgetAFenceThatTheServerDoesNotKnow() {
-        final ChunkProtocol protocol = alive(this::measure);
+        final ChunkProtocol protocol = connectedProtocol(this::measure);
         protocol.poll(nowNs);
         ack(protocol, takeKeepAlive(), 100);
         nowNs += SECOND_NS;
@@ -305,10 +305,10 @@ class ChunkProtocolTest {
 
     @Test
     void shouldKeepAliveThoughRepliesAreLostOrTheChannelIsFull() {
-        final ChunkProtocol protocol = alive(this::measure);
-        sent.answerWith(OfferCode.BACK_PRESSURED);
+        final ChunkProtocol protocol = connectedProtocol(this::measure);
+        sent.offerResult(OfferCode.BACK_PRESSURED);
         protocol.poll(nowNs);
-        sent.answerWith(1);
+        sent.offerResult(1);
         protocol.poll(nowNs);
         takeKeepAlive();
         nowNs += 2 * SECOND_NS;
@@ -321,7 +321,7 @@ class ChunkProtocolTest {
 
     @Test
     void shouldRegisterAgainWhenTheServerDoesNotKnowIt() {
-        final ChunkProtocol protocol = alive(this::measure);
+        final ChunkProtocol protocol = connectedProtocol(this::measure);
         protocol.poll(nowNs);
         final long correlationId = takeKeepAlive().header().correlationId();
         deliver(protocol, server.command(correlationId, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, 7));
@@ -330,7 +330,7 @@ class ChunkProtocolTest {
     }
 
     @Test
-    void shouldSayThatItKeepsItsIdAndLetACloneThatTookItSpeakFirst() {
+    void shouldSendKeepsIdAndDelayReregistrationIfACloneTookTheId() {
         // given
         final ChunkProtocol protocol = protocol(7, this::measure);
         protocol.register();
@@ -365,13 +365,13 @@ class ChunkProtocolTest {
     }
 
     @Test
-    void shouldRegisterUnderARaisedIncarnationThatNoCloneTakesToo() {
-        assertThat(List.of(raised("10.0.0.1", 1), raised("10.0.0.1", 2), raised("10.0.0.2", 1)))
+    void shouldRaiseIncarnationsOfClonesToDistinctValues() {
+        assertThat(List.of(raisedIncarnation("10.0.0.1", 1), raisedIncarnation("10.0.0.1", 2), raisedIncarnation("10.0.0.2", 1)))
                 .doesNotHaveDuplicates()
                 .allMatch(incarnation -> incarnation > 8);
     }
 
-    private long raised(final String ip, final int port) {
+    private long raisedIncarnation(final String ip, final int port) {
         final ChunkProtocol protocol = new ChunkProtocol(
                 ChunkSettings.DEFAULTS,
                 new ChunkRegistration("n1", ip, "", "", "", port, "", 0, 0),
@@ -388,8 +388,8 @@ class ChunkProtocolTest {
     }
 
     @Test
-    void shouldRaiseTheIncarnationThatAClockSetBackGaveIt() {
-        final ChunkProtocol started = alive(this::measure);
+    void shouldRaiseItsIncarnationAfterTheClockWasSetBack() {
+        final ChunkProtocol started = connectedProtocol(this::measure);
         started.poll(nowNs);
         final KeepAliveDecoder first = takeKeepAlive();
         final long known = first.header().incarnation() + 86_400_000;
@@ -403,24 +403,24 @@ class ChunkProtocolTest {
                         first.header().incarnation()));
         started.poll(nowNs);
         assertThat(takeKeepAlive().header().incarnation()).isEqualTo(known + 1);
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @Test
     void shouldStopWhenFencedOrRemoved() {
-        final ChunkProtocol fenced = alive(this::measure);
+        final ChunkProtocol fenced = connectedProtocol(this::measure);
         fenced.poll(nowNs);
         ack(fenced, takeKeepAlive(), 100);
-        heard.clear();
+        events.clear();
         nowNs += 10 * SECOND_NS;
         fenced.poll(nowNs);
         long correlationId = takeKeepAlive().header().correlationId();
         deliver(fenced, server.command(correlationId, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 3, 2));
-        final ChunkProtocol removed = alive(this::measure);
+        final ChunkProtocol removed = connectedProtocol(this::measure);
         removed.poll(nowNs);
         correlationId = takeKeepAlive().header().correlationId();
         deliver(removed, server.command(correlationId, ResultCode.CONFLICT, Reason.CHUNK_REMOVED, 0, 7));
-        assertThat(heard).containsExactly("stopped FENCED INCARNATION_TOO_OLD", "stopped CONFLICT CHUNK_REMOVED");
+        assertThat(events).containsExactly("stopped FENCED INCARNATION_TOO_OLD", "stopped CONFLICT CHUNK_REMOVED");
         assertThat(removed.state()).isEqualTo(ChunkState.STOPPED);
         nowNs += 10 * SECOND_NS;
         assertThat(removed.poll(nowNs)).isZero();

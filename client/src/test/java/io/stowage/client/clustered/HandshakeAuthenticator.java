@@ -50,12 +50,12 @@ final class HandshakeAuthenticator implements Authenticator {
         final UnsafeBuffer frame = new UnsafeBuffer(encodedCredentials);
         final ConnectRequestDecoder request =
                 new ConnectRequestDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
-        final boolean isRight = Protocol.isCompatible((int) request.protocolVersion())
+        final boolean isValid = Protocol.isCompatible((int) request.protocolVersion())
                 && request.responseStreamId() == 0
                 && request.responseChannel().isEmpty()
                 && MessageHeaderDecoder.ENCODED_LENGTH + request.encodedLength() == encodedCredentials.length;
         request.sbeRewind();
-        if (isRight) {
+        if (isValid) {
             candidates.put(sessionId, new Candidate(request, sessionId));
         }
     }

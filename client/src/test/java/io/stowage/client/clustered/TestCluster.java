@@ -22,10 +22,10 @@ public final class TestCluster implements AutoCloseable {
     /** The cluster ID of every test cluster. */
     public static final UUID ID = new UUID(0xC1, 0x57);
 
-    private static final int NOBODY = -1;
-    private static final int PORTS_EACH = 5;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int NO_LEADER = -1;
+    private static final int PORTS_PER_MEMBER = 5;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** The service's reply to a connect request. */
     record Verdict(ResultCode result, Reason reason, String detail) {
@@ -41,11 +41,11 @@ public final class TestCluster implements AutoCloseable {
     private int maxSessions = 64;
     private volatile Verdict verdict = new Verdict(ResultCode.OK, Reason.NONE, "");
     private volatile ScriptedServer.Script script = (command, frames) -> 0;
-    private volatile int leader = NOBODY;
+    private volatile int leader = NO_LEADER;
 
     public TestCluster(final Path directory, final int size) {
         this.directory = directory;
-        ports = IntStream.range(0, size).map(id -> FreePorts.inARow(PORTS_EACH)).toArray();
+        ports = IntStream.range(0, size).map(id -> FreePorts.inARow(PORTS_PER_MEMBER)).toArray();
     }
 
     /** Sets the secret that clients must prove. Without one, clients are not challenged. */
@@ -86,18 +86,18 @@ public final class TestCluster implements AutoCloseable {
     public void stop(final int id) {
         if (leader == id) {
             awaitEndOfElection();
-            leader = NOBODY;
+            leader = NO_LEADER;
         }
         CloseHelper.close(running.remove(id));
     }
 
     private void awaitEndOfElection() {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (running.values().stream().anyMatch(TestMember::isElecting)) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new AssertionError("the election does not end");
             }
-            LockSupport.parkNanos(LOOK_INTERVAL_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
     }
 
@@ -153,7 +153,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     String archiveEndpoint(final int id) {
-        return endpoint(id, PORTS_EACH - 1);
+        return endpoint(id, PORTS_PER_MEMBER - 1);
     }
 
     /**
@@ -163,7 +163,7 @@ public final class TestCluster implements AutoCloseable {
     String members() {
         return IntStream.range(0, ports.length)
                 .mapToObj(id -> id + ","
-                        + IntStream.range(0, PORTS_EACH)
+                        + IntStream.range(0, PORTS_PER_MEMBER)
                                 .mapToObj(port -> endpoint(id, port))
                                 .collect(Collectors.joining(",")))
                 .collect(Collectors.joining("|"));

@@ -27,9 +27,9 @@ import org.agrona.concurrent.IdleStrategy;
  * timeouts suit a shared machine.
  */
 final class TestMember implements AutoCloseable {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final String LOOPBACK_ANY_PORT = "aeron:udp?endpoint=localhost:0";
-    private static final ErrorHandler SILENT = error -> {};
+    private static final ErrorHandler IGNORE_ERRORS = error -> {};
 
     private final ClusteredMediaDriver node;
     private final ClusteredServiceContainer container;
@@ -48,7 +48,7 @@ final class TestMember implements AutoCloseable {
                         .segmentFileLength(1 << 20)
                         .threadingMode(ArchiveThreadingMode.SHARED)
                         .idleStrategySupplier(TestMember::idle)
-                        .errorHandler(SILENT),
+                        .errorHandler(IGNORE_ERRORS),
                 new ConsensusModule.Context()
                         .aeronDirectoryName(aeronDirectory)
                         .clusterDir(clusterDirectory)
@@ -66,7 +66,7 @@ final class TestMember implements AutoCloseable {
                         .authenticatorSupplier(() -> new HandshakeAuthenticator(cluster.secret()))
                         .idleStrategySupplier(TestMember::idle)
                         .terminationHook(() -> {})
-                        .errorHandler(SILENT));
+                        .errorHandler(IGNORE_ERRORS));
         container = ClusteredServiceContainer.launch(new ClusteredServiceContainer.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .clusterDir(clusterDirectory)
@@ -74,7 +74,7 @@ final class TestMember implements AutoCloseable {
                 .clusteredService(new ScriptedService(cluster, id))
                 .idleStrategySupplier(TestMember::idle)
                 .terminationHook(() -> {})
-                .errorHandler(SILENT));
+                .errorHandler(IGNORE_ERRORS));
     }
 
     /**
@@ -92,7 +92,7 @@ final class TestMember implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(node.consensusModule(), container, node.archive());
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (isSending() && System.nanoTime() - deadlineNs < 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }
@@ -118,22 +118,22 @@ final class TestMember implements AutoCloseable {
                 .ipcTermBufferLength(1 << 20)
                 .publicationTermBufferLength(1 << 20)
                 .termBufferSparseFile(true)
-                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(PATIENCE_NS))
-                .clientLivenessTimeoutNs(PATIENCE_NS)
-                .publicationUnblockTimeoutNs(2 * PATIENCE_NS)
+                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS))
+                .clientLivenessTimeoutNs(TIMEOUT_NS)
+                .publicationUnblockTimeoutNs(2 * TIMEOUT_NS)
                 .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(50))
                 .publicationLingerTimeoutNs(TimeUnit.MILLISECONDS.toNanos(300))
                 .asyncExecutorEnabled(false)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
-                .errorHandler(SILENT);
+                .errorHandler(IGNORE_ERRORS);
     }
 
     private static AeronArchive.Context archiveClient() {
         return new AeronArchive.Context()
                 .controlRequestChannel("aeron:ipc")
                 .controlResponseChannel("aeron:ipc")
-                .messageTimeoutNs(PATIENCE_NS);
+                .messageTimeoutNs(TIMEOUT_NS);
     }
 
     private static IdleStrategy idle() {

@@ -26,7 +26,7 @@ class ExtentsByChunkTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3})
-    void shouldWalkEachLastingExtentOnceWhileOthersComeAndGo(final int seed) {
+    void shouldVisitEachUnchangedExtentOnceDuringChanges(final int seed) {
         final Random random = new Random(seed);
         change(Long.MIN_VALUE, true);
         change(Long.MAX_VALUE, seed == 1);
@@ -37,26 +37,26 @@ class ExtentsByChunkTest {
             for (int i = 0; i < 10_000; i++) {
                 change(random.nextLong(-3_000, 3_000), random.nextInt(100) < addPercent);
             }
-            final List<Long> still = new ArrayList<>();
-            index.walk(1).forEachRemaining(page -> Arrays.stream(page).forEach(still::add));
-            assertThat(still).isEqualTo(List.copyOf(model));
+            final List<Long> snapshot = new ArrayList<>();
+            index.walk(1).forEachRemaining(page -> Arrays.stream(page).forEach(snapshot::add));
+            assertThat(snapshot).isEqualTo(List.copyOf(model));
             final TreeSet<Long> around = new TreeSet<>();
-            index.walkAround(1).forEachRemaining(page -> Arrays.stream(page).forEach(around::add));
-            assertThat(List.copyOf(around)).isEqualTo(still);
+            index.walkFromVaryingPage(1).forEachRemaining(page -> Arrays.stream(page).forEach(around::add));
+            assertThat(List.copyOf(around)).isEqualTo(snapshot);
 
-            final TreeSet<Long> lasting = new TreeSet<>(model);
+            final TreeSet<Long> unchanged = new TreeSet<>(model);
             final List<Long> walked = new ArrayList<>();
             index.walk(1).forEachRemaining(page -> {
-                assertThat(page.length).isLessThanOrEqualTo(ExtentsByChunk.PAGE);
+                assertThat(page.length).isLessThanOrEqualTo(ExtentsByChunk.PAGE_SIZE);
                 Arrays.stream(page).forEach(walked::add);
                 for (int i = 0; i < 200; i++) {
                     final long id = random.nextLong(-3_000, 3_000);
                     change(id, random.nextBoolean());
-                    lasting.remove(id);
+                    unchanged.remove(id);
                 }
             });
             assertThat(walked).isSorted().doesNotHaveDuplicates();
-            assertThat(new TreeSet<>(walked).containsAll(lasting)).isTrue();
+            assertThat(new TreeSet<>(walked).containsAll(unchanged)).isTrue();
         }
         assertThat(index.walk(2).next()).isEmpty();
     }

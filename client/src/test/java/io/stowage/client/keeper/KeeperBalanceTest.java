@@ -45,7 +45,7 @@ class KeeperBalanceTest {
         store.configure(ConfigKey.TOPOLOGY_STABLE_MS, PERIOD_MS);
         List.of("a", "b", "c").forEach(this::addRack);
         store.fill(EXTENTS, kind);
-        store.pass(Store.COMPARE_MS / 2 + PERIOD_MS);
+        store.runFor(Store.COMPARE_MS / 2 + PERIOD_MS);
         assertThat(store.disks.copies).isEmpty();
         addRack("d");
     }
@@ -57,8 +57,8 @@ class KeeperBalanceTest {
         store.server.require(store.server.maintenance(store.operator, 2, true));
         store.server.require(store.server.maintenance(store.operator, 3, true));
         store.server.require(store.server.removeChunk(store.operator, 1));
-        store.pass(20_000);
-        assertThat(store.askedRepositions).isPositive();
+        store.runFor(20_000);
+        assertThat(store.requestedRepositions).isPositive();
         assertThat(store.disks.copies).isEmpty();
 
         store.server.require(store.server.maintenance(store.operator, 2, false));
@@ -82,9 +82,9 @@ class KeeperBalanceTest {
         });
     }
 
-    private void assertEvenAndEachMovedOnce(final int mostCopies) {
-        store.pass(PERIOD_MS);
-        store.await("all is whole", () -> store.keeper.status().equals(KeeperStatus.SETTLED) && store.isWhole());
+    private void assertEvenAndEachMovedOnce(final int maxCopies) {
+        store.runFor(PERIOD_MS);
+        store.await("all is whole", () -> store.keeper.status().equals(KeeperStatus.SETTLED) && store.isFullyRedundant());
         final IntSummaryStatistics files = store.disks.all.values().stream()
                 .mapToInt(disk -> disk.files.size())
                 .summaryStatistics();
@@ -93,15 +93,15 @@ class KeeperBalanceTest {
                 .allSatisfy(count -> assertThat(count).isBetween(57, 63));
         assertThat(store.disks.copies.stream().map(copy -> copy.extent().id() + "/" + copy.index()))
                 .doesNotHaveDuplicates()
-                .hasSizeBetween(171, mostCopies);
+                .hasSizeBetween(171, maxCopies);
         for (final Extent extent : store.table.extents()) {
             assertThat(extent.currentChunks().stream().map(chunk -> (chunk - 1) / 3))
                     .as("racks of %s", extent)
                     .doesNotHaveDuplicates();
         }
-        final long asked = store.askedRepositions;
-        store.pass(20 * PERIOD_MS);
-        assertThat(store.askedRepositions).isEqualTo(asked);
+        final long requested = store.requestedRepositions;
+        store.runFor(20 * PERIOD_MS);
+        assertThat(store.requestedRepositions).isEqualTo(requested);
         assertThat(store.errors).isEmpty();
     }
 
@@ -119,7 +119,7 @@ class KeeperBalanceTest {
     }
 
     @Test
-    void shouldGoOnAfterTheServerHasRestarted() {
+    void shouldResumeAfterAServerRestart() {
         fillAndAddRack(Store.REPLICAS);
         store.await("a third has moved", () -> store.disks.copies.size() >= 60);
 
@@ -128,11 +128,11 @@ class KeeperBalanceTest {
         writeUntilEven();
 
         assertEvenAndEachMovedOnce(183);
-        store.awaitOrder();
+        store.awaitConsistent();
     }
 
     @Test
-    void shouldLeaveExtentsAloneThatAreNotWhole() {
+    void shouldNotBalanceDegradedExtents() {
         fillAndAddRack(Store.REPLICAS);
         store.configure(ConfigKey.RECOVER_DELAY_MS, 3_600_000);
         store.configure(ConfigKey.TOPOLOGY_STABLE_MS, 60_000);
@@ -146,11 +146,11 @@ class KeeperBalanceTest {
     @Test
     void shouldLetADrainTakeOver() {
         fillAndAddRack(Store.REPLICAS);
-        store.disks.lateMs = 2_000;
+        store.disks.extraDelayMs = 2_000;
         store.await("moves wait", () -> store.protocol.repositions().waitingForSlots() > 20);
 
         store.server.require(store.server.removeChunk(store.operator, 1));
-        store.pass(500);
+        store.runFor(500);
         final int before = store.disks.copies.size();
         store.await("it is empty", () -> store.table.extentsOn(1).isEmpty());
 
@@ -159,32 +159,32 @@ class KeeperBalanceTest {
                 .isNotEmpty()
                 .allMatch(copy -> copy.index() == copy.extent().indexOf(1));
         writeUntilEven();
-        store.awaitOrder();
+        store.awaitConsistent();
     }
 
     @Test
-    void shouldTryAFewCopiesAPlanWhereTheyFail() {
+    void shouldLimitFailingCopiesPerBalancePlan() {
         fillAndAddRack(Store.REPLICAS);
         final List<Disk> added = List.of(store.disks.of(10), store.disks.of(11), store.disks.of(12));
         added.forEach(disk -> disk.refusesWrites = true);
         store.await("it has begun", () -> !store.disks.copies.isEmpty());
-        store.pass(PERIOD_MS - 1_500);
+        store.runFor(PERIOD_MS - 1_500);
         assertThat(store.disks.copies).hasSizeLessThan(120);
 
         added.forEach(disk -> disk.refusesWrites = false);
         writeUntilEven();
-        store.awaitOrder();
+        store.awaitConsistent();
         assertThat(added).allSatisfy(disk -> assertThat(disk.files).hasSizeGreaterThan(54));
     }
 
     @Test
-    void shouldMoveNothingWhereItTakesNoPart() {
+    void shouldMoveNothingIfBalancingIsDisabled() {
         store.protocol.takeMoves(false);
         fillAndAddRack(Store.REPLICAS);
-        store.pass(4 * PERIOD_MS);
+        store.runFor(4 * PERIOD_MS);
 
         assertThat(balance().state()).isEqualTo(BalanceState.NO_MOVERS);
-        assertThat(store.askedRepositions).isZero();
+        assertThat(store.requestedRepositions).isZero();
     }
 
     /**
@@ -196,23 +196,23 @@ class KeeperBalanceTest {
     void shouldDrainManySegmentsAtThePaceOfTheSlots(final boolean isCoded) {
         List.of("a", "b", "c", "d").forEach(this::addRack);
         store.fill(2_000, new ExtentKind(Store.THICK, Store.MIB / 16, 3, isCoded ? 2 : 0, 0, 0));
-        final List<Integer> leaving = List.of(1, 4, 7);
-        final int segments = leaving.stream()
+        final List<Integer> draining = List.of(1, 4, 7);
+        final int segments = draining.stream()
                 .mapToInt(chunk -> store.table.extentsOn(chunk).size())
                 .sum();
-        store.disks.longestMs = 1;
-        store.disks.lateMs = 1_500;
+        store.disks.maxDelayMs = 1;
+        store.disks.extraDelayMs = 1_500;
         final long copyMs = 2_000;
         final long startNs = store.nowNs();
 
-        leaving.forEach(chunk -> store.server.require(store.server.removeChunk(store.operator, chunk)));
+        draining.forEach(chunk -> store.server.require(store.server.removeChunk(store.operator, chunk)));
         store.await("all have begun", () -> store.disks.copies.size() >= segments);
 
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(store.nowNs() - startNs);
         assertThat(tookMs).isLessThan(segments * copyMs / (isCoded ? 24 : 48) * 3 / 2);
-        assertThat(store.askedRepositions).isLessThan(12L * segments);
-        store.pass(2 * copyMs);
-        assertThat(leaving)
+        assertThat(store.requestedRepositions).isLessThan(12L * segments);
+        store.runFor(2 * copyMs);
+        assertThat(draining)
                 .allSatisfy(chunk -> assertThat(store.table.extentsOn(chunk)).isEmpty());
         assertThat(store.disks.copies).hasSize(segments);
     }

@@ -76,7 +76,7 @@ class KeeperConversionTest {
 
             cluster.setPolicy(ids, ExtentPolicy.of(kind.to));
             cluster.awaitKind(ids, kind.to);
-            cluster.awaitOrder();
+            cluster.awaitConsistent();
 
             assertThat(cluster.disks.conversions)
                     .hasSize(20)
@@ -102,23 +102,23 @@ class KeeperConversionTest {
     void shouldLoseAndLeakNothingAfterAFaultAtAnyStep(final Kind kind, final Fault fault) throws IOException {
         try (PolicyCluster cluster = cluster()) {
             final Store store = cluster.store;
-            cluster.disks.longestMs = 1;
-            boolean wasOver = false;
+            cluster.disks.maxDelayMs = 1;
+            boolean wasFinished = false;
             int ticks = 0;
-            for (; !wasOver; ticks++) {
+            for (; !wasFinished; ticks++) {
                 final long id = cluster.fill(1, ExtentPolicy.of(kind.from)).getFirst();
                 store.protocol.reportSpace();
-                cluster.awaitOrder();
+                cluster.awaitConsistent();
                 setPolicy(cluster, id, kind.to);
                 for (int i = 0; i < ticks; i++) {
-                    store.pass(100);
+                    store.runFor(100);
                     cluster.assertSafe();
                 }
-                wasOver = store.extent(id).kind().equals(kind.to)
+                wasFinished = store.extent(id).kind().equals(kind.to)
                         && store.keeper.status().equals(KeeperStatus.SETTLED)
                         && store.isQuiet();
 
-                strike(cluster, fault, id, kind);
+                injectFault(cluster, fault, id, kind);
 
                 final ExtentKind wanted = fault == Fault.POLICY_REVERTED ? kind.from : kind.to;
                 store.await(fault + " after " + ticks + " ticks", () -> {
@@ -126,7 +126,7 @@ class KeeperConversionTest {
                     return fault == Fault.EXTENT_DELETED
                             || hasReached(store.extent(id).kind(), wanted, kind);
                 });
-                cluster.awaitOrder();
+                cluster.awaitConsistent();
                 store.delete(id);
             }
             assertThat(ticks).isGreaterThan(kind.from.tier() == kind.to.tier() ? 3 : 15);
@@ -149,7 +149,7 @@ class KeeperConversionTest {
         cluster.store.keeper.policyChanged(id);
     }
 
-    private static void strike(final PolicyCluster cluster, final Fault fault, final long id, final Kind kind)
+    private static void injectFault(final PolicyCluster cluster, final Fault fault, final long id, final Kind kind)
             throws IOException {
         final Store store = cluster.store;
         switch (fault) {
@@ -157,12 +157,12 @@ class KeeperConversionTest {
             case SERVER_KILLED -> store.restartServer(1_000);
             case SESSION_CUT -> {
                 store.disconnect();
-                store.pass(500);
+                store.runFor(500);
                 store.connect();
             }
             case DAEMONS_KILLED -> {
                 cluster.disks.all.values().forEach(disk -> disk.isUp = false);
-                store.pass(500);
+                store.runFor(500);
                 for (final Disk disk : cluster.disks.all.values()) {
                     disk.isUp = true;
                     disk.incarnation++;
@@ -187,7 +187,7 @@ class KeeperConversionTest {
             }
             case TABLE_FULL -> {
                 store.table.isFull = true;
-                store.pass(2_000);
+                store.runFor(2_000);
                 store.table.isFull = false;
             }
             case WRITE -> assertThat(store.write(id)).isTrue();
@@ -208,7 +208,7 @@ class KeeperConversionTest {
 
             assertThat(cluster.disks.conversions.getFirst().isCancelled()).isTrue();
             assertThat(cluster.converted()).hasSize(1);
-            cluster.awaitOrder();
+            cluster.awaitConsistent();
         }
     }
 
@@ -220,7 +220,7 @@ class KeeperConversionTest {
             final List<Long> ids = cluster.fill(20, ExtentPolicy.of(FAST));
 
             cluster.setPolicy(ids, ExtentPolicy.of(PINNED));
-            store.pass(120_000);
+            store.runFor(120_000);
 
             assertThat(store.queries().space()).allMatch(row -> row.thickPrioritized() <= 10 * Store.MIB);
             assertThat(store.keeper.policyStatus().refusedPins())
@@ -229,7 +229,7 @@ class KeeperConversionTest {
             store.configure(ConfigKey.PRIORITIZED_SHARE_PPM, 500_000);
             cluster.awaitKind(ids, PINNED);
             assertThat(store.keeper.policyStatus().refusedPins()).isZero();
-            cluster.awaitOrder();
+            cluster.awaitConsistent();
         }
     }
 
@@ -247,7 +247,7 @@ class KeeperConversionTest {
             assertThat(cluster.disks.conversions)
                     .singleElement()
                     .matches(each -> each.extent().currentChunks().size() == 3);
-            cluster.awaitOrder();
+            cluster.awaitConsistent();
         }
     }
 
@@ -262,7 +262,7 @@ class KeeperConversionTest {
             cluster.awaitKind(ids, CODED);
 
             assertThat(cluster.store.errors).isNotEmpty().allMatch(error -> error.contains("I/O error"));
-            cluster.awaitOrder();
+            cluster.awaitConsistent();
         }
     }
 
@@ -275,7 +275,7 @@ class KeeperConversionTest {
             setPolicy(cluster, allocated.join().id(), CODED);
             cluster.awaitKind(List.of(allocated.join().id()), CODED);
 
-            cluster.awaitOrder();
+            cluster.awaitConsistent();
         }
     }
 
@@ -290,7 +290,7 @@ class KeeperConversionTest {
             // Plain disks keep the segments of both tiers in one directory.
             store.disks.all.values().forEach(disk -> disk.files.putAll(disk.fastFiles));
 
-            store.pass(600_000);
+            store.runFor(600_000);
 
             assertThat(store.table.extents()).isEqualTo(extents);
             assertThat(store.keeper.status()).isEqualTo(KeeperStatus.SETTLED);
@@ -301,7 +301,7 @@ class KeeperConversionTest {
     }
 
     @Test
-    void shouldSayOnceThatAPolicyNeedsTieredDisks() {
+    void shouldWarnOnceThatAPolicyNeedsTieredDisks() {
         final MemoryTable table = new MemoryTable() {
             @Override
             public ExtentPolicy policy(final Extent extent) {
@@ -311,7 +311,7 @@ class KeeperConversionTest {
         try (Store store = new Store(3, new MemoryDisks(new Random(1)), table, _ -> {})) {
             final List<Extent> extents = store.fill(5, Store.REPLICAS);
 
-            store.pass(180_000);
+            store.runFor(180_000);
 
             assertThat(store.errors).singleElement().asString().contains("implement TieredDisks");
             assertThat(store.table.extents()).isEqualTo(extents);

@@ -119,22 +119,22 @@ class KeeperExceptionTest {
 
     private void recover() {
         fails = _ -> false;
-        store.pass(15_000);
-        store.awaitOrder();
+        store.runFor(15_000);
+        store.awaitConsistent();
         assertThat(store.table.extents()).noneMatch(extent -> store.keeper.isCopying(extent.id()));
         assertThat(store.table.asOnDisk().extents()).isEqualTo(store.table.extents());
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldKeepBothLayoutsAndHoldWritesWhileASaveIsInDoubt(final Effect ofSave) {
+    void shouldKeepBothLayoutsAndHoldWritesWhileASaveIsInDoubt(final Effect saveEffect) {
         final long id = store.fill(1, FAST).getFirst().id();
         policy = ExtentPolicy.of(CODED);
         store.keeper.policyChanged(id);
         store.await("it sinks", () -> store.keeper.isCopying(id));
-        effect = ofSave;
+        effect = saveEffect;
         fails = ApplicationCall.SAVE::equals;
-        store.pass(2 * Store.COMPARE_MS);
+        store.runFor(2 * Store.COMPARE_MS);
 
         assertThat(store.keeper.isCopying(id)).isTrue();
         assertThat(disks.deletions).isZero();
@@ -150,9 +150,9 @@ class KeeperExceptionTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldRenewAndConvertWhicheverCallThrows(final Effect ofSave) throws IOException {
-        effect = ofSave;
-        disks.longestMs = 1;
+    void shouldRefreshAndConvertWhicheverCallThrows(final Effect saveEffect) throws IOException {
+        effect = saveEffect;
+        disks.maxDelayMs = 1;
         int calls = 0;
         for (; countdown <= 0; calls++) {
             policy = ExtentPolicy.of(FAST);
@@ -162,9 +162,9 @@ class KeeperExceptionTest {
             store.errors.clear();
             countdown = calls + 1;
             fails = _ -> --countdown == 0;
-            store.pass(8_000);
+            store.runFor(8_000);
             fails = _ -> false;
-            store.pass(5_000);
+            store.runFor(5_000);
 
             assertThat(store.extent(extent.id()).kind())
                     .as("call %d threw", calls)
@@ -179,17 +179,17 @@ class KeeperExceptionTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldDrainAndDeleteWhileCallsThrowAtRandom(final Effect ofSave) throws IOException {
+    void shouldDrainAndDeleteWhileCallsThrowAtRandom(final Effect saveEffect) throws IOException {
         final List<Extent> extents = store.fill(30, FAST);
         store.delete(extents.getFirst().id());
         store.addDisk();
         store.server.require(store.server.removeChunk(store.operator, 1));
-        final Random random = new Random(ofSave.ordinal());
-        effect = ofSave;
+        final Random random = new Random(saveEffect.ordinal());
+        effect = saveEffect;
         fails = _ -> random.nextInt(5) == 0;
 
         store.await("it is empty", () -> store.table.extentsOn(1).isEmpty());
-        store.pass(600_000);
+        store.runFor(600_000);
         recover();
     }
 
@@ -200,13 +200,13 @@ class KeeperExceptionTest {
             store.enablePrefetching();
         }
         store.fill(1, FAST);
-        store.pass(5_000);
+        store.runFor(5_000);
         fails = ApplicationCall.SAVE::equals;
         final CompletableFuture<Extent> notStored = store.allocate(FAST);
-        store.pass(2_000);
+        store.runFor(2_000);
         effect = Effect.ONLY_IN_MEMORY;
         final CompletableFuture<Extent> inDoubt = store.allocate(FAST);
-        store.pass(5_000);
+        store.runFor(5_000);
 
         assertThat(notStored.exceptionNow()).hasMessageContaining("database timeout");
         assertThat(inDoubt).isNotDone();
@@ -219,14 +219,14 @@ class KeeperExceptionTest {
     void shouldAllocateAgainIfASaveInDoubtWasNotStored() {
         fails = call -> (countdown += call == ApplicationCall.SAVE ? 1 : 0) > 0;
         final CompletableFuture<Extent> inDoubt = store.allocate(FAST);
-        store.pass(5_000);
+        store.runFor(5_000);
 
         recover();
         assertThat(store.table.extents()).containsExactly(inDoubt.resultNow());
     }
 
     @Test
-    void shouldFollowAMarkAndARemovalThatThrewButWereStored() {
+    void shouldApplyAStaleMarkAndARemovalThatThrewButWereStored() {
         final List<Extent> extents = store.fill(2, FAST);
         final Extent marked = extents.getFirst();
         effect = Effect.STORED;
@@ -247,8 +247,8 @@ class KeeperExceptionTest {
         fails = ApplicationCall.POLICY::equals;
         disks.of(lost).isUp = false;
 
-        store.await("it is rebuilt", store::isWhole);
-        store.pass(30_000);
+        store.await("it is rebuilt", store::isFullyRedundant);
+        store.runFor(30_000);
         assertThat(store.queries().troubles())
                 .extracting(TroubleRow::kind, TroubleRow::expected)
                 .containsExactly(tuple(TroubleKind.CALLS_FAILING, (long) ApplicationCall.POLICY.value()));
@@ -256,13 +256,13 @@ class KeeperExceptionTest {
 
     @Test
     void shouldCallAListenerAgainWithTheLatestState() {
-        store.pass(3_000);
+        store.runFor(3_000);
         fails = _ -> true;
         store.server.require(store.server.maintenance(store.operator, 1, true));
         store.server.require(store.server.maintenance(store.operator, 2, true));
-        store.pass(3_000);
+        store.runFor(3_000);
         store.server.require(store.server.maintenance(store.operator, 2, false));
-        store.pass(3_000);
+        store.runFor(3_000);
 
         recover();
         assertThat(leaseHints).containsEntry(1, false).containsEntry(2, true);

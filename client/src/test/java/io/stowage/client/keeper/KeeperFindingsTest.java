@@ -52,7 +52,7 @@ class KeeperFindingsTest {
         final List<Long> ids = cluster.fill(10, ExtentPolicy.of(FAST));
         cluster.disks.of(1).refusesWrites = true;
         cluster.setPolicy(ids, ExtentPolicy.of(CODED));
-        store.pass(35_000);
+        store.runFor(35_000);
 
         assertThat(store.queries().troubles())
                 .extracting(TroubleRow::kind, TroubleRow::found)
@@ -68,7 +68,7 @@ class KeeperFindingsTest {
         cluster.addNodes(1, 100, 0);
         cluster.disks.of(4).refusesWrites = true;
         store.await("balance begins", () -> !cluster.disks.copies.isEmpty());
-        store.pass(90_000);
+        store.runFor(90_000);
 
         assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.COPY.value(), 4);
         cluster.disks.of(4).refusesWrites = false;
@@ -81,12 +81,12 @@ class KeeperFindingsTest {
         final List<Long> ids = cluster.fill(2, ExtentPolicy.of(FAST));
         cluster.disks.of(1).refusesWrites = true;
         cluster.setPolicy(ids.subList(0, 1), ExtentPolicy.of(CODED));
-        store.pass(60_000);
+        store.runFor(60_000);
         store.delete(ids.getFirst());
         cluster.setPolicy(ids, ExtentPolicy.of(CODED));
 
         for (int second = 0; second < 20; second++) {
-            store.pass(1_000);
+            store.runFor(1_000);
             assertThat(store.queries().troubles()).isNotEmpty();
         }
     }
@@ -106,12 +106,12 @@ class KeeperFindingsTest {
     }
 
     @Test
-    void shouldReportATableThatTakesNoNewExtent() {
+    void shouldReportATableThatCannotSaveNewExtents() {
         cluster.addNodes(3, 200, 50);
         store.table.isFull = true;
         for (int i = 0; i < 5; i++) {
             final var _ = cluster.allocate(TIERED);
-            store.pass(6_000);
+            store.runFor(6_000);
         }
 
         assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.SAVE.value(), cluster.lastId());
@@ -121,11 +121,11 @@ class KeeperFindingsTest {
     @Test
     void shouldReportACallThatHangs() {
         cluster.addNodes(3, 200, 50);
-        cluster.disks.lateMs = 400_000;
+        cluster.disks.extraDelayMs = 400_000;
         cluster.setPolicy(cluster.fill(1, ExtentPolicy.of(FAST)), ExtentPolicy.of(CODED));
-        store.pass(290_000);
+        store.runFor(290_000);
         assertThat(store.queries().troubles()).isEmpty();
-        store.pass(30_000);
+        store.runFor(30_000);
 
         assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.CONVERT.value(), cluster.lastId());
         awaitNoFinding();
@@ -136,7 +136,7 @@ class KeeperFindingsTest {
         cluster.addNodes(3, 200, 10);
         final List<Long> ids = cluster.fill(12, ExtentPolicy.of(CODED));
         cluster.setPolicy(ids, ExtentPolicy.of(FAST));
-        store.pass(120_000);
+        store.runFor(120_000);
 
         assertReported(store, TroubleKind.POLICY_NOT_APPLIED, PolicyObstacle.REFUSED.value(), 5);
         cluster.setPolicy(ids, TIERED);
@@ -159,7 +159,7 @@ class KeeperFindingsTest {
         cluster.fill(2, ExtentPolicy.of(CODED));
         cluster.fill(3, ExtentPolicy.of(FAST).attachedTo(1));
         cluster.fill(4, TIERED);
-        store.pass(20_000);
+        store.runFor(20_000);
 
         assertReported(store, TroubleKind.POLICY_NOT_APPLIED, PolicyObstacle.FEATURE_LEVEL.value(), 7);
         assertThat(store.errors).singleElement().asString().contains("feature level 4");
@@ -177,7 +177,7 @@ class KeeperFindingsTest {
         };
         try (Store plain = new Store(3, new MemoryDisks(new Random(1)), table, _ -> {})) {
             plain.fill(5, Store.REPLICAS);
-            plain.pass(10_000);
+            plain.runFor(10_000);
 
             assertReported(plain, TroubleKind.POLICY_NOT_APPLIED, PolicyObstacle.NO_CONVERSIONS.value(), 5);
         }

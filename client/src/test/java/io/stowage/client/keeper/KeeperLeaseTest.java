@@ -21,7 +21,7 @@ class KeeperLeaseTest {
     @BeforeEach
     void addNodes() {
         cluster.addNodes(3, 200, 50);
-        store.pass(1_000);
+        store.runFor(1_000);
         hints.clear();
     }
 
@@ -30,7 +30,7 @@ class KeeperLeaseTest {
         cluster.close();
     }
 
-    private CompletableFuture<List<Chunk>> ask(final long id) {
+    private CompletableFuture<List<Chunk>> queryOwners(final long id) {
         final CompletableFuture<List<Chunk>> owners = store.keeper.leaseOwners(store.protocol, id, store.nowNs());
         store.await("it is answered", owners::isDone);
         return owners;
@@ -38,7 +38,7 @@ class KeeperLeaseTest {
 
     private void maintenance(final int node, final boolean on) {
         store.server.require(store.server.maintenance(store.operator, node, on));
-        store.pass(3_000);
+        store.runFor(3_000);
     }
 
     @Test
@@ -57,7 +57,7 @@ class KeeperLeaseTest {
         maintenance(2, true);
 
         store.connect();
-        store.pass(3_000);
+        store.runFor(3_000);
 
         assertThat(hints).containsExactly("1 false", "1 true", "2 false");
     }
@@ -67,22 +67,22 @@ class KeeperLeaseTest {
         final long id =
                 cluster.fill(1, ExtentPolicy.of(Store.REPLICAS).attachedTo(1)).getFirst();
         cluster.setPolicy(List.of(id), ExtentPolicy.of(Store.REPLICAS).attachedTo(3));
-        assertThat(ask(id).join()).extracting(Chunk::id).hasSize(3).startsWith(3);
+        assertThat(queryOwners(id).join()).extracting(Chunk::id).hasSize(3).startsWith(3);
 
         store.server.require(store.server.removeChunk(store.operator, 3));
 
-        assertThat(ask(id).join().getFirst().id()).isNotEqualTo(3);
+        assertThat(queryOwners(id).join().getFirst().id()).isNotEqualTo(3);
     }
 
     @Test
     void shouldAnswerForAnUnknownExtentAndWithoutAServer() {
         final long id = cluster.fill(1, ExtentPolicy.of(Store.REPLICAS)).getFirst();
-        assertThat(ask(id + 1).join()).isEmpty();
+        assertThat(queryOwners(id + 1).join()).isEmpty();
 
         store.delayedUntilNs = Long.MAX_VALUE;
-        assertThat(ask(id).exceptionNow()).isInstanceOf(StowageException.class);
+        assertThat(queryOwners(id).exceptionNow()).isInstanceOf(StowageException.class);
         store.disconnect();
-        assertThat(ask(id).exceptionNow()).isInstanceOf(StowageException.class);
+        assertThat(queryOwners(id).exceptionNow()).isInstanceOf(StowageException.class);
     }
 
     @Test

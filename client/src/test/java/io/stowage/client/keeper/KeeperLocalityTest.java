@@ -68,7 +68,7 @@ class KeeperLocalityTest {
         for (int round = 0; seen != cluster.changes.size(); round++) {
             assertThat(round).as("rounds until the moves end").isLessThan(20);
             seen = cluster.changes.size();
-            store.pass(ATTACHMENT_MS + 4 * PERIOD_MS);
+            store.runFor(ATTACHMENT_MS + 4 * PERIOD_MS);
         }
     }
 
@@ -91,28 +91,28 @@ class KeeperLocalityTest {
         final List<Extent> before = List.copyOf(store.table.extents());
         cluster.changes.clear();
         settle();
-        final long bound = leastMoves(before);
+        final long bound = minMoves(before);
         System.out.println(cluster.changes.size() + " moves, at least " + bound);
         assertThat((double) cluster.changes.size()).as("moves").isBetween((double) bound, factor * bound);
         final Set<List<Long>> left = new HashSet<>();
         moves += cluster.changes.size();
         for (final Change change : cluster.changes) {
             final long id = change.after().id();
-            assertThat(only(change.before(), change.after()))
+            assertThat(chunkOnlyIn(change.before(), change.after()))
                     .as("the source of %s", change)
                     .isNotEqualTo(cluster.policyOf(id).attachedNode());
-            returns += left.contains(List.of(id, (long) only(change.after(), change.before()))) ? 1 : 0;
-            left.add(List.of(id, (long) only(change.before(), change.after())));
+            returns += left.contains(List.of(id, (long) chunkOnlyIn(change.after(), change.before()))) ? 1 : 0;
+            left.add(List.of(id, (long) chunkOnlyIn(change.before(), change.after())));
         }
 
         final int copies = cluster.disks.copies.size();
-        store.pass(100 * PERIOD_MS);
+        store.runFor(100 * PERIOD_MS);
         assertThat(cluster.disks.copies).hasSize(copies);
         assertThat(store.queries().moves().balance().pools()).allMatch(row -> row.state() == BalanceState.EVEN);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
-    private static int only(final Extent in, final Extent notIn) {
+    private static int chunkOnlyIn(final Extent in, final Extent notIn) {
         return in.currentChunks().stream()
                 .filter(chunk -> notIn.indexOf(chunk) < 0)
                 .findAny()
@@ -125,7 +125,7 @@ class KeeperLocalityTest {
      * replicas that a local one in its rack displaced from it. Anything that a chunk received beyond its growth took
      * further moves to leave it.
      */
-    private long leastMoves(final List<Extent> before) {
+    private long minMoves(final List<Extent> before) {
         final long[] pulled = new long[cluster.disks.all.size() + 1];
         final long[] displaced = new long[cluster.disks.all.size() + 1];
         final long[] growth = new long[cluster.disks.all.size() + 1];
@@ -184,13 +184,13 @@ class KeeperLocalityTest {
         final List<Long> ids = cluster.fill(60, REPLICAS);
         store.settings.attachmentDelayNs = Long.MAX_VALUE;
         cluster.setPolicy(ids, REPLICAS.attachedTo(2));
-        final List<Long> hit =
+        final List<Long> affected =
                 ids.stream().filter(id -> store.extent(id).isCurrentOn(1)).toList();
 
         cluster.disks.of(1).isUp = false;
         store.await("they are rebuilt", () -> store.table.extentsOn(1).isEmpty());
 
-        assertThat(hit).isNotEmpty().allMatch(this::isLocal);
+        assertThat(affected).isNotEmpty().allMatch(this::isLocal);
     }
 
     @Test
@@ -201,7 +201,7 @@ class KeeperLocalityTest {
         cluster.disks.of(1).isUp = false;
         store.await("they are rebuilt", () -> store.table.extentsOn(1).isEmpty());
 
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @ParameterizedTest
@@ -227,7 +227,7 @@ class KeeperLocalityTest {
         cluster.changes.clear();
 
         cluster.setPolicy(volume, REPLICAS.attachedTo(node));
-        store.pass(ATTACHMENT_MS - 2 * PERIOD_MS);
+        store.runFor(ATTACHMENT_MS - 2 * PERIOD_MS);
         cluster.setPolicy(volume, REPLICAS.attachedTo(2));
         settle();
 
@@ -235,11 +235,11 @@ class KeeperLocalityTest {
     }
 
     @Test
-    void shouldDropMovesThatWereAskedForBeforeTheVolumeReturned() {
+    void shouldDropMovesRequestedBeforeTheVolumeReturned() {
         addRacks(1, 9, 1);
         final List<Long> volume = cluster.fill(10, REPLICAS.attachedTo(2));
         cluster.setPolicy(volume, REPLICAS.attachedTo(8));
-        store.await("moves are asked for", () -> store.askedRepositions > 0);
+        store.await("moves are asked for", () -> store.requestedRepositions > 0);
 
         cluster.setPolicy(volume, REPLICAS.attachedTo(2));
         settle();

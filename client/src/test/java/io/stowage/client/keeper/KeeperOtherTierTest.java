@@ -39,13 +39,13 @@ class KeeperOtherTierTest {
         cluster.disks.of(1).isUp = false;
 
         cluster.awaitKind(tiered, CODED);
-        store.pass(60_000);
+        store.runFor(60_000);
 
         assertThat(cluster.converted()).containsExactlyInAnyOrderElementsOf(tiered);
         assertThat(cluster.disks.conversions).flatMap(Conversion::sources).noneMatch(Chunk::isLost);
         assertThat(store.keeper.status().repairs()).isEqualTo(pinned.size() + single.size());
         cluster.disks.of(1).isUp = true;
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
@@ -56,17 +56,17 @@ class KeeperOtherTierTest {
         cluster.disks.of(4).isUp = false;
 
         cluster.awaitKind(ids, FAST);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
     void shouldNotReportARebuildAsStuckWhileItRunsInTheOtherTier() {
         addTiers(3);
         cluster.fill(2, TIERED);
-        cluster.disks.lateMs = 30_000;
+        cluster.disks.extraDelayMs = 30_000;
         cluster.disks.of(1).isUp = false;
         store.await("both run", () -> cluster.disks.running.size() == 2);
-        store.pass(10_000);
+        store.runFor(10_000);
 
         assertThat(store.queries().recovery().getFirst().missingOneLeft()).isEqualTo(2);
         assertThat(store.queries().recovery().getFirst().waitingForSpace()).isZero();
@@ -82,7 +82,7 @@ class KeeperOtherTierTest {
         cluster.awaitKind(List.of(id), CODED);
 
         assertThat(cluster.disks.conversions).flatMap(Conversion::sources).noneMatch(chunk -> chunk.id() == 1);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
@@ -91,7 +91,7 @@ class KeeperOtherTierTest {
         cluster.fill(36, TIERED);
         cluster.disks.of(1).isUp = false;
 
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
         assertThat(cluster.disks.conversions).isEmpty();
     }
 
@@ -103,10 +103,10 @@ class KeeperOtherTierTest {
             store.server.require(store.server.removeChunk(store.operator, chunk));
         }
 
-        store.pass(30_000);
+        store.runFor(30_000);
 
         assertThat(cluster.ofKind(ids, CODED)).isEqualTo(ids);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
         assertThat(store.errors).isEmpty();
     }
 }

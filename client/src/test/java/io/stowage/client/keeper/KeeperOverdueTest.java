@@ -49,22 +49,22 @@ class KeeperOverdueTest {
             }
             store.enablePrefetching();
             store.fill(1, Store.REPLICAS);
-            store.pass(5_000);
+            store.runFor(5_000);
             store.delayedUntilNs = store.nowNs() + TimeUnit.SECONDS.toNanos(3);
             final CompletableFuture<Extent> result = store.keeper.allocate(
                     store.nextId(), ExtentPolicy.tiered(PolicyCluster.FAST, Store.REPLICAS), store.nowNs());
-            store.pass(200);
+            store.runFor(200);
 
             lookupThrows = !failsInSave;
             saveThrows = failsInSave;
-            store.pass(1_000);
+            store.runFor(1_000);
             lookupThrows = false;
             saveThrows = false;
-            store.pass(5_000);
+            store.runFor(5_000);
 
             assertThat(result)
                     .isCompletedWithValueMatching(extent -> extent.kind().equals(Store.REPLICAS));
-            store.awaitOrder();
+            store.awaitConsistent();
         }
     }
 }

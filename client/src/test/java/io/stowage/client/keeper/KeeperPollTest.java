@@ -102,9 +102,9 @@ class KeeperPollTest {
     }
 
     /** Returns the most work done in one poll during each phase: startup, balancing, a wiped disk and a drain. */
-    private static Map<String, Long> longestPolls(final int size) {
+    private static Map<String, Long> maxWorkPerPoll(final int size) {
         final CountingStore table = new CountingStore(size);
-        final Map<String, Long> longest = new HashMap<>();
+        final Map<String, Long> maxWork = new HashMap<>();
         try (Store store = new Store(0, new Random(1))) {
             for (int node = 1; node <= CHUNKS; node++) {
                 store.addDisk(node, size * SEGMENT_BYTES);
@@ -121,19 +121,19 @@ class KeeperPollTest {
             store.keeper.attach(store.protocol);
             store.connect();
 
-            longest.put("start", run(store, table, size, () -> table.listings == CHUNKS));
+            maxWork.put("start", run(store, table, size, () -> table.listings == CHUNKS));
             store.addDisk(CHUNKS + 1, size * SEGMENT_BYTES);
-            longest.put("balance", run(store, table, size, () -> table.copies > 0));
+            maxWork.put("balance", run(store, table, size, () -> table.copies > 0));
             table.wipedChunk = 1;
             store.disks.of(1).incarnation++;
-            longest.put(
+            maxWork.put(
                     "wiped disk",
                     run(store, table, size, () -> store.keeper.status().stale() == size / 2));
             store.server.require(store.server.removeChunk(store.operator, 4));
-            longest.put(
+            maxWork.put(
                     "drain", run(store, table, size, () -> store.keeper.status().repairs() >= size - 20));
         }
-        return longest;
+        return maxWork;
     }
 
     /**
@@ -142,28 +142,28 @@ class KeeperPollTest {
      */
     private static long run(
             final Store store, final CountingStore table, final int size, final BooleanSupplier isDone) {
-        long longest = 0;
+        long maxWork = 0;
         int left = size / 100;
         for (int polls = 0; left > 0; polls++) {
             assertThat(polls).as("the episode ends").isLessThan(20_000 + size / 10);
             table.work = 0;
-            store.pass(100);
-            longest = Math.max(longest, table.work);
+            store.runFor(100);
+            maxWork = Math.max(maxWork, table.work);
             left -= isDone.getAsBoolean() ? 1 : 0;
         }
-        return longest;
+        return maxWork;
     }
 
     @Test
     void shouldDoNoMoreInAPollWithTenTimesTheExtents() {
-        final Map<String, Long> small = longestPolls(SMALL / 6 * 6);
-        final Map<String, Long> large = longestPolls(10 * SMALL / 6 * 6);
+        final Map<String, Long> small = maxWorkPerPoll(SMALL / 6 * 6);
+        final Map<String, Long> large = maxWorkPerPoll(10 * SMALL / 6 * 6);
 
         assertThat(large)
-                .allSatisfy((episode, work) -> assertThat(work)
-                        .as(episode)
+                .allSatisfy((phase, work) -> assertThat(work)
+                        .as(phase)
                         .isPositive()
-                        .isLessThanOrEqualTo(2 * small.getOrDefault(episode, 0L))
+                        .isLessThanOrEqualTo(2 * small.getOrDefault(phase, 0L))
                         .isLessThan(2_500));
     }
 }

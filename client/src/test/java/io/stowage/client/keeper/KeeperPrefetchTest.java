@@ -75,7 +75,7 @@ class KeeperPrefetchTest {
                 }
             }
         };
-        store.pass(5_000);
+        store.runFor(5_000);
     }
 
     private void startWithStock(final ExtentKind kind) {
@@ -86,7 +86,7 @@ class KeeperPrefetchTest {
 
     private void warmUp(final ExtentPolicy policy) {
         store.keeper.prefetch(policy, store.nowNs());
-        store.pass(3_000);
+        store.runFor(3_000);
     }
 
     private long stock() {
@@ -148,7 +148,7 @@ class KeeperPrefetchTest {
 
         warmUp(ExtentPolicy.of(REPLICAS));
         store.fill(3, REPLICAS);
-        store.awaitOrder();
+        store.awaitConsistent();
 
         assertThat(requestedExtents).containsExactly(1L, 1L, 1L);
         assertThat(queries).isZero();
@@ -156,10 +156,10 @@ class KeeperPrefetchTest {
     }
 
     @Test
-    void shouldReportTheStockApartAndAtNominalSize() {
+    void shouldReportTheStockSeparatelyAtNominalSize() {
         startWithStock(THIN);
 
-        store.pass(120_000);
+        store.runFor(120_000);
 
         assertThat(requestedExtents).containsExactly(64L);
         assertThat(store.queries().prefetched()).containsExactly(new PrefetchRow(Store.EM, 192, 192 * MIB));
@@ -175,17 +175,17 @@ class KeeperPrefetchTest {
 
         for (int step = 0; step < 250; step++) {
             take(10, REPLICAS);
-            store.pass(100);
+            store.runFor(100);
         }
 
         assertThat(stock()).isBetween(1_900L, 2_020L);
         assertThat(requestedExtents).allMatch(extents -> extents >= 32);
         assertThat(requestedExtents.subList(5, requestedExtents.size())).allMatch(extents -> extents >= 64);
         assertThat(store.keeper.prefetchStatus().dropped()).isZero();
-        store.pass(40_000);
+        store.runFor(40_000);
         assertThat(stock()).isEqualTo(64);
         awaitExactAccounts();
-        store.pass(3_600_000);
+        store.runFor(3_600_000);
         assertThat(stock()).isZero();
         assertThat(total(SpaceRow::prefetched)).isZero();
     }
@@ -223,7 +223,7 @@ class KeeperPrefetchTest {
         assertThat(take(64, coded.attachedTo(3)))
                 .allMatch(extent -> extent.currentChunks().stream().distinct().count() == 6);
         assertThat(allocate(ExtentPolicy.of(REPLICAS))).isNotDone();
-        store.pass(30_000);
+        store.runFor(30_000);
         awaitExactAccounts();
     }
 
@@ -249,21 +249,21 @@ class KeeperPrefetchTest {
 
         assertThat(store.keeper.prefetchStatus().dropped()).isPositive().isEqualTo(affected);
         assertThat(take(stock(), REPLICAS)).isNotEmpty().allMatch(extent -> extent.indexOf(CHUNK) < 0);
-        store.pass(3_000);
+        store.runFor(3_000);
         assertThat(prefetchedOn(CHUNK)).isZero();
-        assertThat(store.askedRepositions).isZero();
+        assertThat(store.requestedRepositions).isZero();
     }
 
     @Test
-    void shouldHoldUpTheEndOfADrainOnlyWhileItIsUnreachable() {
+    void shouldDelayTheEndOfADrainOnlyWhileDisconnected() {
         startWithStock(REPLICAS);
         store.disconnect();
         store.server.require(store.server.removeChunk(store.operator, CHUNK));
-        store.pass(10_000);
+        store.runFor(10_000);
 
         assertThat(store.server.completeRemoval(store.operator, CHUNK, true)).isEqualTo(ResultCode.CONFLICT);
         store.connect();
-        store.pass(3_000);
+        store.runFor(3_000);
 
         assertThat(store.server.completeRemoval(store.operator, CHUNK, true)).isEqualTo(ResultCode.OK);
     }
@@ -274,7 +274,7 @@ class KeeperPrefetchTest {
         final long wellSpread = prefetchedOn(1) / MIB;
 
         store.moveNode(1, "z", "other");
-        store.pass(3_000);
+        store.runFor(3_000);
 
         assertThat(store.keeper.prefetchStatus().dropped()).isEqualTo(64 - wellSpread);
         assertThat(take(stock(), REPLICAS)).hasSizeGreaterThan(32).allMatch(extent -> extent.indexOf(1) >= 0);
@@ -302,7 +302,7 @@ class KeeperPrefetchTest {
         StopResult result = store.checkStop(1, mode, List.of(CHUNK));
         assertThat(result.answer()).isEqualTo(StopAnswer.PENDING);
         while (result.answer() == StopAnswer.PENDING) {
-            store.pass(100);
+            store.runFor(100);
             result = store.checkStop(1, mode, List.of(CHUNK));
         }
 
@@ -311,34 +311,34 @@ class KeeperPrefetchTest {
         assertThat(take(stock(), REPLICAS)).isNotEmpty().allMatch(extent -> extent.indexOf(CHUNK) < 0);
     }
 
-    static Stream<Named<Consumer<Store>>> returns() {
+    static Stream<Named<Consumer<Store>>> recoveries() {
         return Stream.of(
                 Named.of("reconnect", Store::connect),
                 Named.of("server restart", store -> store.restartServer(5_000)),
                 Named.of("failover", store -> {
                     store.connect();
-                    store.pass(300);
+                    store.runFor(300);
                     store.failOver();
                 }),
                 Named.of("keeper restart", store -> store.restart(store.table.asOnDisk())));
     }
 
     @ParameterizedTest
-    @MethodSource("returns")
-    void shouldAllocateWhileTheServerIsUnreachable(final Consumer<Store> comeBack) throws IOException {
+    @MethodSource("recoveries")
+    void shouldAllocateWhileTheServerIsUnreachable(final Consumer<Store> recovery) throws IOException {
         startWithStock(REPLICAS);
         warmUp(ExtentPolicy.of(THIN));
         store.disconnect();
-        store.pass(300_000);
+        store.runFor(300_000);
 
         final List<Extent> thick = take(64, REPLICAS);
         take(40, THIN);
         store.delete(thick.getFirst().id());
 
         assertThat(allocate(ExtentPolicy.of(REPLICAS))).isNotDone();
-        comeBack.accept(store);
+        recovery.accept(store);
         for (int step = 0; step < 300; step++) {
-            store.pass(100);
+            store.runFor(100);
             for (final SpaceRow row : store.queries().space()) {
                 assertThat(row.thick() + row.thinNominal() + row.thickPending() + row.prefetched())
                         .isGreaterThanOrEqualTo(
@@ -355,7 +355,7 @@ class KeeperPrefetchTest {
 
         take(10, THIN);
         store.protocol.reportSpace();
-        store.pass(1_000);
+        store.runFor(1_000);
 
         assertThat(total(SpaceRow::prefetched)).isEqualTo(54 * 3 * MIB);
         assertThat(total(SpaceRow::thinNominal)).isEqualTo(30 * MIB);
@@ -368,7 +368,7 @@ class KeeperPrefetchTest {
         take(5, REPLICAS);
 
         store.restart(store.table.asOnDisk());
-        store.pass(2_000);
+        store.runFor(2_000);
 
         assertThat(total(SpaceRow::allocated)).isEqualTo(15 * MIB);
         assertThat(store.queries().prefetched()).isEmpty();
@@ -381,7 +381,7 @@ class KeeperPrefetchTest {
         store.server.require(store.server.removeEm(store.operator, Store.EM));
         store.await("it is dropped", () -> store.keeper.prefetchStatus().dropped() == 64);
 
-        store.pass(5_000);
+        store.runFor(5_000);
         assertThat(stock()).isEqualTo(64);
         awaitExactAccounts();
     }
@@ -398,17 +398,17 @@ class KeeperPrefetchTest {
     }
 
     @Test
-    void shouldNotTakeTheStockForDataToBalance() {
+    void shouldIgnoreTheStockWhenBalancing() {
         start(6, 200 * MIB);
         store.fill(120, REPLICAS);
-        store.pass(600_000);
-        final long moves = store.askedForBalance;
+        store.runFor(600_000);
+        final long moves = store.requestedForBalance;
 
         warmUp(ExtentPolicy.of(ExtentKind.replicas(Store.THICK, MIB, 1)).attachedTo(1));
-        store.pass(600_000);
+        store.runFor(600_000);
 
         assertThat(prefetchedOn(1)).isGreaterThanOrEqualTo(50 * MIB);
-        assertThat(store.askedForBalance).isEqualTo(moves);
+        assertThat(store.requestedForBalance).isEqualTo(moves);
     }
 
     private AllocatedItem reserveForOther(final int extents) {
@@ -427,7 +427,7 @@ class KeeperPrefetchTest {
 
         int granted = 0;
         for (; reserveForOther(10).result() == ResultCode.OK; granted += 10) {
-            store.pass(1_000);
+            store.runFor(1_000);
         }
 
         assertThat(granted).isEqualTo(950);
@@ -435,12 +435,12 @@ class KeeperPrefetchTest {
     }
 
     @Test
-    void shouldGiveWayToARequestThatNeedsItsSpace() {
+    void shouldReleaseStockForARequestThatNeedsItsSpace() {
         start(3, 1_000 * MIB);
         warmUp(ExtentPolicy.of(REPLICAS));
 
         assertThat(reserveForOther(950).reason()).isEqualTo(Reason.SPACE_UNSETTLED);
-        store.pass(3_000);
+        store.runFor(3_000);
 
         assertThat(reserveForOther(950).result()).isEqualTo(ResultCode.OK);
     }
@@ -450,7 +450,7 @@ class KeeperPrefetchTest {
         start(3, 1_000 * MIB);
         warmUp(ExtentPolicy.of(REPLICAS));
         store.disconnect();
-        store.pass(300_000);
+        store.runFor(300_000);
 
         assertThat(reserveForOther(950).reason()).isEqualTo(Reason.CHUNKS_FULL);
         assertThat(reserveForOther(950 - 64).result()).isEqualTo(ResultCode.OK);
@@ -480,7 +480,7 @@ class KeeperPrefetchTest {
             final CompletableFuture<Extent> result = allocate(policy);
             store.await("it is answered", result::isDone);
             fits = !result.isCompletedExceptionally();
-            store.pass(100);
+            store.runFor(100);
         }
 
         assertThat(store.table.extents()).hasSize(isThin ? 900 : 285);

@@ -26,28 +26,28 @@ class KeeperRaceTest {
     }
 
     @Test
-    void shouldNotCopyToWhereADeletionIsOnItsWay() {
-        store.disks.lateMs = 2 * (int) Store.COMPARE_MS;
+    void shouldNotCopyWhileADeletionIsInFlight() {
+        store.disks.extraDelayMs = 2 * (int) Store.COMPARE_MS;
         free.put(extent.id(), extent.generation());
         store.await("it is found", () -> store.keeper.status().leftovers() > 0);
-        store.pass(5_000);
-        store.disks.lateMs = 0;
+        store.runFor(5_000);
+        store.disks.extraDelayMs = 0;
 
-        moveAndWatch();
+        drainAndAssertNoLoss();
     }
 
     @Test
-    void shouldNotTakeACopyThatIsNotYetStoredForALeftover() {
-        store.disks.lateMs = 2 * (int) Store.COMPARE_MS;
+    void shouldNotDeleteAnUnsavedCopyAsAnOrphan() {
+        store.disks.extraDelayMs = 2 * (int) Store.COMPARE_MS;
 
-        moveAndWatch();
+        drainAndAssertNoLoss();
     }
 
-    private void moveAndWatch() {
+    private void drainAndAssertNoLoss() {
         store.server.require(
                 store.server.removeChunk(store.operator, extent.currentChunks().getFirst()));
         for (long ms = 0; ms < 4 * Store.COMPARE_MS; ms += 100) {
-            store.pass(100);
+            store.runFor(100);
             assertThat(store.goodSegments(store.extent(extent.id()))).isEqualTo(3);
         }
         assertThat(store.extent(extent.id()).currentChunks()).contains(free.chunk);

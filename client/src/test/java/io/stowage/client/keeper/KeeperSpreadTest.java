@@ -57,13 +57,13 @@ class KeeperSpreadTest {
     }
 
     /** Returns the number of segments that exceed the given limit per extent and rack. Each of them needs one move. */
-    private long surplus(final int mostPerRack) {
+    private long surplus(final int maxPerRack) {
         return store.table.extents().stream()
                 .flatMap(extent -> extent.currentChunks().stream()
                         .collect(Collectors.groupingBy(chunk -> (chunk - 1) / 3, Collectors.counting()))
                         .values()
                         .stream())
-                .mapToLong(segments -> Math.max(0, segments - mostPerRack))
+                .mapToLong(segments -> Math.max(0, segments - maxPerRack))
                 .sum();
     }
 
@@ -78,7 +78,7 @@ class KeeperSpreadTest {
     }
 
     @Test
-    void shouldClaimNothingUntilItHasCountedByTheCorrectedRacks() {
+    void shouldReportUnknownSpreadUntilRecountedAfterARackChange() {
         fillAndCorrectRacks(Store.REPLICAS, EXTENTS);
         final long inOneRack = store.table.extents().stream()
                 .filter(extent -> extent.currentChunks().stream()
@@ -104,16 +104,16 @@ class KeeperSpreadTest {
         store.configure(ConfigKey.BALANCE_START_PPM, 1_000_000);
         fillAndCorrectRacks(
                 isErasureCoded ? ExtentKind.erasureCode(Store.THICK, Store.MIB, 4, 2) : Store.REPLICAS, 120);
-        final int mostPerRack = isErasureCoded ? 2 : 1;
-        final long bound = surplus(mostPerRack);
+        final int maxPerRack = isErasureCoded ? 2 : 1;
+        final long bound = surplus(maxPerRack);
 
         awaitRepair();
 
-        assertThat(surplus(mostPerRack)).isZero();
+        assertThat(surplus(maxPerRack)).isZero();
         assertThat(store.disks.copies).hasSize((int) bound).isNotEmpty();
         assertThat(store.spread().racks().losses()).hasValue(isErasureCoded ? 1 : 2);
         assertThat(store.spread().movesDone()).isEqualTo(bound);
-        store.awaitOrder();
+        store.awaitConsistent();
         assertThat(store.errors).isEmpty();
     }
 
@@ -122,14 +122,14 @@ class KeeperSpreadTest {
         addRack("z", "a", 3);
         addRack("z", "b", 3);
         store.fill(150, Store.REPLICAS);
-        store.pass(Store.COMPARE_MS);
+        store.runFor(Store.COMPARE_MS);
         assertThat(store.spread().repair()).isEqualTo(BalanceState.EVEN);
 
         addRack("z", "c", 3);
         store.await("balance yields", () -> balance() == BalanceState.WAITS_FOR_SPREAD);
         awaitRepair();
 
-        assertThat(store.askedForBalance).isZero();
+        assertThat(store.requestedForBalance).isZero();
         assertThat(store.disks.copies).hasSize(150);
         assertThat(surplus(1)).isZero();
     }
@@ -156,7 +156,7 @@ class KeeperSpreadTest {
     }
 
     @Test
-    void shouldStopAtHighWaterLetBalanceGoOnAndResumeWithMoreCapacity() {
+    void shouldPauseAtHighWaterWithoutBlockingBalanceAndResume() {
         addRack("z", "a", 6);
         store.fill(250, Store.REPLICAS);
         addRack("z", "b", 1);
@@ -166,10 +166,10 @@ class KeeperSpreadTest {
         assertThat(store.spread().movesRefused()).isEqualTo(250 - 180);
         assertThat(store.spread().racks().none()).isEqualTo(250 - 180);
         assertThat(balance()).isNotEqualTo(BalanceState.WAITS_FOR_SPREAD);
-        store.pass(5 * 60_000);
-        final long asked = store.askedRepositions;
-        store.pass(5 * 60_000);
-        assertThat(store.askedRepositions - asked).as("one retry a minute").isBetween(4 * 70L, 6 * 70L);
+        store.runFor(5 * 60_000);
+        final long requested = store.requestedRepositions;
+        store.runFor(5 * 60_000);
+        assertThat(store.requestedRepositions - requested).as("one retry a minute").isBetween(4 * 70L, 6 * 70L);
 
         addRack("z", "b", 1);
         awaitRepair();
@@ -186,7 +186,7 @@ class KeeperSpreadTest {
         store.await("the new rack is full", () -> store.spread().repair() == BalanceState.BLOCKED);
 
         addRack("west", "d", 2);
-        store.pass(5 * 60_000);
+        store.runFor(5 * 60_000);
 
         assertThat(store.table.extents())
                 .allMatch(extent -> extent.currentChunks().stream().anyMatch(chunk -> chunk > 9));
@@ -200,12 +200,12 @@ class KeeperSpreadTest {
                 .encodedLength()));
         fillAndCorrectRacks(Store.REPLICAS, 60);
 
-        store.pass(120_000);
+        store.runFor(120_000);
 
         assertThat(store.spread().repair()).isEqualTo(BalanceState.PAUSED);
         assertThat(store.spread().movesRefused()).isZero();
         assertThat(store.disks.copies).isEmpty();
-        assertThat(store.askedRepositions).as("one probe a second").isLessThan(60 + 120);
+        assertThat(store.requestedRepositions).as("one probe a second").isLessThan(60 + 120);
     }
 
     @Test
@@ -216,7 +216,7 @@ class KeeperSpreadTest {
         store.disks.of(extent.currentChunks().getFirst()).refusesWrites = true;
 
         assertThat(store.write(extent.id())).isTrue();
-        store.pass(200);
+        store.runFor(200);
 
         assertThat(store.spread().nodes()).isEqualTo(new Survival(0, 1, 4, 0));
     }
@@ -225,29 +225,29 @@ class KeeperSpreadTest {
     void shouldKeepItsReportCurrentWhileNothingChanges() {
         addRack("z", "a", 3);
         store.fill(5, Store.REPLICAS);
-        store.pass(5_000);
+        store.runFor(5_000);
 
         for (int i = 0; i < 60; i++) {
-            store.pass(10_000);
+            store.runFor(10_000);
             assertThat(store.spread().known()).isTrue();
         }
     }
 
     @Test
-    void shouldHoldBalanceBackWhileItRebuildsButNotForRebuildsWithoutAPlace() {
+    void shouldDelayBalanceOnlyForRebuildsThatHaveADestination() {
         store.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0);
         addRack("z", "a", 6);
         store.fill(100, Store.REPLICAS);
         store.disks.of(1).isUp = false;
-        store.disks.lateMs = 20_000;
+        store.disks.extraDelayMs = 20_000;
         store.await("it rebuilds", () -> store.spread().rebuilds() > 0);
         addRack("z", "a", 1);
 
         store.await("balance yields", () -> balance() == BalanceState.WAITS_FOR_RECOVERY);
-        store.await("it has rebuilt", () -> store.isWhole());
-        assertThat(store.askedForBalance).isZero();
-        store.disks.lateMs = 0;
-        store.await("balance runs", () -> store.askedForBalance > 0);
+        store.await("it has rebuilt", () -> store.isFullyRedundant());
+        assertThat(store.requestedForBalance).isZero();
+        store.disks.extraDelayMs = 0;
+        store.await("balance runs", () -> store.requestedForBalance > 0);
 
         store.await("it is even", () -> balance() == BalanceState.EVEN);
         store.fill(1, ExtentKind.erasureCode(Store.THICK, Store.MIB, 4, 2));
@@ -257,7 +257,7 @@ class KeeperSpreadTest {
                 () -> store.spread().known()
                         && store.spread().degraded() == 1
                         && store.keeper.status().repairs() == 1);
-        store.pass(PERIOD_MS);
+        store.runFor(PERIOD_MS);
         assertThat(store.spread().rebuilds()).isZero();
     }
 }

@@ -77,12 +77,12 @@ class KeeperStockTest {
             store.addDisk(node, 100_000 * MIB);
         }
         store.enablePrefetching();
-        store.pass(5_000);
+        store.runFor(5_000);
     }
 
     private void warmUp(final ExtentPolicy policy) {
         store.keeper.prefetch(policy, store.nowNs());
-        store.pass(4_000);
+        store.runFor(4_000);
     }
 
     private CompletableFuture<Extent> allocate(final ExtentPolicy policy) {
@@ -108,7 +108,7 @@ class KeeperStockTest {
         for (final int node : nodes) {
             store.server.require(store.server.maintenance(store.operator, node, on));
         }
-        store.pass(3_000);
+        store.runFor(3_000);
     }
 
     private static long inWest(final Extent extent) {
@@ -116,36 +116,36 @@ class KeeperStockTest {
     }
 
     @Test
-    void shouldLeaveAFailingDisk() {
+    void shouldDropPlacementsOnAFailingDisk() {
         start();
         warmUp(PLAIN);
 
         store.disks.of(2).reportsFailure = true;
         store.await(
                 "its score is 0", () -> store.queries().disks(false).stream().anyMatch(row -> row.score() == 0));
-        store.pass(3_000);
+        store.runFor(3_000);
 
         assertThat(takeAll(PLAIN)).allMatch(extent -> extent.indexOf(2) < 0);
     }
 
     @Test
-    void shouldLeaveADiskThatHasShrunk() {
+    void shouldDropPlacementsOnADiskThatHasShrunk() {
         start();
         warmUp(PLAIN);
 
         store.disks.of(2).bytes = 10 * MIB;
-        store.pass(5_000);
+        store.runFor(5_000);
 
         assertThat(takeAll(PLAIN)).filteredOn(extent -> extent.indexOf(2) >= 0).hasSizeLessThan(10);
     }
 
     @Test
-    void shouldLeaveADiskThatThinDataHasFilledBeyondHighWater() {
+    void shouldDropPlacementsOnADiskWithThinDataAboveHighWater() {
         start();
         warmUp(PLAIN);
 
         store.disks.of(2).thinDriftBytes = 92_000 * MIB;
-        store.pass(5_000);
+        store.runFor(5_000);
 
         assertThat(takeAll(PLAIN)).allMatch(extent -> extent.indexOf(2) < 0);
     }
@@ -192,7 +192,7 @@ class KeeperStockTest {
         warmUp(PLAIN);
 
         store.addDisk(10, 100_000 * MIB);
-        store.pass(5_000);
+        store.runFor(5_000);
 
         assertThat(store.keeper.prefetchStatus().dropped()).isZero();
     }
@@ -213,7 +213,7 @@ class KeeperStockTest {
         warmUp(PLAIN);
 
         store.moveNode(1, "north", "r4");
-        store.pass(3_000);
+        store.runFor(3_000);
 
         assertThat(store.keeper.prefetchStatus().dropped()).isEqualTo(64);
         assertThat(takeAll(PLAIN)).allMatch(extent -> extent.indexOf(1) >= 0);
@@ -225,19 +225,19 @@ class KeeperStockTest {
         start();
         warmUp(PLAIN);
         final CompletableFuture<Extent> answered = allocate(TIERED);
-        store.pass(2_000);
+        store.runFor(2_000);
         assertThat(answered.join().kind()).isEqualTo(FAST);
 
         store.delayedUntilNs = Long.MAX_VALUE;
         final CompletableFuture<Extent> first = allocate(TIERED);
-        store.pass(600);
+        store.runFor(600);
         assertThat(first).isCompleted();
         assertThat(take(20, TIERED)).allMatch(extent -> extent.kind().equals(REPLICAS));
 
         store.delayedUntilNs = 0;
-        store.pass(3_000);
+        store.runFor(3_000);
         final CompletableFuture<Extent> later = allocate(TIERED);
-        store.pass(2_000);
+        store.runFor(2_000);
         assertThat(later.join().kind()).isEqualTo(FAST);
         assertThat(store.queries().space())
                 .allMatch(row -> row.tier() == Tier.CAPACITY || row.allocated() == store.bytes(row, _ -> true));
@@ -251,12 +251,12 @@ class KeeperStockTest {
         store.delayedUntilNs = Long.MAX_VALUE;
         readsThrow = throwsAtFirst;
         final CompletableFuture<Extent> result = allocate(TIERED);
-        store.pass(200);
+        store.runFor(200);
         readsThrow = true;
-        store.pass(1_000);
+        store.runFor(1_000);
 
         readsThrow = false;
-        store.pass(600);
+        store.runFor(600);
 
         assertThat(result).isCompleted();
     }
@@ -269,11 +269,11 @@ class KeeperStockTest {
         store.delayedUntilNs = Long.MAX_VALUE;
         savesThrow = true;
         final CompletableFuture<Extent> result = allocate(TIERED);
-        store.pass(600);
+        store.runFor(600);
 
         savesThrow = false;
         store.delayedUntilNs = 0;
-        store.pass(15_000);
+        store.runFor(15_000);
 
         assertThat(result.getNow(null).kind()).isEqualTo(REPLICAS);
         assertThat(store.queries().space())
@@ -290,7 +290,7 @@ class KeeperStockTest {
         final CompletableFuture<Extent> last = allocate(TIERED);
 
         store.disconnect();
-        store.pass(600);
+        store.runFor(600);
 
         assertThat(last).isCompleted();
     }
@@ -300,16 +300,16 @@ class KeeperStockTest {
     void shouldCoverARequestedOutage(final int fastMib) {
         store.fastBytes = fastMib * MIB;
         start();
-        store.keeper.prefetch(TIERED, Stock.covering(2.5, Duration.ofSeconds(200)), store.nowNs());
-        store.pass(4_000);
+        store.keeper.prefetch(TIERED, Stock.extentsForOutage(2.5, Duration.ofSeconds(200)), store.nowNs());
+        store.runFor(4_000);
         store.disconnect();
-        store.pass(100);
+        store.runFor(100);
         take(63, TIERED);
         store.connect();
-        store.pass(3_700_000);
+        store.runFor(3_700_000);
 
         store.disconnect();
-        store.pass(100);
+        store.runFor(100);
 
         assertThat(take(500, TIERED).getLast().kind()).isEqualTo(fastMib > 600 ? FAST : REPLICAS);
     }
@@ -318,11 +318,11 @@ class KeeperStockTest {
     void shouldShowALimitedStockAndWithdrawARequest() {
         start();
         store.keeper.prefetch(PLAIN.attachedTo(2), 5_000, store.nowNs());
-        store.pass(4_000);
+        store.runFor(4_000);
         assertThat(store.keeper.stocks()).containsExactly(new StockStatus(REPLICAS, 2, 0, 1_000, 1_000, 5_064));
 
         store.keeper.prefetch(PLAIN.attachedTo(2), 0, store.nowNs());
-        store.pass(1_000);
+        store.runFor(1_000);
         assertThat(store.keeper.stocks()).containsExactly(new StockStatus(REPLICAS, 2, 0, 64, 64, 64));
     }
 
@@ -331,7 +331,7 @@ class KeeperStockTest {
         start();
         maintenance(true, 5);
         store.keeper.prefetch(PLAIN, 900, store.nowNs());
-        store.pass(4_000);
+        store.runFor(4_000);
 
         store.moveNode(1, "north", "r4");
         store.await(
@@ -339,7 +339,7 @@ class KeeperStockTest {
         store.failOver();
         for (int step = 0; step < 80; step++) {
             take(1, PLAIN);
-            store.pass(100);
+            store.runFor(100);
         }
 
         assertThat(takeAll(PLAIN)).hasSizeGreaterThan(900).allMatch(extent -> extent.indexOf(1) >= 0);
@@ -351,7 +351,7 @@ class KeeperStockTest {
      * forever. Stocks that fill a disk by themselves are a known limit.
      */
     @Test
-    void shouldComeToRestInRandomClusters() {
+    void shouldStopRejectingPlacementsInRandomClusters() {
         for (int seed = 0; seed < Integer.getInteger("tests.seeds", 40); seed++) {
             final Random random = new Random(seed * 7_919L);
             try (Store site = new Store(0, random)) {
@@ -365,7 +365,7 @@ class KeeperStockTest {
                     }
                 }
                 site.enablePrefetching();
-                site.pass(1_000);
+                site.runFor(1_000);
                 for (int i = 0; i < 3; i++) {
                     final Location near = Objects.requireNonNull(site.keeper.location(1 + random.nextInt(nodes)));
                     final ExtentKind kind = ExtentKind.replicas(
@@ -378,7 +378,7 @@ class KeeperStockTest {
                                     .preferZone(random.nextInt(2) * near.zone()),
                             site.nowNs());
                 }
-                site.pass(90_000);
+                site.runFor(90_000);
                 final String name = "rejected with seed " + seed;
                 site.tap = new Store.Tap() {
                     @Override
@@ -394,7 +394,7 @@ class KeeperStockTest {
                         }
                     }
                 };
-                site.pass(10_000);
+                site.runFor(10_000);
                 site.server.engine().verify();
             }
         }
@@ -407,7 +407,7 @@ class KeeperStockTest {
         warmUp(TIERED);
 
         store.disconnect();
-        store.pass(100);
+        store.runFor(100);
 
         assertThat(takeAll(TIERED)).allMatch(extent -> extent.kind().equals(REPLICAS));
     }

@@ -27,10 +27,10 @@ class KeeperStopTest {
         store.close();
     }
 
-    private StopResult ask(final StopMode mode, final List<Integer> nodes) {
+    private StopResult awaitStopCheck(final StopMode mode, final List<Integer> nodes) {
         StopResult result = store.checkStop(OWNER, mode, nodes);
         while (result.answer() == StopAnswer.PENDING) {
-            store.pass(100);
+            store.runFor(100);
             result = store.checkStop(OWNER, mode, nodes);
         }
         return result;
@@ -54,7 +54,7 @@ class KeeperStopTest {
                     .map(Extent::id)
                     .toList();
 
-            final StopResult result = ask(StopMode.CHECK, nodes);
+            final StopResult result = awaitStopCheck(StopMode.CHECK, nodes);
 
             assertThat(result.answer())
                     .as("%s", nodes)
@@ -72,13 +72,13 @@ class KeeperStopTest {
         final Extent extent = store.fill(1, Store.REPLICAS).getFirst();
         final List<Integer> chunks = extent.currentChunks();
         store.server.require(store.server.maintenance(store.operator, chunks.get(1), true));
-        final StopResult before = ask(StopMode.CHECK, chunks.subList(0, 1));
+        final StopResult before = awaitStopCheck(StopMode.CHECK, chunks.subList(0, 1));
         assertThat(before.answer()).isEqualTo(StopAnswer.YES);
         assertThat(before.ems().getFirst().lastCopy()).isEqualTo(1);
 
         store.disks.of(chunks.get(2)).refusesWrites = true;
         assertThat(store.write(extent.id())).isTrue();
-        store.pass(200);
+        store.runFor(200);
 
         assertThat(store.checkStop(OWNER, StopMode.CHECK, chunks.subList(0, 1)).answer())
                 .isEqualTo(StopAnswer.NO);
@@ -87,15 +87,15 @@ class KeeperStopTest {
     @Test
     void shouldNotRelyOnARestartedDiskBeforeItIsCompared() {
         final List<Integer> chunks = store.fill(1, Store.REPLICAS).getFirst().currentChunks();
-        assertThat(ask(StopMode.CHECK, chunks.subList(0, 2)).answer()).isEqualTo(StopAnswer.YES);
+        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 2)).answer()).isEqualTo(StopAnswer.YES);
         final Disk last = store.disks.of(chunks.get(2));
-        store.disks.longestMs = 10_000;
+        store.disks.maxDelayMs = 10_000;
 
         last.files.clear();
         last.incarnation++;
-        store.pass(2_000);
+        store.runFor(2_000);
 
-        assertThat(ask(StopMode.CHECK, chunks.subList(0, 2)).answer()).isEqualTo(StopAnswer.NO);
+        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 2)).answer()).isEqualTo(StopAnswer.NO);
     }
 
     @Test
@@ -103,17 +103,17 @@ class KeeperStopTest {
         final Extent extent =
                 store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, 2)).getFirst();
         final Disk lost = store.disks.of(extent.currentChunks().getFirst());
-        store.disks.lateMs = 20_000;
+        store.disks.extraDelayMs = 20_000;
         lost.isUp = false;
         store.await("the rebuild runs", () -> !store.disks.copies.isEmpty());
         lost.isUp = true;
-        store.pass(3_000);
+        store.runFor(3_000);
         final List<Integer> held = List.of(
                 extent.currentChunks().getLast(),
                 store.disks.copies.getFirst().destination().id());
-        assertThat(ask(StopMode.HOLD, held).held()).isTrue();
+        assertThat(awaitStopCheck(StopMode.HOLD, held).held()).isTrue();
 
-        store.pass(90_000);
+        store.runFor(90_000);
 
         assertThat(store.extent(extent.id()).currentChunks()).anyMatch(chunk -> !held.contains(chunk));
     }
@@ -122,8 +122,8 @@ class KeeperStopTest {
     void shouldNotFinishAMoveOntoAHeldNode() {
         final Extent extent =
                 store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, 2)).getFirst();
-        store.pass(5_000);
-        store.disks.lateMs = 20_000;
+        store.runFor(5_000);
+        store.disks.extraDelayMs = 20_000;
         store.server.require(
                 store.server.removeChunk(store.operator, extent.currentChunks().getFirst()));
         store.await("the copy runs", () -> !store.disks.copies.isEmpty());
@@ -131,8 +131,8 @@ class KeeperStopTest {
                 extent.currentChunks().getLast(),
                 store.disks.copies.getFirst().destination().id());
 
-        assertThat(ask(StopMode.HOLD, held).held()).isTrue();
-        store.pass(90_000);
+        assertThat(awaitStopCheck(StopMode.HOLD, held).held()).isTrue();
+        store.runFor(90_000);
 
         assertThat(store.extent(extent.id()).currentChunks())
                 .anyMatch(chunk -> !held.contains(chunk))
@@ -142,8 +142,8 @@ class KeeperStopTest {
     @Test
     void shouldNotStoreACopyWhoseDestinationHasRestartedMeanwhile() {
         final Extent extent = store.fill(1, Store.REPLICAS).getFirst();
-        store.pass(5_000);
-        store.disks.lateMs = 20_000;
+        store.runFor(5_000);
+        store.disks.extraDelayMs = 20_000;
         store.server.require(
                 store.server.removeChunk(store.operator, extent.currentChunks().getFirst()));
         store.await("the copy runs", () -> !store.disks.copies.isEmpty());

@@ -47,21 +47,21 @@ class KeeperTest {
     // ----------------------------------------------------------------------------------------------------
 
     @Test
-    void shouldRebuildWhatALostChunkHadAndCleanItWhenItIsBack() {
+    void shouldRebuildALostChunksSegmentsAndDeleteOrphansWhenItReturns() {
         store.fill(40, REPLICAS);
         final Disk disk = store.disks.of(1);
-        final int had = disk.files.size();
+        final int segmentCount = disk.files.size();
 
         disk.isUp = false;
-        store.pass(LOST_AFTER_MS - 5_000);
+        store.runFor(LOST_AFTER_MS - 5_000);
         assertThat(store.disks.copies).as("it may come back").isEmpty();
-        store.awaitOrder();
-        assertThat(store.disks.copies).hasSize(had).isNotEmpty();
+        store.awaitConsistent();
+        assertThat(store.disks.copies).hasSize(segmentCount).isNotEmpty();
 
         disk.isUp = true;
-        store.pass(15_000);
+        store.runFor(15_000);
         assertThat(disk.files).isEmpty();
-        store.awaitOrder();
+        store.awaitConsistent();
     }
 
     @ParameterizedTest
@@ -85,46 +85,46 @@ class KeeperTest {
     }
 
     @Test
-    void shouldKnowAtItsStartWhichChunksAreLostOrLeave() {
+    void shouldDetectLostAndDrainingChunksAtStartup() {
         store.fill(20, REPLICAS);
         store.disconnect();
         store.disks.of(1).isUp = false;
         store.server.require(store.server.removeChunk(store.operator, 2));
-        store.pass(2 * LOST_AFTER_MS);
+        store.runFor(2 * LOST_AFTER_MS);
 
         store.restart(store.table.asOnDisk());
-        store.pass(2_000);
+        store.runFor(2_000);
 
-        assertThat(store.heard)
+        assertThat(store.chunkEvents)
                 .extracting(Chunk::id, Chunk::health, Chunk::adminState)
                 .contains(tuple(1, Health.LOST, AdminState.IN_USE), tuple(2, Health.HEALTHY, AdminState.REMOVING))
                 .hasSize(7);
-        store.awaitOrder();
+        store.awaitConsistent();
         assertThat(store.table.extentsOn(1)).isEmpty();
         assertThat(store.disks.of(2).files).isEmpty();
         assertThat(store.server.completeRemoval(store.operator, 2, true)).isEqualTo(ResultCode.OK);
     }
 
     @Test
-    void shouldRenewAStaleReplicaInItsPlace() {
+    void shouldRefreshAStaleReplicaInPlace() {
         final Extent extent = store.fill(10, REPLICAS).getFirst();
         final Disk disk = store.disks.of(extent.currentChunks().getFirst());
 
         disk.isUp = false;
         store.write(extent.id());
-        store.pass(40_000);
+        store.runFor(40_000);
         assertThat(store.queries().troubles())
                 .extracting(TroubleRow::kind, TroubleRow::subject, TroubleRow::found, TroubleRow::expected)
                 .containsExactly(tuple(TroubleKind.SEGMENTS_STALE, Store.EM, 1L, (long) disk.chunk));
         disk.isUp = true;
-        store.awaitOrder();
+        store.awaitConsistent();
 
         assertThat(store.extent(extent.id()).segments()).isEqualTo(extent.segments());
         store.await("nothing is told any more", () -> store.queries().troubles().isEmpty());
     }
 
     @Test
-    void shouldRenewInPlaceWhereTheDisksAreFourFifthsFullAndSlotsAreScarce() {
+    void shouldRefreshInPlaceWithNearlyFullDisksAndFewSlots() {
         store.server.require(store.server.configure(store.operator, ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 1));
         final List<Extent> extents = store.fill(93, ExtentKind.replicas(THICK, 4 * MIB, 3));
         final Disk disk = store.disks.of(1);
@@ -132,20 +132,20 @@ class KeeperTest {
         disk.isUp = false;
         store.table.extentsOn(1).stream().limit(4).toList().forEach(extent -> store.write(extent.id()));
         disk.isUp = true;
-        store.awaitOrder();
+        store.awaitConsistent();
 
         assertThat(store.disks.copies).hasSize(4);
-        assertThat(extents).allMatch(was -> store.extent(was.id()).segments().equals(was.segments()));
+        assertThat(extents).allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    void shouldWaitForASlotInPlaceUnlessTheLastSegmentIsAtStake(final int replicas) {
+    void shouldWaitForASlotInPlaceUnlessOnlyOneReplicaIsLeft(final int replicas) {
         store.server.require(store.server.configure(store.operator, ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 1));
         store.fill(30, ExtentKind.replicas(THICK, MIB, replicas));
 
         store.disks.of(1).files.clear();
-        store.awaitOrder();
+        store.awaitConsistent();
 
         assertThat(store.disks.copies.stream()
                         .allMatch(copy -> copy.destination().id() == 1))
@@ -156,18 +156,18 @@ class KeeperTest {
     void shouldLeaveTheSegmentsOfARebootingNodeWhereTheyAre() {
         final List<Extent> extents = store.fill(20, REPLICAS);
         store.server.require(store.server.maintenance(store.operator, 1, true));
-        store.pass(1_000);
+        store.runFor(1_000);
 
         store.disks.of(1).isUp = false;
         extents.forEach(extent -> store.write(extent.id()));
-        store.pass(2 * LOST_AFTER_MS);
+        store.runFor(2 * LOST_AFTER_MS);
         store.disks.of(1).isUp = true;
-        store.pass(10_000);
+        store.runFor(10_000);
         assertThat(store.keeper.status().stale()).isPositive();
         store.server.require(store.server.maintenance(store.operator, 1, false));
-        store.awaitOrder();
+        store.awaitConsistent();
 
-        assertThat(extents).allMatch(was -> store.extent(was.id()).segments().equals(was.segments()));
+        assertThat(extents).allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
     }
 
     @ParameterizedTest
@@ -177,37 +177,37 @@ class KeeperTest {
         store.settings.minRedundancy = minRedundancy;
         final Extent extent = store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, replicas))
                 .getFirst();
-        final int away = extent.currentChunks().getFirst();
-        store.disks.of(away).isUp = false;
-        store.pass(20_000);
+        final int offline = extent.currentChunks().getFirst();
+        store.disks.of(offline).isUp = false;
+        store.runFor(20_000);
 
-        store.keeper.markStale(extent.id(), away, store.nowNs());
-        store.pass(20_000);
+        store.keeper.markStale(extent.id(), offline, store.nowNs());
+        store.runFor(20_000);
 
-        assertThat(store.extent(extent.id()).indexOf(away) < 0).isEqualTo(isReplaced);
+        assertThat(store.extent(extent.id()).indexOf(offline) < 0).isEqualTo(isReplaced);
     }
 
     @Test
-    void shouldFillAnEmptiedDiskAgainAndRenewOneThatWasSetBack() {
+    void shouldRepairAWipedDiskAndARolledBackDiskInPlace() {
         final List<Extent> extents = store.fill(30, REPLICAS);
         final Map<Name, Long> backup = Map.copyOf(store.disks.of(2).files);
         extents.forEach(extent -> store.write(extent.id()));
 
         store.disks.of(1).files.clear();
         store.disks.of(2).files.putAll(backup);
-        store.awaitOrder();
+        store.awaitConsistent();
 
-        assertThat(extents).allMatch(was -> store.extent(was.id()).segments().equals(was.segments()));
+        assertThat(extents).allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
     }
 
     @Test
-    void shouldGoElsewhereWhereADiskKeepsAliveAndTakesNothing() {
+    void shouldRebuildElsewhereIfALiveDiskRefusesWrites() {
         final Extent extent = store.fill(5, REPLICAS).getFirst();
         final Disk disk = store.disks.of(extent.currentChunks().getFirst());
 
         disk.refusesWrites = true;
         store.write(extent.id());
-        store.awaitOrder();
+        store.awaitConsistent();
 
         assertThat(store.extent(extent.id()).indexOf(disk.chunk)).isNegative();
         assertThat(store.errors)
@@ -216,57 +216,57 @@ class KeeperTest {
     }
 
     @Test
-    void shouldReadOtherSourcesWhereOneCannotBeRead() {
+    void shouldUseOtherSourcesIfOneIsUnreadable() {
         store.fill(20, REPLICAS);
         store.fill(20, ExtentKind.erasureCode(THICK, MIB, 2, 2));
         store.disks.of(1).refusesReads = true;
 
         store.disks.of(2).isUp = false;
-        store.awaitOrder();
+        store.awaitConsistent();
         store.server.require(store.server.removeChunk(store.operator, 1));
 
         store.await("it is empty", () -> store.table.extentsOn(1).isEmpty());
-        store.awaitOrder();
+        store.awaitConsistent();
     }
 
     @Test
-    void shouldTellOfCopiesThatKeepFailingAndCountTheirSegmentsAsMissing() {
+    void shouldReportFailingCopiesAndCountTheirSegmentsAsMissing() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
         store.disks.all.values().forEach(disk -> disk.refusesReads = true);
         store.disks.of(extent.currentChunks().getFirst()).isUp = false;
 
-        store.pass(2 * LOST_AFTER_MS);
+        store.runFor(2 * LOST_AFTER_MS);
 
         for (int second = 0; second < 20; second++) {
-            store.pass(1_000);
+            store.runFor(1_000);
             assertThat(store.queries().recovery().getFirst().missing()).isEqualTo(1);
         }
         assertThat(store.queries().troubles())
                 .extracting(TroubleRow::kind, TroubleRow::found)
                 .containsExactly(tuple(TroubleKind.COPIES_FAILING, 1L));
         store.disks.all.values().forEach(disk -> disk.refusesReads = false);
-        store.awaitOrder();
+        store.awaitConsistent();
         store.await("nothing is told any more", () -> store.queries().troubles().isEmpty());
     }
 
     @Test
-    void shouldCompareADiskWhoseDaemonRestartsBeforeItIsMissed() {
+    void shouldCompareADiskWhoseDaemonRestartsWithinItsTimeout() {
         store.fill(20, REPLICAS);
-        store.pass(5_000);
+        store.runFor(5_000);
         final Disk disk = store.disks.of(1);
 
         disk.files.clear();
         disk.incarnation++;
-        store.pass(70_000);
+        store.runFor(70_000);
 
-        assertThat(store.isWhole()).isTrue();
+        assertThat(store.isFullyRedundant()).isTrue();
     }
 
     @Test
-    void shouldCopyAgainWhatWasWrittenMeanwhile() {
+    void shouldRepeatACopyAfterAConcurrentWrite() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
-        final int leaving = extent.currentChunks().getFirst();
-        store.server.require(store.server.removeChunk(store.operator, leaving));
+        final int draining = extent.currentChunks().getFirst();
+        store.server.require(store.server.removeChunk(store.operator, draining));
         store.await(
                 "the copy stands on its disk",
                 () -> store.disks.all.values().stream()
@@ -276,11 +276,11 @@ class KeeperTest {
         assertThat(store.keeper.isCopying(extent.id())).isTrue();
 
         store.write(extent.id());
-        store.await("it has left", () -> store.table.extentsOn(leaving).isEmpty());
+        store.await("it has left", () -> store.table.extentsOn(draining).isEmpty());
 
         assertThat(store.goodSegments(store.extent(extent.id()))).isEqualTo(3);
         assertThat(store.disks.copies).hasSize(2);
-        store.awaitOrder();
+        store.awaitConsistent();
     }
 
     @Test
@@ -290,10 +290,10 @@ class KeeperTest {
         final List<Integer> chunks = extent.currentChunks();
 
         store.disks.of(chunks.get(1)).isUp = false;
-        store.awaitOrder();
+        store.awaitConsistent();
         store.server.require(store.server.removeChunk(store.operator, chunks.get(4)));
         store.await("it has left", () -> store.table.extentsOn(chunks.get(4)).isEmpty());
-        store.awaitOrder();
+        store.awaitConsistent();
 
         assertThat(store.disks.copies)
                 .extracting(Copy::index, copy -> copy.sources().size())
@@ -309,7 +309,7 @@ class KeeperTest {
         store.disks.of(torn).put(extent.id(), extent.generation() + 1);
 
         store.server.require(store.server.removeChunk(store.operator, torn));
-        store.pass(2 * Store.COMPARE_MS);
+        store.runFor(2 * Store.COMPARE_MS);
 
         assertThat(store.extent(extent.id()).generation()).isEqualTo(extent.generation());
         assertThat(store.extent(extent.id()).currentChunks()).hasSize(3).doesNotContain(torn);
@@ -319,29 +319,29 @@ class KeeperTest {
     @Test
     void shouldChangeNothingThatTheTableCannotSave() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
-        final int leaving = extent.currentChunks().getFirst();
+        final int draining = extent.currentChunks().getFirst();
         store.table.isFull = true;
 
         final CompletableFuture<Extent> another = store.allocate(REPLICAS);
-        store.server.require(store.server.removeChunk(store.operator, leaving));
-        store.pass(30_000);
+        store.server.require(store.server.removeChunk(store.operator, draining));
+        store.runFor(30_000);
 
         assertThat(another.exceptionNow()).hasMessage("no space left for the table");
-        assertThat(store.disks.of(leaving).files).hasSize(1);
+        assertThat(store.disks.of(draining).files).hasSize(1);
         store.table.isFull = false;
-        store.await("it has left", () -> store.table.extentsOn(leaving).isEmpty());
-        store.awaitOrder();
+        store.await("it has left", () -> store.table.extentsOn(draining).isEmpty());
+        store.awaitConsistent();
     }
 
     @Test
-    void shouldCancelACopyWhoseSlotsGoToOthers() {
+    void shouldCancelACopyWhoseSlotsExpire() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
-        store.pass(5_000);
-        store.disks.longestMs = 100_000_000;
+        store.runFor(5_000);
+        store.disks.maxDelayMs = 100_000_000;
         store.server.require(
                 store.server.removeChunk(store.operator, extent.currentChunks().getFirst()));
         store.await("a copy runs", () -> !store.disks.copies.isEmpty());
-        store.pass(COMPARE_MS);
+        store.runFor(COMPARE_MS);
         assertThat(store.disks.copies.getFirst().isCancelled()).isFalse();
 
         store.disconnect();
@@ -352,28 +352,28 @@ class KeeperTest {
     // Deletion safety
 
     @Test
-    void shouldDeleteTheSegmentsOfADeletedExtentAlsoOnAChunkThatWasAway() throws IOException {
+    void shouldDeleteADeletedExtentsSegmentsWhenTheirChunkReturns() throws IOException {
         final List<Extent> extents = store.fill(10, REPLICAS);
         store.disks.of(1).isUp = false;
-        store.pass(20_000);
+        store.runFor(20_000);
 
         for (final Extent extent : extents) {
             store.delete(extent.id());
         }
-        store.awaitOrder();
+        store.awaitConsistent();
         assertThat(store.disks.of(1).files).isNotEmpty();
         store.disks.of(1).isUp = true;
-        store.pass(10_000);
+        store.runFor(10_000);
 
         assertThat(store.disks.all.values()).allMatch(disk -> disk.files.isEmpty());
     }
 
     @Test
-    void shouldKeepWhatATableThatWasLostDoesNotKnow() {
+    void shouldKeepUnknownSegmentsAfterTheTableIsLost() {
         store.fill(10, REPLICAS);
 
         store.restart(new MemoryTable());
-        store.pass(2 * COMPARE_MS);
+        store.runFor(2 * COMPARE_MS);
 
         assertThat(store.disks.deletions).isZero();
         assertThat(store.keeper.status().unknown()).isEqualTo(30);
@@ -386,29 +386,29 @@ class KeeperTest {
     void shouldKeepASegmentThatIsNewerThanARestoredTable() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
         final MemoryTable backup = store.table.asOnDisk();
-        final Disk away = store.disks.of(extent.currentChunks().getFirst());
-        away.isUp = false;
-        store.awaitOrder();
+        final Disk offline = store.disks.of(extent.currentChunks().getFirst());
+        offline.isUp = false;
+        store.awaitConsistent();
         store.write(extent.id());
-        away.isUp = true;
+        offline.isUp = true;
 
         store.restart(backup);
-        store.pass(2 * COMPARE_MS);
+        store.runFor(2 * COMPARE_MS);
 
         assertThat(store.disks.deletions).isZero();
         assertThat(store.keeper.status().unknown()).isEqualTo(1);
     }
 
     @Test
-    void shouldKeepAllThatAChunkHadUnderAnotherId() {
+    void shouldKeepSegmentsWrittenUnderAnotherChunkId() {
         store.fill(20, REPLICAS);
         final Disk old = store.disks.of(1);
         old.isUp = false;
         final Disk renamed = store.addDisk();
         renamed.files.putAll(old.files);
 
-        store.await("all is rebuilt", store::isWhole);
-        store.pass(2 * COMPARE_MS);
+        store.await("all is rebuilt", store::isFullyRedundant);
+        store.runFor(2 * COMPARE_MS);
 
         assertThat(renamed.files).containsAllEntriesOf(old.files);
         assertThat(store.keeper.status().unknown()).isEqualTo(old.files.size()).isPositive();
@@ -422,7 +422,7 @@ class KeeperTest {
         for (int port = 7; port > 0; port--) {
             store.register(port);
         }
-        store.pass(3 * COMPARE_MS);
+        store.runFor(3 * COMPARE_MS);
 
         assertThat(store.disks.deletions).isZero();
         assertThat(store.keeper.status().unknown()).isGreaterThan(40);
@@ -437,38 +437,38 @@ class KeeperTest {
         }
         // Prevent rebuilds, so that the chunk that the server does not know stays in the table.
         store.disks.all.values().forEach(disk -> disk.refusesWrites = true);
-        store.pass(5_000);
+        store.runFor(5_000);
 
         store.delete(deleted.id());
-        store.pass(COMPARE_MS);
+        store.runFor(COMPARE_MS);
         assertThat(store.disks.deletions).isZero();
 
         store.register(7);
-        store.awaitOrder();
+        store.awaitConsistent();
         assertThat(store.disks.deletions).isEqualTo(3);
     }
 
     @Test
-    void shouldKeepALeftoverWhileItsExtentIsNotWhole() {
+    void shouldKeepAnOrphanWhileItsExtentIsDegraded() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
         final Disk first = store.disks.of(extent.currentChunks().get(0));
         final Disk second = store.disks.of(extent.currentChunks().get(1));
         first.isUp = false;
-        store.awaitOrder();
+        store.awaitConsistent();
         second.isUp = false;
-        store.pass(20_000);
+        store.runFor(20_000);
 
         first.isUp = true;
-        store.pass(20_000);
+        store.runFor(20_000);
         assertThat(first.files).hasSize(1);
 
         second.isUp = true;
-        store.awaitOrder();
+        store.awaitConsistent();
         assertThat(first.files).isEmpty();
     }
 
     @Test
-    void shouldTellOfTheLastSegmentThatIsGoneAndGoOnWhenItsDiskIsMounted() {
+    void shouldReportAMissingLastSegmentAndRecoverWhenItsDiskIsMounted() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
         final List<Disk> disks =
                 extent.currentChunks().stream().map(store.disks::of).toList();
@@ -477,20 +477,20 @@ class KeeperTest {
         store.await(
                 "health knows",
                 () -> store.queries().troubles().stream()
-                        .anyMatch(trouble -> trouble.kind() == TroubleKind.SEGMENTS_GONE));
+                        .anyMatch(fault -> fault.kind() == TroubleKind.SEGMENTS_GONE));
         assertThat(store.keeper.status().lost()).isEqualTo(1);
 
         disks.forEach(disk -> disk.put(extent.id(), extent.generation()));
-        store.awaitOrder();
+        store.awaitConsistent();
     }
 
     @Test
-    void shouldListEachDiskOnceAnIntervalWhileAllIsWell() {
+    void shouldListEachHealthyDiskOncePerInterval() {
         store.fill(20, REPLICAS);
-        store.pass(10_000);
+        store.runFor(10_000);
         final int before = store.disks.listings;
 
-        store.pass(4 * COMPARE_MS);
+        store.runFor(4 * COMPARE_MS);
 
         assertThat(store.disks.listings - before).isBetween(7 * 4, 7 * 5);
         assertThat(store.errors).isEmpty();
@@ -500,44 +500,44 @@ class KeeperTest {
     // ----------------------------------------------------------------------------------------------------
 
     @Test
-    void shouldWaitForTheServerAndForSilentChunks() {
+    void shouldWaitForTheServerAndForUnresponsiveChunks() {
         store.server.require(store.server.configure(store.operator, ConfigKey.RECOVER_DELAY_MS, 10 * LOST_AFTER_MS));
         store.disconnect();
         store.disks.all.values().forEach(disk -> disk.isUp = false);
         final CompletableFuture<Extent> extent = store.allocate(REPLICAS);
-        store.pass(20_000);
+        store.runFor(20_000);
         store.connect();
-        store.pass(5_000);
+        store.runFor(5_000);
         assertThat(extent).isNotDone();
 
         store.disks.all.values().forEach(disk -> disk.isUp = true);
-        store.pass(5_000);
+        store.runFor(5_000);
 
         assertThat(extent).isCompleted();
         assertThat(store.table.extents()).containsExactly(extent.join());
     }
 
     @Test
-    void shouldFailWhereWaitingDoesNotHelp() {
+    void shouldFailAnAllocationIfRetryingCannotHelp() {
         final CompletableFuture<Extent> extent = store.allocate(ExtentKind.replicas(THICK, 500 * MIB, 3));
 
-        store.pass(1_000);
+        store.runFor(1_000);
 
         assertThat(extent.exceptionNow())
                 .isInstanceOfSatisfying(
-                        StowageException.class, why -> assertThat(why.result()).isEqualTo(ResultCode.NO_SPACE));
+                        StowageException.class, failure -> assertThat(failure.result()).isEqualTo(ResultCode.NO_SPACE));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldGrantABurstOfThinExtentsThatIsLargerThanTheDisks(final boolean isServerOld) {
-        store.tellsNoReason = isServerOld;
+        store.omitsRefusalReason = isServerOld;
 
         final List<CompletableFuture<Extent>> burst = Stream.generate(
                         () -> store.allocate(ExtentKind.replicas(THIN, 10 * MIB, 3)))
                 .limit(100)
                 .toList();
-        store.pass(25_000);
+        store.runFor(25_000);
 
         assertThat(burst).allSatisfy(extent -> assertThat(extent).isCompleted());
     }
@@ -547,53 +547,53 @@ class KeeperTest {
         final ExtentKind kind = ExtentKind.replicas(THIN, 60 * MIB, 3);
         store.fill(7, kind);
         final CompletableFuture<Extent> extent = store.allocate(kind);
-        store.pass(500);
+        store.runFor(500);
         assertThat(extent).isNotDone();
 
         store.thinUsedBytes = 180 * MIB;
-        store.pass(5_000);
+        store.runFor(5_000);
 
         assertThat(extent.exceptionNow())
                 .isInstanceOfSatisfying(
-                        StowageException.class, why -> assertThat(why.reason()).isEqualTo(Reason.CHUNKS_FULL));
+                        StowageException.class, failure -> assertThat(failure.reason()).isEqualTo(Reason.CHUNKS_FULL));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldFailInAFullThinPoolThoughAChunkIsSilent(final boolean isServerOld) {
-        store.tellsNoReason = isServerOld;
+    void shouldFailInAFullThinPoolEvenIfAChunkIsUnresponsive(final boolean isServerOld) {
+        store.omitsRefusalReason = isServerOld;
         store.thinUsedBytes = 180 * MIB;
-        store.pass(2_000);
+        store.runFor(2_000);
         store.disks.of(1).isUp = false;
-        store.pass(20_000);
+        store.runFor(20_000);
 
         final CompletableFuture<Extent> extent = store.allocate(ExtentKind.replicas(THIN, MIB, 3));
-        store.pass(isServerOld ? 32_000 : 1_000);
+        store.runFor(isServerOld ? 32_000 : 1_000);
 
         assertThat(extent).isCompletedExceptionally();
     }
 
     @Test
-    void shouldNotTakeALostGrantForAFullPool() {
-        store.pass(5_000);
+    void shouldNotMistakeALostGrantForAFullPool() {
+        store.runFor(5_000);
         final CompletableFuture<Extent> extent = store.allocate(ExtentKind.replicas(THICK, 150 * MIB, 5));
-        store.pass(200);
+        store.runFor(200);
         store.loseReplies();
 
-        store.pass(10_000);
+        store.runFor(10_000);
 
         assertThat(extent).isCompleted();
     }
 
     @Test
-    void shouldKeepNothingForWhoGaveUp() {
+    void shouldReleaseTheSpaceOfACancelledAllocation() {
         final CompletableFuture<Extent> extent = store.allocate(REPLICAS);
-        store.pass(100);
+        store.runFor(100);
 
         extent.cancel(false);
-        store.pass(1_000);
+        store.runFor(1_000);
 
         assertThat(store.table.extents()).isEmpty();
-        store.awaitOrder();
+        store.awaitConsistent();
     }
 }

@@ -45,7 +45,7 @@ class KeeperTieringTest {
     }
 
     /** Creates extents in the CAPACITY tier, gives them a policy with both tiers, and returns their ids. */
-    private List<Long> sunk(final int count) {
+    private List<Long> addSunkExtents(final int count) {
         final List<Long> ids = cluster.fill(count, ExtentPolicy.of(CODED));
         cluster.setPolicy(ids, TIERED);
         return ids;
@@ -63,7 +63,7 @@ class KeeperTieringTest {
     void shouldSinkNothingWhileTheTierIsNearlyEmpty() {
         cluster.fill(58, TIERED);
 
-        store.pass(3 * SLOW_IDLE_MS);
+        store.runFor(3 * SLOW_IDLE_MS);
 
         assertThat(cluster.tiers().drain()).isEqualTo(DrainMode.OFF);
         assertThat(cluster.disks.conversions).isEmpty();
@@ -71,7 +71,7 @@ class KeeperTieringTest {
 
     @ParameterizedTest
     @CsvSource({"80, SLOW, " + SLOW_IDLE_MS, "130, NORMAL, " + NORMAL_IDLE_MS})
-    void shouldSinkOnlyWhatIsIdleForTheTimeOfTheMode(final int count, final DrainMode mode, final long idleMs) {
+    void shouldSinkOnlyAfterTheModesIdleTime(final int count, final DrainMode mode, final long idleMs) {
         final List<Long> all = cluster.fill(count, TIERED);
         final List<Long> idle = all.subList(0, 5);
         final List<Long> used = all.subList(5, count);
@@ -83,7 +83,7 @@ class KeeperTieringTest {
 
         assertThat(cluster.ofKind(all, CODED)).isEqualTo(idle);
         assertThat(store.keeper.policyStatus().sunk()).isEqualTo(5);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
@@ -98,12 +98,12 @@ class KeeperTieringTest {
 
         assertThat(cluster.tiers().drain()).isNotEqualTo(DrainMode.FAST);
         assertThat(cluster.converted()).isNotEmpty().isSubsetOf(idle);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
     void shouldConvertNoExtentOfASteadyWorkingSetTwice() {
-        final List<Long> working = new ArrayList<>(sunk(50));
+        final List<Long> working = new ArrayList<>(addSunkExtents(50));
         working.addAll(cluster.fill(60, TIERED));
 
         // Besides the working set, write three times the tier's size and never use it again.
@@ -117,12 +117,12 @@ class KeeperTieringTest {
                 .isGreaterThan(500)
                 .isEqualTo(Set.copyOf(cluster.converted()).size());
         assertThat(cluster.ofKind(working, FAST)).isEqualTo(working);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
     void shouldSinkOnlyInThePoolThatIsFull() {
-        final List<Long> ofDefault = cluster.fill(20, TIERED);
+        final List<Long> inDefaultPool = cluster.fill(20, TIERED);
         store.server.require(store.server.submit(store.server
                 .begin(new CreatePoolEncoder(), store.operator)
                 .name("hot")
@@ -132,16 +132,16 @@ class KeeperTieringTest {
         final int hot = cluster.location(13).pool();
         final ExtentPolicy policy = ExtentPolicy.tiered(inPool(FAST, hot), inPool(CODED, hot));
 
-        final List<Long> ofHot = cluster.fill(17, policy);
-        store.pass(3_000);
+        final List<Long> inHotPool = cluster.fill(17, policy);
+        store.runFor(3_000);
         assertThat(cluster.disks.conversions).as("begun by the next heartbeat").isNotEmpty();
-        store.pass(2 * SLOW_IDLE_MS);
+        store.runFor(2 * SLOW_IDLE_MS);
 
-        assertThat(cluster.converted()).isNotEmpty().isSubsetOf(ofHot);
-        assertThat(cluster.ofKind(ofDefault, FAST)).isEqualTo(ofDefault);
-        assertThat(ofHot)
+        assertThat(cluster.converted()).isNotEmpty().isSubsetOf(inHotPool);
+        assertThat(cluster.ofKind(inDefaultPool, FAST)).isEqualTo(inDefaultPool);
+        assertThat(inHotPool)
                 .allMatch(id -> store.extent(id).currentChunks().stream().allMatch(chunk -> chunk > 12));
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     private static ExtentKind inPool(final ExtentKind kind, final int pool) {
@@ -150,7 +150,7 @@ class KeeperTieringTest {
 
     @Test
     void shouldElevateWhatIsUsedInThreeSuccessiveWindows() {
-        final List<Long> all = sunk(10);
+        final List<Long> all = addSunkExtents(10);
         final List<Long> hot = all.subList(0, 4);
 
         cluster.use(hot, WINDOW_MS);
@@ -159,44 +159,44 @@ class KeeperTieringTest {
 
         assertThat(cluster.ofKind(all, FAST)).isEqualTo(hot);
         assertThat(store.keeper.policyStatus().elevated()).isEqualTo(4);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
     void shouldElevateNothingForScansThatAreShorterThanAWindow() {
-        final List<Long> all = sunk(10);
+        final List<Long> all = addSunkExtents(10);
 
         // The scans begin at every phase of a window, and leave at least one window out.
         for (int scan = 0; scan < 20; scan++) {
             cluster.use(all, WINDOW_MS - 1_000);
-            store.pass(2 * WINDOW_MS);
+            store.runFor(2 * WINDOW_MS);
         }
 
         assertThat(cluster.disks.conversions).isEmpty();
     }
 
     @Test
-    void shouldStopElevatingAtSeventyPercentAndForceNothingDown() {
-        final List<Long> all = sunk(190);
+    void shouldStopElevatingAtSeventyPercentWithoutCausingSinks() {
+        final List<Long> all = addSunkExtents(190);
         cluster.onChange = _ -> assertThat(cluster.fastPercent()).isLessThanOrEqualTo(70);
 
         cluster.use(all, 2 * SLOW_IDLE_MS);
 
         assertThat(cluster.ofKind(all, FAST)).hasSize(140);
         assertThat(cluster.converted()).doesNotHaveDuplicates();
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
     void shouldForgetAccessesAtARestart() {
         final List<Long> fast = cluster.fill(80, TIERED);
-        final List<Long> slow = sunk(5);
-        store.pass(SLOW_IDLE_MS - WINDOW_MS - 5_000);
+        final List<Long> slow = addSunkExtents(5);
+        store.runFor(SLOW_IDLE_MS - WINDOW_MS - 5_000);
         cluster.use(slow, WINDOW_MS);
 
         store.restart(store.table.asOnDisk());
         cluster.use(slow, WINDOW_MS);
-        store.pass(SLOW_IDLE_MS - WINDOW_MS - 5_000);
+        store.runFor(SLOW_IDLE_MS - WINDOW_MS - 5_000);
 
         assertThat(cluster.disks.conversions).isEmpty();
         store.await("they sink", () -> !cluster.ofKind(fast, CODED).isEmpty());
@@ -207,11 +207,11 @@ class KeeperTieringTest {
         final List<Long> pinned = cluster.fill(80, ExtentPolicy.of(PINNED));
         final List<Long> others = cluster.fill(85, TIERED);
 
-        store.pass(3 * SLOW_IDLE_MS);
+        store.runFor(3 * SLOW_IDLE_MS);
 
         assertThat(cluster.converted()).isNotEmpty().isSubsetOf(others);
         assertThat(cluster.ofKind(pinned, PINNED)).isEqualTo(pinned);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
@@ -233,7 +233,7 @@ class KeeperTieringTest {
     }
 
     @Test
-    void shouldReportSinksThatLackSpaceAndGoOnWhenThereIsSome() throws Exception {
+    void shouldReportRefusedSinksAndResumeWhenSpaceIsFreed() throws Exception {
         final List<Long> ballast = new ArrayList<>();
         for (final ExtentKind kind : List.of(ExtentKind.replicas(Store.THICK, 10 * Store.MIB, 3), CODED)) {
             while (true) {
@@ -255,7 +255,7 @@ class KeeperTieringTest {
 
         store.await("they sink", () -> cluster.fastPercent() < 77);
         store.await("no refusal is reported", () -> reported().sinksRefused() == 0);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 
     @Test
@@ -277,6 +277,6 @@ class KeeperTieringTest {
             return cluster.ofKind(ids, CODED).isEmpty();
         });
 
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
     }
 }

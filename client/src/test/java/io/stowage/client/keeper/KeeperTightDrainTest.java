@@ -30,7 +30,7 @@ class KeeperTightDrainTest {
             store.addDisk(i + 1, sizes[i] * Store.MIB);
         }
         store.fill(385, ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2));
-        store.pass(70_000);
+        store.runFor(70_000);
     }
 
     @AfterEach
@@ -49,7 +49,7 @@ class KeeperTightDrainTest {
     @Test
     void shouldEndAsPreviewed() {
         final DrainRow preview = drain();
-        store.pass(60_000);
+        store.runFor(60_000);
 
         assertThat(preview.fullestAfterPpm()).isCloseTo(962_500, within(100));
         assertThat(store.table.extentsOn(2).size()).isGreaterThanOrEqualTo(380);
@@ -77,7 +77,7 @@ class KeeperTightDrainTest {
 
         store.server.require(store.server.cancelRemoval(store.operator, 1));
         copies.clear();
-        store.pass(60_000);
+        store.runFor(60_000);
 
         assertThat(copies.size()).isZero();
     }

@@ -47,7 +47,7 @@ class KeeperUrgencyTest {
         final List<Long> ids = cluster.fill(20, ExtentPolicy.of(sinks ? FAST : CODED));
         maintainFirstRack(true);
         cluster.setPolicy(ids, ExtentPolicy.of(sinks ? CODED : FAST));
-        store.pass(90_000);
+        store.runFor(90_000);
 
         assertThat(cluster.disks.conversions).isEmpty();
         assertThat(store.queries().troubles())
@@ -56,7 +56,7 @@ class KeeperUrgencyTest {
 
         maintainFirstRack(false);
         cluster.awaitKind(ids, sinks ? CODED : FAST);
-        cluster.awaitOrder();
+        cluster.awaitConsistent();
         assertThat(cluster.disks.copies).isEmpty();
         assertThat(store.queries().troubles()).isEmpty();
     }
@@ -68,11 +68,11 @@ class KeeperUrgencyTest {
         store.configure(ConfigKey.REBUILD_HEADROOM, 0);
         maintainFirstRack(true);
         cluster.fill(50, TIERED);
-        store.pass(2 * PolicyCluster.SLOW_IDLE_MS);
+        store.runFor(2 * PolicyCluster.SLOW_IDLE_MS);
         assertThat(cluster.converted()).isEmpty();
 
         cluster.fill(35, TIERED);
-        store.pass(2 * PolicyCluster.SLOW_IDLE_MS);
+        store.runFor(2 * PolicyCluster.SLOW_IDLE_MS);
         assertThat(cluster.fastPercent()).isBetween(40.0, 80.0);
     }
 
@@ -95,11 +95,11 @@ class KeeperUrgencyTest {
         for (int chunk = 7; chunk <= 12; chunk++) {
             store.server.require(store.server.removeChunk(store.operator, chunk));
         }
-        store.pass(60_000);
+        store.runFor(60_000);
         assertThat(cluster.converted()).isEmpty();
 
         lose(store.extent(ids.getFirst()).currentChunks().getFirst());
-        store.pass(20_000);
+        store.runFor(20_000);
         assertThat(cluster.converted()).isEqualTo(ids);
     }
 
@@ -108,7 +108,7 @@ class KeeperUrgencyTest {
         store.await(
                 "it is lost",
                 () -> Objects.requireNonNull(store.keeper.chunk(chunk)).isLost());
-        store.pass(1_000);
+        store.runFor(1_000);
     }
 
     @ParameterizedTest
@@ -116,9 +116,9 @@ class KeeperUrgencyTest {
     void shouldCancelAConversionThatLosesAChunk(final boolean isSource) {
         addRacks(200, 0);
         addRacks(0, 50);
-        cluster.disks.lateMs = 200_000;
+        cluster.disks.extraDelayMs = 200_000;
         cluster.setPolicy(cluster.fill(1, ExtentPolicy.of(FAST)), ExtentPolicy.of(CODED));
-        store.pass(20_000);
+        store.runFor(20_000);
         final Conversion conversion = cluster.disks.running.getFirst();
         assertThat(conversion.isCancelled()).isFalse();
 
@@ -134,9 +134,9 @@ class KeeperUrgencyTest {
         addRacks(200, 0);
         final long id = cluster.fill(1, ExtentPolicy.of(CODED)).getFirst();
         final List<Integer> chunks = store.extent(id).currentChunks();
-        cluster.disks.lateMs = 200_000;
+        cluster.disks.extraDelayMs = 200_000;
         store.server.require(store.server.removeChunk(store.operator, chunks.getFirst()));
-        store.pass(10_000);
+        store.runFor(10_000);
         final Copy move = cluster.disks.copies.getFirst();
         assertThat(move.isCancelled()).isFalse();
 
@@ -152,11 +152,11 @@ class KeeperUrgencyTest {
         addRacks(0, 50);
         final long degraded = cluster.fill(1, ExtentPolicy.of(CODED)).getFirst();
         final List<Long> ids = cluster.fill(5, ExtentPolicy.of(FAST));
-        cluster.disks.lateMs = 30_000;
+        cluster.disks.extraDelayMs = 30_000;
         lose(store.extent(degraded).currentChunks().getFirst());
         cluster.setPolicy(ids, ExtentPolicy.of(CODED));
 
-        store.await("it is rebuilt", store::isWhole);
+        store.await("it is rebuilt", store::isFullyRedundant);
         assertThat(cluster.disks.conversions).isEmpty();
         cluster.awaitKind(ids, CODED);
     }

@@ -146,12 +146,12 @@ final class PolicyCluster implements AutoCloseable {
 
     /** Allocates extents, writes each once, and returns their ids. */
     List<Long> fill(final int count, final ExtentPolicy policy) {
-        final List<CompletableFuture<Extent>> asked = new ArrayList<>();
+        final List<CompletableFuture<Extent>> allocations = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            asked.add(allocate(policy));
+            allocations.add(allocate(policy));
         }
-        store.await("all are allocated", () -> asked.stream().allMatch(CompletableFuture::isDone));
-        final List<Long> ids = asked.stream().map(each -> each.join().id()).toList();
+        store.await("all are allocated", () -> allocations.stream().allMatch(CompletableFuture::isDone));
+        final List<Long> ids = allocations.stream().map(each -> each.join().id()).toList();
         ids.forEach(id -> Require.that(store.write(id), () -> "cannot write extent " + id));
         return ids;
     }
@@ -175,7 +175,7 @@ final class PolicyCluster implements AutoCloseable {
     void use(final Collection<Long> ids, final long ms) {
         for (long left = ms; left > 0; left -= 1_000) {
             ids.forEach(id -> store.keeper.touch(id, store.nowNs()));
-            store.pass(1_000);
+            store.runFor(1_000);
         }
     }
 
@@ -187,10 +187,10 @@ final class PolicyCluster implements AutoCloseable {
         store.await(ids + " are " + kind, () -> ofKind(ids, kind).size() == ids.size());
     }
 
-    /** Waits until no conversion is running or queued, and then calls {@link Store#awaitOrder}. */
-    void awaitOrder() {
+    /** Waits until no conversion is running or queued, and then calls {@link Store#awaitConsistent}. */
+    void awaitConsistent() {
         store.await("no conversion is left", () -> store.keeper.policyStatus().converting() == 0);
-        store.awaitOrder();
+        store.awaitConsistent();
     }
 
     PoolTiersRow tiers() {

@@ -16,7 +16,7 @@ public final class ScriptedNames extends InetAddressResolverProvider {
     public static final String UNKNOWN = "unknown.test";
 
     /** A host name whose lookup hangs, as if the name server were down. */
-    public static final String UNANSWERED = "unanswered.test";
+    public static final String HANGING = "unanswered.test";
 
     private static final CountDownLatch NEVER = new CountDownLatch(1);
 
@@ -27,7 +27,7 @@ public final class ScriptedNames extends InetAddressResolverProvider {
             @Override
             public Stream<InetAddress> lookupByName(final String host, final LookupPolicy policy)
                     throws UnknownHostException {
-                if (host.equals(UNANSWERED)) {
+                if (host.equals(HANGING)) {
                     awaitAnswer();
                 }
                 if (host.endsWith(".test")) {

@@ -82,7 +82,7 @@ public final class ScriptedServer implements AutoCloseable {
     private int keepAlives;
     private int closes;
     private int probes;
-    private int overheard;
+    private int ignoredFrames;
 
     public ScriptedServer(final Aeron aeron, final String channel) {
         this.aeron = aeron;
@@ -95,7 +95,7 @@ public final class ScriptedServer implements AutoCloseable {
 
     /** Returns the UDP channel with the ephemeral port filled in, waiting until the port is bound. */
     public String resolvedChannel() {
-        new Waiting(() -> {}).until("a port is bound", () -> subscription.tryResolveChannelEndpointPort() != null);
+        new PollingWaiter(() -> {}).until("a port is bound", () -> subscription.tryResolveChannelEndpointPort() != null);
         return Objects.requireNonNull(subscription.tryResolveChannelEndpointPort());
     }
 
@@ -110,14 +110,14 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** Sets whether all incoming frames are ignored, including connect requests. */
-    public ScriptedServer mute(final boolean silent) {
-        mute = silent;
+    public ScriptedServer mute(final boolean isMuted) {
+        mute = isMuted;
         return this;
     }
 
     /** Returns the number of frames that were ignored while muted. */
-    public int overheard() {
-        return overheard;
+    public int ignoredFrames() {
+        return ignoredFrames;
     }
 
     public int keepAlives() {
@@ -172,7 +172,7 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     /** Simulates a crash and restart: discards the sessions, but leaves their streams connected. */
-    public void forget() {
+    public void simulateRestart() {
         forgotten.addAll(clients.values());
         clients.clear();
     }
@@ -186,7 +186,7 @@ public final class ScriptedServer implements AutoCloseable {
 
     private void onFragment(final DirectBuffer frame, final int offset, final int length, final Header header) {
         if (mute) {
-            overheard++;
+            ignoredFrames++;
             return;
         }
         final MessageHeaderDecoder message = new MessageHeaderDecoder().wrap(frame, offset);
@@ -228,9 +228,9 @@ public final class ScriptedServer implements AutoCloseable {
         request.sbeRewind();
         final Client client = new Client(request, nextSessionId++, aeron.addExclusivePublication(channel, stream));
         clients.put(aeronSessionId, client);
-        final boolean namesAnother = (high != 0 || low != 0)
+        final boolean isWrongCluster = (high != 0 || low != 0)
                 && (high != cluster.getMostSignificantBits() || low != cluster.getLeastSignificantBits());
-        if (namesAnother) {
+        if (isWrongCluster) {
             sessionEvent(client, ResultCode.WRONG_CLUSTER, Reason.NONE, false, "");
         } else if (isCompatible) {
             final ChallengeEncoder challenge = new ChallengeEncoder().wrapAndApplyHeader(buffer, 0, head);
@@ -243,12 +243,12 @@ public final class ScriptedServer implements AutoCloseable {
     private void onProof(final Client client, final ChallengeResponseDecoder response) {
         final byte[] proof = new byte[SessionProof.LENGTH];
         response.getProof(proof, 0, proof.length);
-        final boolean right = secret.length == 0
+        final boolean isValid = secret.length == 0
                 || SessionProof.matches(
                         SessionProof.compute(
                                 secret, client.nonce, client.sessionId, client.role.value(), client.sender),
                         proof);
-        if (right) {
+        if (isValid) {
             opened.add(client);
             sessionEvent(client, ResultCode.OK, Reason.NONE, false, "");
         } else {

@@ -52,7 +52,7 @@ public final class SentFrames implements FrameSink {
     }
 
     /** Sets the result of later offers. Frames are queued only while it is positive. */
-    public void answerWith(final long newCode) {
+    public void offerResult(final long newCode) {
         code = newCode;
     }
 

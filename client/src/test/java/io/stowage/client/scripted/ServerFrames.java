@@ -36,7 +36,7 @@ import org.agrona.ExpandableArrayBuffer;
 public final class ServerFrames {
     private static final long NO_NUMBER = ReserveForRepositionReplyEncoder.ItemsEncoder.repositionNullValue();
     private int repositions;
-    private boolean isOld;
+    private boolean omitsRepositionNumbers;
     private ResultCode refusal = ResultCode.NO_SPACE;
     private Reason refusalReason = Reason.NONE;
     private long sessionTimeoutMs;
@@ -104,16 +104,16 @@ public final class ServerFrames {
     }
 
     /** Omits reposition numbers from later replies, like a server of version 0.1. */
-    public void countsNoRepositions() {
-        isOld = true;
+    public void omitRepositionNumbers() {
+        omitsRepositionNumbers = true;
     }
 
     /** Sets the result for later reposition items that get no destination. */
-    public void refuseBy(final ResultCode result) {
-        refuseBy(result, Reason.NONE);
+    public void refuseWith(final ResultCode result) {
+        refuseWith(result, Reason.NONE);
     }
 
-    public void refuseBy(final ResultCode result, final Reason reason) {
+    public void refuseWith(final ResultCode result, final Reason reason) {
         refusal = result;
         refusalReason = reason;
     }
@@ -196,7 +196,7 @@ public final class ServerFrames {
                     .space(0)
                     .spread(0);
             group.result(destination == 0 ? refusal : ResultCode.OK)
-                    .reposition(destination == 0 ? 0 : isOld ? NO_NUMBER : ++lastReposition)
+                    .reposition(destination == 0 ? 0 : omitsRepositionNumbers ? NO_NUMBER : ++lastReposition)
                     .reason(destination == 0 ? refusalReason : Reason.NONE);
             final ReserveForRepositionReplyEncoder.ItemsEncoder.RankedEncoder ranked =
                     group.rankedCount(destination == 0 ? 0 : 2);

@@ -12,7 +12,7 @@ import org.agrona.concurrent.IdleStrategy;
 
 /** An embedded media driver with an Aeron client. Small buffers and long timeouts suit a shared machine. */
 public final class TestDriver implements AutoCloseable {
-    private static final long PATIENCE_MS = 60_000;
+    private static final long TIMEOUT_MS = 60_000;
 
     private final MediaDriver driver;
     private final Aeron aeron;
@@ -29,16 +29,16 @@ public final class TestDriver implements AutoCloseable {
                 .counterValuesBufferLength(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN)
                 .ipcTermBufferLength(1 << 20)
                 .publicationTermBufferLength(1 << 20)
-                .driverTimeoutMs(PATIENCE_MS)
-                .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS))
-                .publicationUnblockTimeoutNs(TimeUnit.MILLISECONDS.toNanos(2 * PATIENCE_MS))
+                .driverTimeoutMs(TIMEOUT_MS)
+                .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS))
+                .publicationUnblockTimeoutNs(TimeUnit.MILLISECONDS.toNanos(2 * TIMEOUT_MS))
                 .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(50))
                 .publicationLingerTimeoutNs(TimeUnit.MILLISECONDS.toNanos(100))
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true));
         aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
-                .driverTimeoutMs(PATIENCE_MS)
+                .driverTimeoutMs(TIMEOUT_MS)
                 .idleStrategy(idle()));
     }
 

@@ -48,7 +48,7 @@ final class AccountingModel {
     private int reports;
     private int deltas;
     private boolean faulty;
-    private boolean rowsAreAsTold = true;
+    private boolean hasAppliedAllDeltas = true;
 
     AccountingModel(final SplittableRandom random) {
         this.random = random;
@@ -185,7 +185,7 @@ final class AccountingModel {
             for (int segment = 0; segment < 3; segment++) {
                 final int chunk = 1 + random.nextInt(12);
                 locations[i][segment] = chunk;
-                hold(version, new LedgerModel.Key(chunk, spaceClass), segments(1));
+                addReservation(version, new LedgerModel.Key(chunk, spaceClass), segments(1));
             }
         }
         return frames.reserved(correlationId, SEGMENT_BYTES, locations);
@@ -204,7 +204,7 @@ final class AccountingModel {
             items.sbeSkip();
             destinations[i] = random.nextInt(13);
             if (destinations[i] != 0) {
-                hold(version, new LedgerModel.Key(destinations[i], spaceClass), rx(1));
+                addReservation(version, new LedgerModel.Key(destinations[i], spaceClass), rx(1));
             }
         }
         final long before = frames.lastReposition();
@@ -231,7 +231,7 @@ final class AccountingModel {
         }
         final int spaceClass = SpaceClass.of(request.tier(), request.provision(), request.priority());
         for (final var chunks = request.chunks(); chunks.hasNext(); ) {
-            giveBack(version, new LedgerModel.Key((int) chunks.next().chunk(), spaceClass), segments(-1));
+            release(version, new LedgerModel.Key((int) chunks.next().chunk(), spaceClass), segments(-1));
         }
         return frames.command(correlationId, ResultCode.OK, Reason.NONE, 0, 0);
     }
@@ -243,17 +243,17 @@ final class AccountingModel {
         }
         final int spaceClass = SpaceClass.of(request.tier(), request.provision(), request.priority());
         for (final var chunks = request.chunks(); chunks.hasNext(); ) {
-            giveBack(version, new LedgerModel.Key((int) chunks.next().chunk(), spaceClass), rx(-1));
+            release(version, new LedgerModel.Key((int) chunks.next().chunk(), spaceClass), rx(-1));
         }
         return frames.command(correlationId, ResultCode.OK, Reason.NONE, 0, 0);
     }
 
-    private void hold(final long version, final LedgerModel.Key key, final LedgerModel.Sums what) {
-        pending.computeIfAbsent(version, each -> new HashMap<>()).merge(key, what, LedgerModel.Sums::plus);
+    private void addReservation(final long version, final LedgerModel.Key key, final LedgerModel.Sums change) {
+        pending.computeIfAbsent(version, each -> new HashMap<>()).merge(key, change, LedgerModel.Sums::plus);
     }
 
-    private void giveBack(final long version, final LedgerModel.Key key, final LedgerModel.Sums what) {
-        hold(version, key, what);
+    private void release(final long version, final LedgerModel.Key key, final LedgerModel.Sums change) {
+        addReservation(version, key, change);
         if (pending.getOrDefault(version, Map.of())
                 .getOrDefault(key, segments(0))
                 .isNegative()) {
@@ -267,7 +267,7 @@ final class AccountingModel {
         }
         delta.requireNoGrowth();
         if (faulty && random.nextInt(30) == 0) {
-            rowsAreAsTold = false;
+            hasAppliedAllDeltas = false;
             return random.nextBoolean()
                     ? 0
                     : frames.command(correlationId, ResultCode.LEDGER_MISMATCH, Reason.NEGATIVE_RESULT, 0, 0);
@@ -278,7 +278,7 @@ final class AccountingModel {
                     changed.getOrDefault(row.key(), segments(0)).plus(row.change());
             changed.put(row.key(), after);
             if (after.isNegative()) {
-                if (rowsAreAsTold) {
+                if (hasAppliedAllDeltas) {
                     throw new AssertionError("a delta of version " + delta.version() + " makes a row negative: " + row);
                 }
                 return frames.command(correlationId, ResultCode.LEDGER_MISMATCH, Reason.NEGATIVE_RESULT, 0, 0);
@@ -320,7 +320,7 @@ final class AccountingModel {
         lastVersion = stagedVersion;
         rows = staged;
         lastRows = staged;
-        rowsAreAsTold = true;
+        hasAppliedAllDeltas = true;
         pending.headMap(lastVersion).clear();
         stagedVersion = 0;
         reports++;

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 
 /** An extent manager learns the enabled capabilities from connect replies, heartbeat replies and events, each change once. */
 class CapabilitiesTest {
-    private final EmHarness em = new EmHarness(EmHarness.quiet().heartbeatIntervalNs(SECOND_NS));
+    private final EmHarness em = new EmHarness(EmHarness.manualSettings().heartbeatIntervalNs(SECOND_NS));
 
-    private int beatReply() {
-        em.pass(SECOND_NS);
+    private int heartbeatReply() {
+        em.advanceTime(SECOND_NS);
         return em.server.heartbeat(
                 em.sent.take(EmHeartbeatDecoder.TEMPLATE_ID).correlationId(), 1, MigrateStrategy.LOW, false);
     }
@@ -25,37 +25,37 @@ class CapabilitiesTest {
         em.server.capabilities(2, 5);
         em.ready();
 
-        assertThat(em.listener.news).containsOnlyOnce("capabilities 2", "chunk capabilities 5");
+        assertThat(em.listener.clusterUpdates).containsOnlyOnce("capabilities 2", "chunk capabilities 5");
     }
 
     @Test
     void shouldLearnOfAChangeFromTheEventOrTheNextHeartbeat() {
-        em.ready().listener.news.clear();
+        em.ready().listener.clusterUpdates.clear();
         final UnsafeBuffer event = new UnsafeBuffer(new byte[64]);
         new ChunkCapabilitiesEnabledEncoder()
                 .wrapAndApplyHeader(event, 0, new MessageHeaderEncoder())
                 .capabilities(1);
 
         em.protocol.onFrame(event, 0, event.capacity(), em.nowNs);
-        assertThat(em.listener.news).contains("chunk capabilities 1");
+        assertThat(em.listener.clusterUpdates).contains("chunk capabilities 1");
 
-        em.listener.news.clear();
+        em.listener.clusterUpdates.clear();
         em.server.capabilities(0, 1);
-        em.deliver(beatReply());
+        em.deliver(heartbeatReply());
         em.server.capabilities(0, -1);
-        em.deliver(beatReply());
-        assertThat(em.listener.news).containsExactly("chunk capabilities -1");
+        em.deliver(heartbeatReply());
+        assertThat(em.listener.clusterUpdates).containsExactly("chunk capabilities -1");
     }
 
     @Test
-    void shouldLearnNothingFromAnOlderServer() {
-        em.ready().listener.news.clear();
-        final int length = beatReply();
+    void shouldReportNoCapabilitiesFromAnOlderServer() {
+        em.ready().listener.clusterUpdates.clear();
+        final int length = heartbeatReply();
         final UnsafeBuffer reply = new UnsafeBuffer(em.server.buffer(), 0, length);
         new MessageHeaderEncoder().wrap(reply, 0).version(3);
 
         em.deliver(length);
 
-        assertThat(em.listener.news).isEmpty();
+        assertThat(em.listener.clusterUpdates).isEmpty();
     }
 }

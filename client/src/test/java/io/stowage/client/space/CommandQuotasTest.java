@@ -42,7 +42,7 @@ class CommandQuotasTest {
     void shouldRepeatARowThatChangedBeforeTheReply() {
         final List<Integer> sent = send();
         quotas.release(CommandKind.SINK, sent.getFirst());
-        quotas.onHeard();
+        quotas.onAcknowledged();
 
         assertThat(sendAll()).contains(sent.getFirst()).doesNotContain(sent.getLast());
     }
@@ -51,7 +51,7 @@ class CommandQuotasTest {
         final List<Integer> chunks = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             chunks.addAll(send());
-            quotas.onHeard();
+            quotas.onAcknowledged();
         }
         return chunks;
     }

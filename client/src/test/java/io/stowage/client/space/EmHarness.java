@@ -48,11 +48,11 @@ final class EmHarness {
 
     /** Creates a harness without periodic reports or heartbeats, so that the test controls what is sent. */
     EmHarness() {
-        this(quiet().requestTimeoutNs(SECOND_NS));
+        this(manualSettings().requestTimeoutNs(SECOND_NS));
     }
 
     /** Returns settings that disable periodic reports and heartbeats. */
-    static ExtentSettings quiet() {
+    static ExtentSettings manualSettings() {
         return new ExtentSettings().reportIntervalNs(0).heartbeatIntervalNs(0);
     }
 
@@ -81,7 +81,7 @@ final class EmHarness {
         return protocol.onFrame(server.buffer(), 0, length, nowNs);
     }
 
-    void pass(final long durationNs) {
+    void advanceTime(final long durationNs) {
         nowNs += durationNs;
         protocol.poll(nowNs);
     }
@@ -104,7 +104,7 @@ final class EmHarness {
     }
 
     /** Allocates a segment on each given chunk and completes a report that covers them, leaving nothing to send. */
-    void holdReported(final int spaceClass, final int... chunks) {
+    void allocateAndReport(final int spaceClass, final int... chunks) {
         final long correlationId = reserve(spaceClass);
         sent.take(ReserveForAllocationDecoder.TEMPLATE_ID);
         deliver(server.reserved(correlationId, MIB, chunks));
@@ -145,14 +145,14 @@ final class EmHarness {
     }
 
     /** Acknowledges the {@code EndRepositions} commands at the head of the sent frames. */
-    void hearEnds() {
+    void ackEndRepositions() {
         while (sent.isNext(EndRepositionsDecoder.TEMPLATE_ID)) {
             deliver(server.command(sent.take().correlationId(), ResultCode.OK, Reason.NONE, 0, 0));
         }
     }
 
     Report takeReport() {
-        hearEnds();
+        ackEndRepositions();
         final SentFrames.Frame beginFrame = sent.take(ReportSpaceBeginDecoder.TEMPLATE_ID);
         final long version = new ReportSpaceBeginDecoder()
                 .wrapAndApplyHeader(beginFrame.buffer(), 0, beginFrame.header())

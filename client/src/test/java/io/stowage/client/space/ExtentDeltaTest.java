@@ -32,10 +32,10 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldTellTheRemovalOfReportedSegmentsAtOnceUnderTheReportsVersion() {
+    void shouldSendRemovalsImmediatelyWithTheLastReportVersion() {
         // given
         em.ready();
-        em.holdReported(THICK, 4, 5, 6);
+        em.allocateAndReport(THICK, 4, 5, 6);
 
         // when
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
@@ -57,7 +57,7 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldSendNoDeltaForWhatNoReportCovers() {
+    void shouldSendNoDeltaForUnreportedSegments() {
         // given
         em.ready();
         final long version = em.ledger.version();
@@ -79,7 +79,7 @@ class ExtentDeltaTest {
     @Test
     void shouldMoveBytesFromThickToThin() {
         em.ready();
-        em.holdReported(THICK, 4);
+        em.allocateAndReport(THICK, 4);
         em.protocol.makeThin(0, 4, THICK, 1, MIB);
         em.protocol.poll(em.nowNs);
         final SentFrames.Frame frame = em.sent.take(UpdateProvisionDecoder.TEMPLATE_ID);
@@ -91,11 +91,11 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldNotLetAThinSegmentThatGoesHideOneThatComes() {
+    void shouldNotNetAThinRemovalAgainstAThinAddition() {
         // given: one thick and one thin segment of a chunk
         em.ready();
-        em.holdReported(THICK, 4);
-        em.holdReported(THIN, 4);
+        em.allocateAndReport(THICK, 4);
+        em.allocateAndReport(THIN, 4);
 
         // when the thick segment becomes thin and the thin one is removed, in one message
         em.protocol.makeThin(0, 4, THICK, 1, MIB);
@@ -108,9 +108,9 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldMergeTheSameChangeInARowIntoOneRow() {
+    void shouldMergeConsecutiveChangesOfTheSameKind() {
         em.ready();
-        em.holdReported(THICK, 4, 4, 4);
+        em.allocateAndReport(THICK, 4, 4, 4);
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
         em.protocol.removeSegments(0, 4, THICK, 2, MIB);
         assertThat(em.delta(ResultCode.OK).rows())
@@ -118,10 +118,10 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldQueueWhatHappensWhileAReportIsOnItsWayAndSendItAfterwards() {
+    void shouldQueueDeltasWhileAReportIsInFlight() {
         // given
         em.ready();
-        em.holdReported(THICK, 4, 5);
+        em.allocateAndReport(THICK, 4, 5);
         em.protocol.reportSpace();
         em.protocol.poll(em.nowNs);
         em.protocol.poll(em.nowNs);
@@ -144,10 +144,10 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldHoldInTheNextReportWhatHappenedWhileOneFailed() {
+    void shouldIncludeChangesDuringAFailedReportInTheNext() {
         // given
         em.ready();
-        em.holdReported(THICK, 4, 5);
+        em.allocateAndReport(THICK, 4, 5);
         em.protocol.reportSpace();
         final EmHarness.Report failed = em.report();
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
@@ -155,7 +155,7 @@ class ExtentDeltaTest {
         // when
         em.deliver(em.server.report(
                 failed.endCorrelationId(), failed.version(), ResultCode.LEDGER_MISMATCH, Reason.CHECKSUM_MISMATCH, 1));
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
 
         // then
         final EmHarness.Report next = em.report();
@@ -166,18 +166,18 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldSendDeltasBeforeTheReportThatHoldsThem() {
+    void shouldSendDeltasBeforeTheReportThatCoversThem() {
         // given
         em.ready();
-        em.holdReported(THICK, 4, 5);
-        em.sent.answerWith(OfferCode.BACK_PRESSURED);
+        em.allocateAndReport(THICK, 4, 5);
+        em.sent.offerResult(OfferCode.BACK_PRESSURED);
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
         em.protocol.reportSpace();
         em.protocol.poll(em.nowNs);
         assertThat(em.protocol.reportState()).isEqualTo(ReportState.WAITING);
 
         // when
-        em.sent.answerWith(1);
+        em.sent.offerResult(1);
         em.protocol.poll(em.nowNs);
 
         // then
@@ -200,7 +200,7 @@ class ExtentDeltaTest {
                 new ResultCode[] {ResultCode.LEDGER_MISMATCH, ResultCode.STALE_VERSION, ResultCode.BUSY}) {
             // given
             final EmHarness each = new EmHarness().ready();
-            each.holdReported(THICK, 4, 5);
+            each.allocateAndReport(THICK, 4, 5);
             each.protocol.removeSegments(0, 4, THICK, 1, MIB);
 
             // when
@@ -221,7 +221,7 @@ class ExtentDeltaTest {
     void shouldNeverSendADeltaTwice() {
         // given
         em.ready();
-        em.holdReported(THICK, 4, 5);
+        em.allocateAndReport(THICK, 4, 5);
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
         em.protocol.poll(em.nowNs);
         final SentFrames.Frame first = em.sent.take(RemoveExtentsDecoder.TEMPLATE_ID);
@@ -238,10 +238,10 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldKeepDeltasOverALostSessionAndSettleThoseInFlightByAReport() {
+    void shouldKeepQueuedDeltasOnReconnectAndReportIfAnyWereInFlight() {
         // given: nothing in flight when the session is lost
         em.ready();
-        em.holdReported(THICK, 4, 5, 6);
+        em.allocateAndReport(THICK, 4, 5, 6);
         em.protocol.onDisconnected();
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
         em.reconnect(em.ledger.baseVersion());
@@ -262,7 +262,7 @@ class ExtentDeltaTest {
     @Test
     void shouldReportWhenTheServerComesBackWithAnOlderState() {
         em.ready();
-        em.holdReported(THICK, 4, 5);
+        em.allocateAndReport(THICK, 4, 5);
         final long version = em.ledger.version();
         em.reconnect(em.ledger.baseVersion() - 1);
         assertThat(em.ledger.version())
@@ -275,8 +275,8 @@ class ExtentDeltaTest {
     @Test
     void shouldReportWhenTooMuchIsQueued() {
         // given
-        final EmHarness small = new EmHarness(EmHarness.quiet().maxQueuedDeltas(2)).ready();
-        small.holdReported(THICK, 4, 5, 6, 7);
+        final EmHarness small = new EmHarness(EmHarness.manualSettings().maxQueuedDeltas(2)).ready();
+        small.allocateAndReport(THICK, 4, 5, 6, 7);
         small.protocol.onDisconnected();
 
         // when
@@ -291,11 +291,11 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldCutDeltasIntoMessagesThatFitAndWaitForTheirReplies() {
+    void shouldSplitDeltasAndLimitThoseInFlight() {
         // given
         final EmHarness small =
-                new EmHarness(EmHarness.quiet().maxRowsPerMessage(3).maxDeltasInFlight(2)).ready();
-        small.holdReported(THICK, 1, 2, 3, 4, 5);
+                new EmHarness(EmHarness.manualSettings().maxRowsPerMessage(3).maxDeltasInFlight(2)).ready();
+        small.allocateAndReport(THICK, 1, 2, 3, 4, 5);
 
         // when each change produces two rows
         for (int chunk = 1; chunk <= 5; chunk++) {
@@ -317,9 +317,9 @@ class ExtentDeltaTest {
     }
 
     @Test
-    void shouldRefuseWhatTheTablesCannotHaveHeld() {
+    void shouldRejectRemovalsThatContradictTheLedger() {
         em.ready();
-        em.holdReported(THICK, 4);
+        em.allocateAndReport(THICK, 4);
         final long version = em.ledger.version();
         assertThatThrownBy(() -> em.protocol.removeSegments(0, 4, THICK, 2, MIB))
                 .hasMessage(

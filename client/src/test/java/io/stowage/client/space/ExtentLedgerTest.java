@@ -57,12 +57,12 @@ class ExtentLedgerTest {
         assertThat(ledger.bytes(7, THICK)).isEqualTo(512 * MIB);
     }
 
-    private boolean take(final long version, final int chunk, final long segments) {
+    private boolean removeSegments(final long version, final int chunk, final long segments) {
         return ledger.changeHeld(version, chunk, THICK, -segments, -segments * MIB, 0, 0);
     }
 
     @Test
-    void shouldHoldTheBaseStillWhileItIsFrozen() {
+    void shouldNotChangeTheBaseWhileFrozen() {
         // given
         ledger.preload(7, THICK, 3, 3 * MIB, 0, 0);
         ledger.start(1);
@@ -71,7 +71,7 @@ class ExtentLedgerTest {
 
         // when
         ledger.freeze();
-        assertThat(take(0, 7, 2)).as("the base covers it").isTrue();
+        assertThat(removeSegments(0, 7, 2)).as("the base covers it").isTrue();
 
         // then
         assertThat(LedgerModel.reported(ledger).get(new LedgerModel.Key(7, THICK)))
@@ -83,7 +83,7 @@ class ExtentLedgerTest {
     }
 
     @Test
-    void shouldChangeAnOpenVersionAlone() {
+    void shouldChangeAnOpenVersionWithoutChangingTheBase() {
         // given
         ledger.start(1);
         ledger.add(1, 7, THICK, 2, MIB);
@@ -91,7 +91,7 @@ class ExtentLedgerTest {
         ledger.raise(2);
 
         // when
-        assertThat(take(1, 7, 1)).as("no report covers it").isFalse();
+        assertThat(removeSegments(1, 7, 1)).as("no report covers it").isFalse();
         assertThat(ledger.changeHeld(1, 8, THICK, 1, MIB, -1, -MIB)).isFalse();
 
         // then
@@ -106,18 +106,18 @@ class ExtentLedgerTest {
     }
 
     @Test
-    void shouldRefuseToTakeWhatIsNotThere() {
+    void shouldRejectRemovingMoreThanItHolds() {
         // given
         ledger.start(4);
         ledger.add(4, 7, THICK, 1, MIB);
 
         // then
-        assertThatThrownBy(() -> take(4, 7, 2))
+        assertThatThrownBy(() -> removeSegments(4, 7, 2))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
                         "cannot remove 2 segments of 2097152 bytes from chunk 7, class 0: the tables hold 1 segments"
                                 + " of 1048576 bytes there as of space version 4");
-        assertThatThrownBy(() -> take(0, 7, 1))
+        assertThatThrownBy(() -> removeSegments(0, 7, 1))
                 .as("no report covers it")
                 .hasMessageContaining("the tables hold 0 segments of 0 bytes there as of space version 4");
         assertThatThrownBy(() -> ledger.changeHeld(4, 7, THICK, -1, -1, 0, 0))
@@ -129,9 +129,9 @@ class ExtentLedgerTest {
     }
 
     @Test
-    void shouldTakeAnyVersionForCoveredBeforeTheFirst() {
+    void shouldTreatEveryVersionAsReportedBeforeStart() {
         ledger.preload(7, THICK, 3, 3 * MIB, 0, 0);
-        assertThat(take(12, 7, 1)).isTrue();
+        assertThat(removeSegments(12, 7, 1)).isTrue();
         assertThat(ledger.segments(7, THICK)).isEqualTo(2);
     }
 
@@ -152,7 +152,7 @@ class ExtentLedgerTest {
     }
 
     @Test
-    void shouldRefuseToLowerTheVersionOrToNameNoChunk() {
+    void shouldRejectANonIncreasingVersionChunkZeroAndALatePreload() {
         ledger.start(5);
         assertThatThrownBy(() -> ledger.raise(5)).hasMessage("a space version must increase: current 5, found 5");
         assertThatThrownBy(() -> ledger.add(5, 0, THICK, 1, MIB))
@@ -207,19 +207,19 @@ class ExtentLedgerTest {
                     }
                 }
                 case 2, 3, 4 -> {
-                    final long under = random.nextBoolean() ? 0 : open.get(random.nextInt(open.size()));
-                    takeSome(under, chunk, spaceClass, 1 + random.nextInt(2), model);
+                    final long targetVersion = random.nextBoolean() ? 0 : open.get(random.nextInt(open.size()));
+                    removeFromLedgerAndModel(targetVersion, chunk, spaceClass, 1 + random.nextInt(2), model);
                 }
                 case 5 -> {
-                    final long under = open.get(random.nextInt(open.size()));
-                    ledger.change(under, chunk, spaceClass, 0, 0, 1, 3 * MIB);
-                    model.change(under, chunk, spaceClass, 0, 0, 1, 3 * MIB);
+                    final long targetVersion = open.get(random.nextInt(open.size()));
+                    ledger.change(targetVersion, chunk, spaceClass, 0, 0, 1, 3 * MIB);
+                    model.change(targetVersion, chunk, spaceClass, 0, 0, 1, 3 * MIB);
                 }
                 default -> {
-                    final long under = open.get(random.nextInt(open.size()));
+                    final long targetVersion = open.get(random.nextInt(open.size()));
                     final int count = 1 + random.nextInt(3);
-                    ledger.add(under, chunk, spaceClass, count, MIB);
-                    model.change(under, chunk, spaceClass, count, count * MIB);
+                    ledger.add(targetVersion, chunk, spaceClass, count, MIB);
+                    model.change(targetVersion, chunk, spaceClass, count, count * MIB);
                 }
             }
             if (ledger.isFrozen()) {
@@ -233,14 +233,14 @@ class ExtentLedgerTest {
     }
 
     /**
-     * Removes segments from both the ledger and the model: from open version {@code under}, or from the reported base
+     * Removes segments from both the ledger and the model: from open version {@code targetVersion}, or from the reported base
      * if that is 0.
      */
-    private void takeSome(
-            final long under, final int chunk, final int spaceClass, final long count, final LedgerModel model) {
-        final long version = under == 0 ? ledger.baseVersion() - 1 : under;
+    private void removeFromLedgerAndModel(
+            final long targetVersion, final int chunk, final int spaceClass, final long count, final LedgerModel model) {
+        final long version = targetVersion == 0 ? ledger.baseVersion() - 1 : targetVersion;
         try {
-            ledger.changeHeld(under, chunk, spaceClass, -count, -count * MIB, 0, 0);
+            ledger.changeHeld(targetVersion, chunk, spaceClass, -count, -count * MIB, 0, 0);
             model.change(version, chunk, spaceClass, -count, -count * MIB);
         } catch (final IllegalArgumentException refused) {
             // then the refusal is justified only if a future report would have had a negative count, or bytes without

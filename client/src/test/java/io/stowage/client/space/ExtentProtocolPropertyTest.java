@@ -28,7 +28,7 @@ class ExtentProtocolPropertyTest {
     private static final Map<String, Integer> SEEN = new TreeMap<>();
 
     @AfterAll
-    static void shouldHaveSeenItAll() {
+    static void assertAllCasesWereCovered() {
         assertThat(SEEN)
                 .containsKeys(
                         "outcome unknown",
@@ -52,22 +52,22 @@ class ExtentProtocolPropertyTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void shouldNeverLetTheServerCountTooLittleAndHealInTheEnd(final long seed) {
+    void shouldNeverUndercountAndEventuallyConverge(final long seed) {
         // given
-        final ExtentWorld world = new ExtentWorld(seed);
+        final ExtentSimulation world = new ExtentSimulation(seed);
         world.server.faulty(true);
         for (int step = 0; step < 4_000; step++) {
             // when
             world.step();
             // then
-            world.truthByGroup()
+            world.actualCountsByGroup()
                     .forEach((group, count) -> assertThat(world.server.counted(group))
                             .as("seed %d step %d: server's count of %s", seed, world.steps, group)
                             .isGreaterThanOrEqualTo(count));
             assertThat(world.server.repositions())
                     .as("seed %d step %d: repositions that hold slots", seed, world.steps)
                     .isGreaterThanOrEqualTo((int) world.running());
-            if (world.isInStep()) {
+            if (world.isInSync()) {
                 assertThat(world.server.rows())
                         .as("seed %d step %d: rows of the server", seed, world.steps)
                         .isEqualTo(LedgerModel.reported(world.ledger));
@@ -79,21 +79,21 @@ class ExtentProtocolPropertyTest {
             }
         }
         // when the faults stop, all requests complete and one more report is sent
-        world.calm();
+        world.stopNetworkFaults();
         world.server.faulty(false);
-        heal(world);
+        settleAndReport(world);
         // then
         assertThat(world.server.hasReservations()).as("seed %d", seed).isFalse();
-        assertThat(world.server.rows()).as("seed %d", seed).isEqualTo(world.truth());
-        assertThat(LedgerModel.held(world.ledger)).as("seed %d", seed).isEqualTo(world.truth());
-        deltasAloneKeepTheTruth(world, seed);
-        slotsAreFreeInTheEnd(world, seed);
+        assertThat(world.server.rows()).as("seed %d", seed).isEqualTo(world.actualRows());
+        assertThat(LedgerModel.held(world.ledger)).as("seed %d", seed).isEqualTo(world.actualRows());
+        assertDeltasKeepServerInSync(world, seed);
+        assertSlotsAreEventuallyFreed(world, seed);
         world.seen.forEach((what, count) -> SEEN.merge(what, count, Integer::sum));
         assertThat(world.server.reports()).isGreaterThan(20);
         assertThat(world.server.deltas()).isGreaterThan(50);
     }
 
-    private static void slotsAreFreeInTheEnd(final ExtentWorld world, final long seed) {
+    private static void assertSlotsAreEventuallyFreed(final ExtentSimulation world, final long seed) {
         world.endRepositions();
         for (int i = 0; i < 5_000 && (world.server.repositions() > 0 || !isQuiet(world)); i++) {
             world.advance(MILLI_NS);
@@ -103,7 +103,7 @@ class ExtentProtocolPropertyTest {
                 .isZero();
     }
 
-    private static void heal(final ExtentWorld world) {
+    private static void settleAndReport(final ExtentSimulation world) {
         for (int i = 0; i < 5_000 && (world.protocol.requestsInFlight() > 0 || !world.connected); i++) {
             world.advance(MILLI_NS);
             world.settle();
@@ -116,13 +116,13 @@ class ExtentProtocolPropertyTest {
         assertThat(isQuiet(world)).isTrue();
     }
 
-    private static boolean isQuiet(final ExtentWorld world) {
+    private static boolean isQuiet(final ExtentSimulation world) {
         return !world.protocol.isReporting() && world.protocol.pendingDeltas() == 0;
     }
 
-    private static void deltasAloneKeepTheTruth(final ExtentWorld world, final long seed) {
+    private static void assertDeltasKeepServerInSync(final ExtentSimulation world, final long seed) {
         final int reports = world.server.reports();
-        final Map<LedgerModel.Key, LedgerModel.Sums> before = new HashMap<>(world.truth());
+        final Map<LedgerModel.Key, LedgerModel.Sums> before = new HashMap<>(world.actualRows());
         for (int i = 0; i < 40; i++) {
             world.changeReported();
             world.advance(0);
@@ -130,8 +130,8 @@ class ExtentProtocolPropertyTest {
         for (int i = 0; i < 1_000 && !isQuiet(world); i++) {
             world.advance(0);
         }
-        assertThat(world.truth()).as("seed %d: something happened", seed).isNotEqualTo(before);
-        assertThat(world.server.rows()).as("seed %d", seed).isEqualTo(world.truth());
+        assertThat(world.actualRows()).as("seed %d: something happened", seed).isNotEqualTo(before);
+        assertThat(world.server.rows()).as("seed %d", seed).isEqualTo(world.actualRows());
         assertThat(world.server.reports())
                 .as("seed %d: no report was needed", seed)
                 .isEqualTo(reports);

@@ -28,7 +28,7 @@ class ExtentProtocolTest {
     private final EmHarness em = new EmHarness();
 
     @Test
-    void shouldMakeItselfKnownAboveEverythingAnEarlierIncarnationUsed() {
+    void shouldStartAboveAllVersionsOfEarlierIncarnations() {
         // given
         em.protocol.onConnected(em.sent);
         assertThat(em.reserve(THICK)).isEqualTo(OfferCode.NOT_READY);
@@ -70,8 +70,8 @@ class ExtentProtocolTest {
         em.protocol.onConnected(em.sent);
         em.protocol.poll(em.nowNs);
         final long first = em.sent.take(ConnectEmDecoder.TEMPLATE_ID).correlationId();
-        em.pass(2 * SECOND_NS);
-        em.pass(SECOND_NS);
+        em.advanceTime(2 * SECOND_NS);
+        em.advanceTime(SECOND_NS);
         final long second = em.sent.take(ConnectEmDecoder.TEMPLATE_ID).correlationId();
         assertThat(second).isGreaterThan(first);
         em.deliver(em.server.connectEm(first, 0, false));
@@ -79,7 +79,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldTakeAcceptedLocationsUnderTheVersionOfTheirRequest() {
+    void shouldRecordAcceptedLocationsWithTheRequestVersion() {
         // given
         em.ready();
         final long version = em.ledger.version();
@@ -136,7 +136,7 @@ class ExtentProtocolTest {
         em.protocol.poll(em.nowNs);
 
         // when
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
 
         // then
         assertThat(em.listener.take()).containsExactly("unknown");
@@ -150,16 +150,16 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldSendReservationsAgainToTheNextLeaderAndGiveNothingBackTwice() {
+    void shouldResendReservationsButNotFreesAfterFailover() {
         // given a reservation and a free request whose replies are lost with the leader
         em.ready();
-        em.holdReported(THICK, 7);
+        em.allocateAndReport(THICK, 7);
         final long version = em.ledger.version();
         final long first = em.reserve(THICK);
         em.deliver(em.server.reserved(first, MIB, new int[] {4}));
         final long reserved = em.reserve(THICK, THIN);
-        final long given = em.protocol.free(version, THICK, MIB, new int[] {4}, 0, 1, em.nowNs);
-        assertThat(given).isPositive();
+        final long freeId = em.protocol.free(version, THICK, MIB, new int[] {4}, 0, 1, em.nowNs);
+        assertThat(freeId).isPositive();
         while (!em.sent.isEmpty()) {
             em.sent.take();
         }
@@ -190,7 +190,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldNotTakeALateAnswerOfTheOldLeaderForThatToTheSecondTry() {
+    void shouldIgnoreTheOldLeadersReplyToAResentRequest() {
         // given a reservation that was resent to a new leader at log position 500
         em.ready();
         final long reserved = em.reserve(THICK);
@@ -217,17 +217,17 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldEndWhatNoLeaderTakesInTime() {
+    void shouldTimeOutRequestsDuringFailover() {
         em.ready();
         em.reserve(THICK);
         em.protocol.onLeaderChange(em.sent, em.nowNs);
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
         assertThat(em.listener.take()).containsExactly("unknown");
         assertThat(em.protocol.requestsInFlight()).isZero();
     }
 
     @Test
-    void shouldGiveBackWhatTheListenerDoesNotWant() {
+    void shouldFreeAbandonedLocations() {
         // given
         em.ready();
         em.listener.action = ReserveAction.ABANDON;
@@ -257,15 +257,15 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldLetTheNextReportGiveBackWhatTheChannelDoesNotTake() {
+    void shouldReportIfAFreeIsBackPressured() {
         em.ready();
         em.listener.action = ReserveAction.ABANDON;
         final long correlationId = em.reserve(THIN);
         em.sent.take(ReserveForAllocationDecoder.TEMPLATE_ID);
-        em.sent.answerWith(OfferCode.BACK_PRESSURED);
+        em.sent.offerResult(OfferCode.BACK_PRESSURED);
         em.deliver(em.server.reserved(correlationId, MIB, new int[] {4, 6}));
         assertThat(em.protocol.isReporting()).isTrue();
-        em.sent.answerWith(1);
+        em.sent.offerResult(1);
         assertThat(em.report().rows()).isEmpty();
     }
 
@@ -278,7 +278,7 @@ class ExtentProtocolTest {
         em.sent.take(ReserveForAllocationDecoder.TEMPLATE_ID);
         em.deliver(em.server.reserved(correlationId, MIB, new int[] {4, 6, 8}));
         em.protocol.reportSpace();
-        em.pass(10 * SECOND_NS);
+        em.advanceTime(10 * SECOND_NS);
         assertThat(em.protocol.reportState()).isEqualTo(ReportState.WAITING);
         assertThat(em.protocol.deferredReplies()).isEqualTo(1);
 
@@ -298,7 +298,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldOfferAReplyAgainThatTheListenerCannotTakeNow() {
+    void shouldRedeliverAReplyOnRetry() {
         em.ready();
         em.listener.action = ReserveAction.RETRY;
         final long correlationId = em.reserve(THICK);
@@ -310,7 +310,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldGiveBackAcceptedLocationsUnderTheirVersionWhileItIsOpen() {
+    void shouldFreeAcceptedLocationsOnlyWhileTheirVersionIsOpen() {
         // given
         em.ready();
         final long version = em.ledger.version();
@@ -341,7 +341,7 @@ class ExtentProtocolTest {
         final long version = em.ledger.version();
         final long correlationId = em.reserve(THICK);
         em.deliver(em.server.reserved(correlationId, MIB, new int[] {4, 5}));
-        em.sent.answerWith(OfferCode.BACK_PRESSURED);
+        em.sent.offerResult(OfferCode.BACK_PRESSURED);
         final int[] chunks = {4, 5, 6};
         assertThat(em.protocol.free(version, THICK, MIB, chunks, 0, 2, em.nowNs))
                 .isEqualTo(OfferCode.BACK_PRESSURED);
@@ -354,7 +354,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldCutAReportIntoFragmentsThatFit() {
+    void shouldSplitAReportToFitTheFrameLength() {
         // given
         em.sent.maxFrameLength(1408);
         for (int chunk = 1; chunk <= 1000; chunk++) {
@@ -374,7 +374,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldReportAnewUnderAHigherVersionAfterAMismatch() {
+    void shouldRetryAReportWithAHigherVersionAfterAMismatch() {
         // given
         em.ready();
         em.protocol.reportSpace();
@@ -393,11 +393,11 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldReportAnewWhenNoReplyComes() {
+    void shouldRetryAReportAfterATimeout() {
         em.ready();
         em.protocol.reportSpace();
         final EmHarness.Report first = em.report();
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
         assertThat(em.listener.take()).containsExactly("report failed v" + first.version() + " NULL_VAL");
         em.nowNs += SECOND_NS;
         final EmHarness.Report second = em.report();
@@ -428,7 +428,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldRaiseTheIncarnationThatAClockSetBackGaveIt() {
+    void shouldRaiseItsIncarnationAfterTheClockWasSetBack() {
         em.protocol.onConnected(em.sent);
         em.protocol.poll(em.nowNs);
         final CommandHeaderDecoder first =
@@ -445,7 +445,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldStopForGoodWhenFenced() {
+    void shouldStopPermanentlyWhenFenced() {
         em.ready();
         final long correlationId = em.reserve(THICK);
         em.deliver(em.server.command(correlationId, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 2, 1));
@@ -458,7 +458,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldMakeItselfKnownAgainWhenTheServerForgotIt() {
+    void shouldReconnectAfterUnknownEm() {
         em.ready();
         final long correlationId = em.reserve(THICK);
         em.sent.take(ReserveForAllocationDecoder.TEMPLATE_ID);
@@ -471,7 +471,7 @@ class ExtentProtocolTest {
     }
 
     @Test
-    void shouldReserveUnderANewVersionWhenTheServerForgotIt() {
+    void shouldRaiseTheVersionAfterUnknownEm() {
         // given
         em.ready();
         final long version = em.ledger.version();
@@ -516,20 +516,20 @@ class ExtentProtocolTest {
     @Test
     void shouldReportAtIntervalsOnlyWhenSomethingHappened() {
         final EmHarness timed =
-                new EmHarness(EmHarness.quiet().reportIntervalNs(10 * SECOND_NS).requestTimeoutNs(SECOND_NS)).ready();
-        timed.pass(11 * SECOND_NS);
-        timed.pass(11 * SECOND_NS);
+                new EmHarness(EmHarness.manualSettings().reportIntervalNs(10 * SECOND_NS).requestTimeoutNs(SECOND_NS)).ready();
+        timed.advanceTime(11 * SECOND_NS);
+        timed.advanceTime(11 * SECOND_NS);
         assertThat(timed.sent.isEmpty()).isTrue();
         timed.reserve(THICK);
         timed.sent.take(ReserveForAllocationDecoder.TEMPLATE_ID);
-        timed.pass(11 * SECOND_NS);
+        timed.advanceTime(11 * SECOND_NS);
         assertThat(timed.report().rows()).isEmpty();
     }
 
     @Test
     void shouldRefuseRequestsBeyondItsLimits() {
         final EmHarness small =
-                new EmHarness(EmHarness.quiet().maxRequestsInFlight(2).maxItemsPerRequest(2)).ready();
+                new EmHarness(EmHarness.manualSettings().maxRequestsInFlight(2).maxItemsPerRequest(2)).ready();
         assertThat(small.reserve()).isEqualTo(OfferCode.EMPTY_REQUEST);
         assertThat(small.reserve(THICK, THICK, THICK)).isEqualTo(OfferCode.TOO_MANY_ITEMS);
         assertThat(small.reserve(THICK, THICK)).isPositive();

@@ -25,7 +25,7 @@ class ExtentRepositionTest {
 
     private final EmHarness em = new EmHarness();
 
-    private long recovered(final int... destinations) {
+    private long grantRebuild(final int... destinations) {
         final long correlationId = em.recover(THICK);
         em.sent.take(ReserveForRepositionDecoder.TEMPLATE_ID);
         em.deliver(em.server.repositionReserved(correlationId, MIB, destinations));
@@ -33,7 +33,7 @@ class ExtentRepositionTest {
     }
 
     @Test
-    void shouldAskUnderTheCurrentVersionForWhatTheRequestSays() {
+    void shouldEncodeTheRequestWithTheCurrentVersion() {
         // given
         em.ready();
         em.reposition
@@ -97,13 +97,13 @@ class ExtentRepositionTest {
     }
 
     @Test
-    void shouldGiveBackDestinationsThatTheListenerDoesNotWant() {
+    void shouldFreeAbandonedDestinations() {
         // given
         em.ready();
         em.listener.action = ReserveAction.ABANDON;
 
         // when
-        recovered(4);
+        grantRebuild(4);
 
         // then
         final SentFrames.Frame frame = em.sent.take(FreeForRepositionDecoder.TEMPLATE_ID);
@@ -122,9 +122,9 @@ class ExtentRepositionTest {
         // given
         em.ready();
         em.listener.action = ReserveAction.DEFER;
-        final long correlationId = recovered(4, 5);
+        final long correlationId = grantRebuild(4, 5);
         em.protocol.reportSpace();
-        em.pass(10 * SECOND_NS);
+        em.advanceTime(10 * SECOND_NS);
         assertThat(em.protocol.reportState()).isEqualTo(ReportState.WAITING);
 
         // when
@@ -141,11 +141,11 @@ class ExtentRepositionTest {
     }
 
     @Test
-    void shouldGiveBackDestinationsThatWereNeverBegunWhileTheirVersionIsOpen() {
+    void shouldFreeUnusedDestinationsOnlyWhileTheirVersionIsOpen() {
         // given
         em.ready();
         final long version = em.ledger.version();
-        recovered(4);
+        grantRebuild(4);
         em.listener.take();
 
         // when
@@ -167,11 +167,11 @@ class ExtentRepositionTest {
     }
 
     @Test
-    void shouldShowInTheNextReportHowARepositionOfAnOpenVersionEnded() {
+    void shouldIncludeTheEndOfAnUnreportedRepositionInTheNextReport() {
         // given
         em.ready();
         final long version = em.ledger.version();
-        recovered(4, 5);
+        grantRebuild(4, 5);
 
         // when
         em.protocol.endReposition(version, 4, THICK, MIB, true);
@@ -179,7 +179,7 @@ class ExtentRepositionTest {
         em.protocol.poll(em.nowNs);
 
         // then
-        em.hearEnds();
+        em.ackEndRepositions();
         assertThat(em.sent.isEmpty()).as("the server has no row for them").isTrue();
         em.protocol.reportSpace();
         assertThat(em.report().rows())
@@ -187,11 +187,11 @@ class ExtentRepositionTest {
     }
 
     @Test
-    void shouldTellByDeltaHowAReportedRepositionEnded() {
+    void shouldSendADeltaWhenAReportedRepositionEnds() {
         // given
         em.ready();
         final long version = em.ledger.version();
-        recovered(4, 5);
+        grantRebuild(4, 5);
         em.protocol.reportSpace();
         em.accept(em.report());
 
@@ -207,10 +207,10 @@ class ExtentRepositionTest {
     }
 
     @Test
-    void shouldEndAsUnknownLikeAnAllocation() {
+    void shouldTimeOutWithAnUnknownOutcome() {
         em.ready();
         final long correlationId = em.recover(THICK);
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
         em.deliver(em.server.repositionReserved(correlationId, MIB, 4));
         assertThat(em.listener.take()).containsExactly("unknown");
         assertThat(em.ledger.rxSegments(4, THICK)).isZero();
@@ -221,7 +221,7 @@ class ExtentRepositionTest {
     }
 
     @Test
-    void shouldNotReportBecauseOthersHaveNot() {
+    void shouldNotReportIfTheServerAwaitsOtherExtentManagers() {
         em.ready();
         final long refused = em.recover(THICK);
         em.deliver(em.server.command(refused, ResultCode.NOT_READY, Reason.NONE, 2, 1));
@@ -230,7 +230,7 @@ class ExtentRepositionTest {
     }
 
     @Test
-    void shouldOfferAReplyAgainThatTheListenerCannotTakeNow() {
+    void shouldRedeliverAReplyOnRetry() {
         em.ready();
         em.listener.action = ReserveAction.RETRY;
         final long correlationId = em.recover(THICK);

@@ -22,9 +22,9 @@ class HeartbeatTest {
 
     /** Connected, with the first heartbeat answered. The next is due in one second. */
     private final EmHarness em =
-            new EmHarness(EmHarness.quiet().heartbeatIntervalNs(SECOND_NS).requestTimeoutNs(3 * SECOND_NS)).ready();
+            new EmHarness(EmHarness.manualSettings().heartbeatIntervalNs(SECOND_NS).requestTimeoutNs(3 * SECOND_NS)).ready();
 
-    private SentFrames.Frame beat() {
+    private SentFrames.Frame takeHeartbeat() {
         return em.sent.take(EmHeartbeatDecoder.TEMPLATE_ID);
     }
 
@@ -32,81 +32,81 @@ class HeartbeatTest {
         return new EmHeartbeatDecoder().wrapAndApplyHeader(frame.buffer(), 0, frame.header());
     }
 
-    private long answeredBeat() {
-        final long correlationId = beat().correlationId();
+    private long replyToHeartbeat() {
+        final long correlationId = takeHeartbeat().correlationId();
         em.deliver(em.server.heartbeat(correlationId, 1, MigrateStrategy.LOW, false));
         return correlationId;
     }
 
     @Test
-    void shouldTellUrgentNewsAsSoonAsTheChannelTakesIt() {
+    void shouldSendAnUrgentHeartbeatOnceBackPressureEnds() {
         em.protocol.wantSlots(CommandKind.ELEVATE, 0, 1);
-        em.sent.answerWith(OfferCode.BACK_PRESSURED);
-        em.pass(1);
+        em.sent.offerResult(OfferCode.BACK_PRESSURED);
+        em.advanceTime(1);
 
-        em.sent.answerWith(1);
-        em.pass(1);
+        em.sent.offerResult(1);
+        em.advanceTime(1);
 
         assertThat(em.sent.isNext(EmHeartbeatDecoder.TEMPLATE_ID)).isTrue();
     }
 
     @Test
-    void shouldBeatAtItsInterval() {
-        em.pass(SECOND_NS);
-        answeredBeat();
-        em.pass(SECOND_NS - 1);
+    void shouldSendHeartbeatsAtTheInterval() {
+        em.advanceTime(SECOND_NS);
+        replyToHeartbeat();
+        em.advanceTime(SECOND_NS - 1);
         assertThat(em.sent.isEmpty()).isTrue();
-        em.pass(1);
-        answeredBeat();
+        em.advanceTime(1);
+        replyToHeartbeat();
     }
 
     @Test
-    void shouldCarryWhatTheApplicationTells() {
+    void shouldIncludeTheApplicationsState() {
         // given
         em.protocol.topologyVersion(17);
-        em.pass(SECOND_NS);
-        final SentFrames.Frame frame = beat();
+        em.advanceTime(SECOND_NS);
+        final SentFrames.Frame frame = takeHeartbeat();
         assertThat(decoded(frame).topologyVersion()).isEqualTo(17);
         assertThat(decoded(frame).needsRecover()).isEqualTo(BooleanType.FALSE);
         em.deliver(em.server.heartbeat(frame.correlationId(), 1, MigrateStrategy.LOW, false));
 
         // when the application reports missing segments
         em.protocol.needsRecover(true);
-        em.pass(1);
+        em.advanceTime(1);
 
         // then a heartbeat is sent immediately
-        final EmHeartbeatDecoder told = decoded(beat());
-        assertThat(told.needsRecover()).isEqualTo(BooleanType.TRUE);
-        assertThat(told.quotas().count()).isZero();
-        assertThat(told.unusable().count()).isZero();
+        final EmHeartbeatDecoder heartbeat = decoded(takeHeartbeat());
+        assertThat(heartbeat.needsRecover()).isEqualTo(BooleanType.TRUE);
+        assertThat(heartbeat.quotas().count()).isZero();
+        assertThat(heartbeat.unusable().count()).isZero();
     }
 
     @Test
-    void shouldTellModesAndVersionsWhenTheyChange() {
+    void shouldNotifyOnlyOfChangedModesAndVersions() {
         // given the connect reply and the first heartbeat reply
-        assertThat(em.listener.news).containsExactly("topology 1 1", "modes LOW SLOW true");
-        em.listener.news.clear();
+        assertThat(em.listener.clusterUpdates).containsExactly("topology 1 1", "modes LOW SLOW true");
+        em.listener.clusterUpdates.clear();
 
         // when
-        em.pass(SECOND_NS);
-        em.deliver(em.server.heartbeat(beat().correlationId(), 1, MigrateStrategy.LOW, false));
-        em.pass(SECOND_NS);
-        em.deliver(em.server.heartbeat(beat().correlationId(), 2, MigrateStrategy.LOW, false));
+        em.advanceTime(SECOND_NS);
+        em.deliver(em.server.heartbeat(takeHeartbeat().correlationId(), 1, MigrateStrategy.LOW, false));
+        em.advanceTime(SECOND_NS);
+        em.deliver(em.server.heartbeat(takeHeartbeat().correlationId(), 2, MigrateStrategy.LOW, false));
         em.deliver(em.server.modeChanged(MigrateStrategy.NOT_ALLOWED));
         em.deliver(em.server.modeChanged(MigrateStrategy.NOT_ALLOWED));
         em.deliver(em.server.topologyChanged(2));
         em.deliver(em.server.topologyChanged(3));
 
         // then
-        assertThat(em.listener.news).containsExactly("topology 2 1", "modes NOT_ALLOWED SLOW true", "topology 3 1");
+        assertThat(em.listener.clusterUpdates).containsExactly("topology 2 1", "modes NOT_ALLOWED SLOW true", "topology 3 1");
     }
 
     @Test
     void shouldListThePoolsWheneverTheirModesChange() {
-        em.listener.news.clear();
+        em.listener.clusterUpdates.clear();
         em.server.modesVersion(1);
-        em.pass(SECOND_NS);
-        answeredBeat();
+        em.advanceTime(SECOND_NS);
+        replyToHeartbeat();
         answerPools(1, DrainMode.OFF, 1);
 
         // when the modes change between two pages
@@ -116,11 +116,11 @@ class HeartbeatTest {
 
         // then all pools are listed again, and only once
         answerPools(1, DrainMode.FAST, 0);
-        em.pass(SECOND_NS);
-        answeredBeat();
-        em.pass(1);
+        em.advanceTime(SECOND_NS);
+        replyToHeartbeat();
+        em.advanceTime(1);
         assertThat(em.sent.isEmpty()).isTrue();
-        assertThat(em.listener.news)
+        assertThat(em.listener.clusterUpdates)
                 .filteredOn(line -> line.startsWith("pool"))
                 .containsExactly("pool 1 OFF", "pool 2 SLOW", "pool 1 FAST");
     }
@@ -129,35 +129,35 @@ class HeartbeatTest {
     void shouldListThePoolsAgainAfterALostReply() {
         em.server.modesVersion(1);
         em.deliver(em.server.modeChanged(MigrateStrategy.LOW));
-        em.pass(1);
+        em.advanceTime(1);
         em.sent.take(PoolsQueryDecoder.TEMPLATE_ID);
 
-        em.pass(5 * SECOND_NS);
-        answeredBeat();
+        em.advanceTime(5 * SECOND_NS);
+        replyToHeartbeat();
 
         answerPools(1, DrainMode.FAST, 0);
-        assertThat(em.listener.news).contains("pool 1 FAST");
+        assertThat(em.listener.clusterUpdates).contains("pool 1 FAST");
     }
 
     private void answerPools(final int pool, final DrainMode drain, final int next) {
-        em.pass(1);
+        em.advanceTime(1);
         em.deliver(em.server.pools(em.sent.take(PoolsQueryDecoder.TEMPLATE_ID).correlationId(), pool, drain, next));
     }
 
     @Test
     void shouldReportWhenTheReplyWantsIt() {
-        em.pass(SECOND_NS);
-        em.deliver(em.server.heartbeat(beat().correlationId(), 1, MigrateStrategy.LOW, true));
+        em.advanceTime(SECOND_NS);
+        em.deliver(em.server.heartbeat(takeHeartbeat().correlationId(), 1, MigrateStrategy.LOW, true));
         final EmHarness.Report report = em.report();
         em.accept(report);
         assertThat(em.protocol.isReporting()).isFalse();
     }
 
     @Test
-    void shouldTakeTheReportUnderWayForTheOneThatIsWanted() {
+    void shouldSatisfyAReportRequestWithTheReportInFlight() {
         // given
-        em.pass(SECOND_NS);
-        final long correlationId = beat().correlationId();
+        em.advanceTime(SECOND_NS);
+        final long correlationId = takeHeartbeat().correlationId();
         em.protocol.reportSpace();
         final EmHarness.Report report = em.report();
 
@@ -170,41 +170,41 @@ class HeartbeatTest {
     }
 
     @Test
-    void shouldBeatAgainWhenNoReplyComes() {
+    void shouldSendAnotherHeartbeatAfterATimeout() {
         // given
-        em.pass(SECOND_NS);
-        final long lost = beat().correlationId();
+        em.advanceTime(SECOND_NS);
+        final long lost = takeHeartbeat().correlationId();
 
         // when
-        em.pass(2 * SECOND_NS);
+        em.advanceTime(2 * SECOND_NS);
         assertThat(em.sent.isEmpty()).as("it waits for its reply").isTrue();
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
 
         // then
-        answeredBeat();
+        replyToHeartbeat();
         em.deliver(em.server.heartbeat(lost, 9, MigrateStrategy.HIGH, true));
         assertThat(em.protocol.unmatchedReplies()).isEqualTo(1);
-        assertThat(em.listener.news).doesNotContain("topology 9 1");
+        assertThat(em.listener.clusterUpdates).doesNotContain("topology 9 1");
     }
 
     @Test
-    void shouldBeatAtOnceInANewSession() {
-        em.pass(SECOND_NS);
-        answeredBeat();
+    void shouldSendAHeartbeatImmediatelyInANewSession() {
+        em.advanceTime(SECOND_NS);
+        replyToHeartbeat();
         em.reconnect(em.ledger.baseVersion());
-        em.pass(TENTH_NS);
-        answeredBeat();
+        em.advanceTime(TENTH_NS);
+        replyToHeartbeat();
     }
 
     @Test
-    void shouldMakeItselfKnownAgainOrStopAsTheReplySays() {
-        em.pass(SECOND_NS);
-        em.deliver(em.server.command(beat().correlationId(), ResultCode.UNKNOWN_EM, Reason.NONE, 0, 3));
-        em.pass(1);
+    void shouldReconnectOnUnknownEmAndStopWhenFenced() {
+        em.advanceTime(SECOND_NS);
+        em.deliver(em.server.command(takeHeartbeat().correlationId(), ResultCode.UNKNOWN_EM, Reason.NONE, 0, 3));
+        em.advanceTime(1);
         final long connect = em.sent.take(ConnectEmDecoder.TEMPLATE_ID).correlationId();
         em.deliver(em.server.connectEm(connect, 0, true));
-        em.pass(SECOND_NS);
-        final long correlationId = beat().correlationId();
+        em.advanceTime(SECOND_NS);
+        final long correlationId = takeHeartbeat().correlationId();
         em.deliver(em.server.command(correlationId, ResultCode.FENCED, Reason.SESSION_SUPERSEDED, 8, 7));
         assertThat(em.protocol.state()).isEqualTo(ExtentState.STOPPED);
         assertThat(em.listener.take()).contains("stopped FENCED SESSION_SUPERSEDED");

@@ -36,14 +36,14 @@ class MovesTest implements MovableSegments {
     private static final int FULL = 7;
     private static final int EMPTY = 8;
 
-    private final EmHarness em = new EmHarness(EmHarness.quiet().heartbeatIntervalNs(SECOND_NS)).ready();
+    private final EmHarness em = new EmHarness(EmHarness.manualSettings().heartbeatIntervalNs(SECOND_NS)).ready();
     private final RepositionQueue queue = em.protocol.repositions();
     private final List<Reposition> described = new ArrayList<>();
 
     /** The chunk that each requested item replaces, negated for balance moves. */
-    private final List<Integer> asked = new ArrayList<>();
+    private final List<Integer> requested = new ArrayList<>();
 
-    private EmHeartbeatDecoder beat = new EmHeartbeatDecoder();
+    private EmHeartbeatDecoder heartbeat = new EmHeartbeatDecoder();
     private int extents = 1_000;
     private int spaceClass = THICK;
     private int destination;
@@ -75,7 +75,7 @@ class MovesTest implements MovableSegments {
     private void answer(final SentFrames.Frame frame) {
         switch (frame.header().templateId()) {
             case EmHeartbeatDecoder.TEMPLATE_ID -> {
-                beat = new EmHeartbeatDecoder().wrapAndApplyHeader(frame.buffer(), 0, frame.header());
+                heartbeat = new EmHeartbeatDecoder().wrapAndApplyHeader(frame.buffer(), 0, frame.header());
                 em.deliver(em.server.heartbeat(frame.correlationId(), 1, MigrateStrategy.LOW, false));
             }
             case ReserveForRepositionDecoder.TEMPLATE_ID -> {
@@ -85,7 +85,7 @@ class MovesTest implements MovableSegments {
                 final int[] destinations = new int[items.count()];
                 Arrays.fill(destinations, destination);
                 for (final var item : items) {
-                    asked.add((int) item.replace() * (item.forBalance() == BooleanType.TRUE ? -1 : 1));
+                    requested.add((int) item.replace() * (item.forBalance() == BooleanType.TRUE ? -1 : 1));
                     item.sbeSkip();
                 }
                 em.deliver(em.server.repositionReserved(frame.correlationId(), MIB, destinations));
@@ -94,8 +94,8 @@ class MovesTest implements MovableSegments {
         }
     }
 
-    private void second() {
-        asked.clear();
+    private void advanceOneSecond() {
+        requested.clear();
         em.nowNs += SECOND_NS;
         serve();
     }
@@ -103,7 +103,7 @@ class MovesTest implements MovableSegments {
     private void plan(final long number, final int chunk, final long bytes) {
         described.clear();
         em.server.plan(number, chunk, bytes);
-        second();
+        advanceOneSecond();
     }
 
     private List<Long> describedExtents() {
@@ -113,24 +113,24 @@ class MovesTest implements MovableSegments {
     }
 
     @Test
-    void shouldTellNothingToWhoTakesNoPart() {
+    void shouldNotDeliverMovesUnlessEnabled() {
         plan(1, FULL, MIB);
-        assertThat(beat.takesMoves()).isEqualTo(BooleanType.FALSE);
+        assertThat(heartbeat.takesMoves()).isEqualTo(BooleanType.FALSE);
         plan(2, 0, 0);
         assertThat(em.listener.moves).isEmpty();
     }
 
     @Test
-    void shouldTellMovesAndWhenTheyAreVoid() {
+    void shouldNotifyOfMovesAndTheirCancellation() {
         em.protocol.takeMoves(true);
         plan(1, FULL, 3);
-        assertThat(beat.takesMoves()).isEqualTo(BooleanType.TRUE);
+        assertThat(heartbeat.takesMoves()).isEqualTo(BooleanType.TRUE);
         plan(1, FULL, 4);
         plan(2, FULL, 5);
         plan(3, 0, 0);
         plan(4, FULL, 6);
         em.protocol.takeMoves(false);
-        second();
+        advanceOneSecond();
 
         assertThat(em.listener.moves)
                 .containsExactly(
@@ -144,60 +144,60 @@ class MovesTest implements MovableSegments {
     }
 
     @Test
-    void shouldTellTheLoadWhenItChangesAndNoneOfAnOlderServer() {
+    void shouldNotifyOfLoadChangesExceptFromAnOlderServer() {
         em.listener.loads.clear();
         em.server.performanceLoadPpm(250_000);
-        second();
-        second();
+        advanceOneSecond();
+        advanceOneSecond();
         em.server.performanceLoadPpm(300_000);
         em.deliver(em.server.modeChanged(MigrateStrategy.MEDIUM));
 
         em.server.performanceLoadPpm(1);
-        deliverAsOf02(em.server.modeChanged(MigrateStrategy.HIGH));
+        deliverAsSchemaVersion2(em.server.modeChanged(MigrateStrategy.HIGH));
         em.protocol.takeMoves(true);
-        em.pass(SECOND_NS);
-        deliverAsOf02(em.server.heartbeat(em.sent.take().correlationId(), 1, MigrateStrategy.NOT_ALLOWED, false));
+        em.advanceTime(SECOND_NS);
+        deliverAsSchemaVersion2(em.server.heartbeat(em.sent.take().correlationId(), 1, MigrateStrategy.NOT_ALLOWED, false));
 
         assertThat(em.listener.loads).containsExactly("load 250000", "load 300000", "cause 610000 300000");
-        assertThat(em.listener.news).endsWith("modes HIGH SLOW true", "modes NOT_ALLOWED SLOW true");
+        assertThat(em.listener.clusterUpdates).endsWith("modes HIGH SLOW true", "modes NOT_ALLOWED SLOW true");
         assertThat(em.listener.moves).isEmpty();
     }
 
-    private void deliverAsOf02(final int length) {
+    private void deliverAsSchemaVersion2(final int length) {
         new MessageHeaderEncoder().wrap(new UnsafeBuffer(em.server.buffer()), 0).version(2);
         em.deliver(length);
     }
 
     @Test
-    void shouldAskForRebuildsThenEvacuationsThenBalance() {
+    void shouldRequestRebuildsThenDrainsThenBalance() {
         queue.add(Reposition.move(THICK, 3).forBalance().volumePriority(254).sources(1));
         queue.add(Reposition.move(THICK, 4).redundancyLeft(254).sources(1));
         queue.add(Reposition.recover(THICK, 5).redundancyLeft(254).sources(1));
         serve();
 
-        assertThat(asked).containsExactly(5, 4, -3);
+        assertThat(requested).containsExactly(5, 4, -3);
         assertThatThrownBy(() -> Reposition.recover(THICK, 5).forBalance()).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
     void shouldCountOnlyMissingSegmentsAsWaiting() {
         for (final ResultCode refusal : List.of(ResultCode.NO_SLOT, ResultCode.NO_SPACE, ResultCode.NO_SOURCE)) {
-            em.server.refuseBy(refusal);
+            em.server.refuseWith(refusal);
             queue.add(Reposition.move(THICK, 4).sources(1));
             queue.add(Reposition.recover(THICK, 5).sources(1));
             serve();
         }
-        second();
+        advanceOneSecond();
 
         assertThat(queue.size()).isEqualTo(6);
-        assertThat(beat.missingAtRisk()).isEqualTo(3);
-        assertThat(beat.waitingForSlot()).isEqualTo(1);
-        assertThat(beat.waitingForSpace()).isEqualTo(2);
+        assertThat(heartbeat.missingAtRisk()).isEqualTo(3);
+        assertThat(heartbeat.waitingForSlot()).isEqualTo(1);
+        assertThat(heartbeat.waitingForSpace()).isEqualTo(2);
     }
 
     @Test
-    void shouldRetryARebuildBesideADrainWithoutRoomAndGoOnAtOnceWhenThereIsRoom() {
-        em.server.refuseBy(ResultCode.NO_SPACE);
+    void shouldRetryRebuildsFirstAndResumeADrainWhenSpaceReturns() {
+        em.server.refuseWith(ResultCode.NO_SPACE);
         for (int i = 0; i < 500; i++) {
             queue.add(Reposition.move(THICK, 4).sources(1));
         }
@@ -205,35 +205,35 @@ class MovesTest implements MovableSegments {
         queue.add(Reposition.recover(THICK, 5).sources(1));
         serve();
 
-        second();
-        assertThat(asked).startsWith(5).hasSizeLessThan(20);
+        advanceOneSecond();
+        assertThat(requested).startsWith(5).hasSizeLessThan(20);
 
-        em.server.refuseBy(ResultCode.NO_SLOT);
-        second();
+        em.server.refuseWith(ResultCode.NO_SLOT);
+        advanceOneSecond();
         assertThat(queue.waitingForSlots()).isEqualTo(501);
     }
 
     @Test
-    void shouldSeldomAskAgainForAMoveThatGoesUphill() {
-        em.server.refuseBy(ResultCode.NO_SPACE, Reason.MOVE_UPHILL);
+    void shouldBackOffAfterMoveUphill() {
+        em.server.refuseWith(ResultCode.NO_SPACE, Reason.MOVE_UPHILL);
         queue.add(Reposition.move(THICK, 4).sources(1));
         serve();
         int tries = 0;
         for (int i = 0; i < 30; i++) {
-            second();
-            tries += asked.size();
+            advanceOneSecond();
+            tries += requested.size();
         }
         assertThat(tries).isBetween(1, 3);
     }
 
     @Test
-    void shouldAskForTheShardsOfTheChunkAtWhichASlotIsFree() {
-        em.server.refuseBy(ResultCode.NO_SLOT);
+    void shouldRetryShardsOnTheChunkWithAFreedSlot() {
+        em.server.refuseWith(ResultCode.NO_SLOT);
         for (int i = 0; i < 20; i++) {
             queue.add(Reposition.move(THICK, i < 18 ? 4 : 5).erasureCode(2, 1).sources(1, 2));
         }
         serve();
-        asked.clear();
+        requested.clear();
 
         final UnsafeBuffer event = new UnsafeBuffer(new byte[64]);
         new SlotsFreedEncoder()
@@ -244,16 +244,16 @@ class MovesTest implements MovableSegments {
         em.protocol.onFrame(event, 0, event.capacity(), em.nowNs);
         serve();
 
-        assertThat(asked).containsExactly(5, 5);
+        assertThat(requested).containsExactly(5, 5);
     }
 
     @Test
-    void shouldPickAsManyBytesAsAreAskedFor() {
+    void shouldPickTheRequestedNumberOfBytes() {
         em.protocol.balance(this);
         destination = EMPTY;
         plan(1, FULL, 10 * MIB + MIB / 4);
 
-        assertThat(asked).hasSize(10).containsOnly(-FULL);
+        assertThat(requested).hasSize(10).containsOnly(-FULL);
     }
 
     @Test
@@ -263,13 +263,13 @@ class MovesTest implements MovableSegments {
         plan(1, FULL, MIB);
 
         assertThat(described).isNotEmpty();
-        assertThat(asked).isEmpty();
+        assertThat(requested).isEmpty();
     }
 
     @Test
-    void shouldLetAFewWaitForSlotsUntilTheyAreWithdrawnOrVoid() {
+    void shouldQueueAFewMovesUntilWithdrawnOrCancelled() {
         final MovePicker picker = em.protocol.balance(this);
-        em.server.refuseBy(ResultCode.NO_SLOT);
+        em.server.refuseWith(ResultCode.NO_SLOT);
         plan(1, FULL, 500 * MIB);
         assertThat(queue.size()).isEqualTo(4);
 
@@ -283,27 +283,27 @@ class MovesTest implements MovableSegments {
     }
 
     @Test
-    void shouldTryOthersWhereSiblingsAreInTheWayButNotForEver() {
+    void shouldTryALimitedNumberOfExtentsIfSiblingsBlockMoves() {
         em.protocol.balance(this);
-        em.server.refuseBy(ResultCode.NO_DOMAIN, Reason.SIBLINGS_IN_THE_WAY);
+        em.server.refuseWith(ResultCode.NO_DOMAIN, Reason.SIBLINGS_IN_THE_WAY);
         plan(1, FULL, MIB);
         final List<Long> first = describedExtents();
         assertThat(first).hasSize(32).doesNotHaveDuplicates();
         assertThat(em.listener.moves).endsWith("refused SIBLINGS_IN_THE_WAY");
-        second();
-        assertThat(asked).isEmpty();
+        advanceOneSecond();
+        assertThat(requested).isEmpty();
 
         plan(2, FULL, MIB);
         assertThat(describedExtents()).hasSize(32).filteredOn(first::contains).hasSizeLessThan(8);
     }
 
     @Test
-    void shouldDropTheRestWhereNothingIsToBalance() {
+    void shouldDropRemainingMovesAfterNothingToBalance() {
         em.protocol.balance(this);
-        em.server.refuseBy(ResultCode.CONFLICT, Reason.NOTHING_TO_BALANCE);
+        em.server.refuseWith(ResultCode.CONFLICT, Reason.NOTHING_TO_BALANCE);
         plan(1, FULL, 500 * MIB);
 
-        assertThat(asked).hasSize(4);
+        assertThat(requested).hasSize(4);
         assertThat(queue.size()).isZero();
     }
 
@@ -316,14 +316,14 @@ class MovesTest implements MovableSegments {
         final Reposition running = described.getFirst();
 
         plan(2, 1, MIB);
-        assertThat(asked).isEmpty();
+        assertThat(requested).isEmpty();
 
         em.protocol.endReposition(running, true);
         for (int number = 3; number < 12; number++) {
             plan(number, EMPTY, MIB);
-            assertThat(asked).isEmpty();
+            assertThat(requested).isEmpty();
         }
         plan(12, EMPTY, MIB);
-        assertThat(asked).as("the run is over").containsExactly(-EMPTY);
+        assertThat(requested).as("the run is over").containsExactly(-EMPTY);
     }
 }

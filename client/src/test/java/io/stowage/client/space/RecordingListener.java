@@ -12,8 +12,8 @@ import java.util.List;
 
 /** Records callbacks as text, and handles every reservation with the configured {@link #action}. */
 final class RecordingListener implements ExtentListener {
-    final List<String> heard = new ArrayList<>();
-    final List<String> news = new ArrayList<>();
+    final List<String> events = new ArrayList<>();
+    final List<String> clusterUpdates = new ArrayList<>();
     final List<String> moves = new ArrayList<>();
     final List<String> loads = new ArrayList<>();
     ReserveAction action = ReserveAction.ACCEPT;
@@ -28,7 +28,7 @@ final class RecordingListener implements ExtentListener {
                 segments++;
             }
         }
-        heard.add("reserved v" + version + " segments " + segments);
+        events.add("reserved v" + version + " segments " + segments);
         return action;
     }
 
@@ -42,38 +42,38 @@ final class RecordingListener implements ExtentListener {
             destinations.append(' ').append(items.result());
             items.sbeSkip();
         }
-        heard.add("reposition v" + version + destinations);
+        events.add("reposition v" + version + destinations);
         return action;
     }
 
     @Override
     public void onDeltaFailed(final ResultCode result, final Reason reason, final long expected, final long found) {
-        heard.add("delta failed " + result);
+        events.add("delta failed " + result);
     }
 
     @Override
     public void onReposition(final Reposition reposition) {
-        heard.add("runs " + reposition.attachment() + ' ' + reposition.readFrom()[0] + "->" + reposition.destination());
+        events.add("runs " + reposition.attachment() + ' ' + reposition.readFrom()[0] + "->" + reposition.destination());
     }
 
     @Override
     public void onUnrecoverable(final Reposition reposition) {
-        heard.add("unrecoverable " + reposition.attachment());
+        events.add("unrecoverable " + reposition.attachment());
     }
 
     @Override
     public void onStopReposition(final long number) {
-        heard.add("stop " + number);
+        events.add("stop " + number);
     }
 
     @Override
     public void onStopCommands() {
-        heard.add("stop commands");
+        events.add("stop commands");
     }
 
     @Override
     public void onFreed(final long correlationId) {
-        heard.add("freed");
+        events.add("freed");
     }
 
     @Override
@@ -83,33 +83,33 @@ final class RecordingListener implements ExtentListener {
             final Reason reason,
             final long expected,
             final long found) {
-        heard.add("refused " + result);
+        events.add("refused " + result);
     }
 
     @Override
     public void onUnknown(final long correlationId) {
-        heard.add("unknown");
+        events.add("unknown");
     }
 
     @Override
     public void onReady(final long version) {
-        heard.add("ready v" + version);
+        events.add("ready v" + version);
     }
 
     @Override
     public void onReported(final long version, final long rows, final long position) {
-        heard.add("reported v" + version + " rows " + rows);
+        events.add("reported v" + version + " rows " + rows);
     }
 
     @Override
     public void onReportFailed(
             final long version, final ResultCode result, final Reason reason, final long expected, final long found) {
-        heard.add("report failed v" + version + " " + result);
+        events.add("report failed v" + version + " " + result);
     }
 
     @Override
     public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
-        heard.add("stopped " + result + " " + reason);
+        events.add("stopped " + result + " " + reason);
     }
 
     @Override
@@ -145,33 +145,33 @@ final class RecordingListener implements ExtentListener {
     @Override
     public void onPoolModes(
             final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
-        news.add("pool " + pool + ' ' + drain);
+        clusterUpdates.add("pool " + pool + ' ' + drain);
     }
 
     @Override
     public void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
-        news.add("modes " + migrate + " " + drain + " " + elevate);
+        clusterUpdates.add("modes " + migrate + " " + drain + " " + elevate);
     }
 
     @Override
     public void onCapabilities(final long enabled) {
-        news.add("capabilities " + enabled);
+        clusterUpdates.add("capabilities " + enabled);
     }
 
     @Override
     public void onChunkCapabilities(final long enabled) {
-        news.add("chunk capabilities " + enabled);
+        clusterUpdates.add("chunk capabilities " + enabled);
     }
 
     @Override
     public void onTopology(final long topologyVersion, final long nodeMapVersion) {
-        news.add("topology " + topologyVersion + " " + nodeMapVersion);
+        clusterUpdates.add("topology " + topologyVersion + " " + nodeMapVersion);
     }
 
-    /** Returns and clears the entries in {@link #heard}. */
+    /** Returns and clears the entries in {@link #events}. */
     List<String> take() {
-        final List<String> all = List.copyOf(heard);
-        heard.clear();
+        final List<String> all = List.copyOf(events);
+        events.clear();
         return all;
     }
 }

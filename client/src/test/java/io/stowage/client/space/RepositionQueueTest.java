@@ -50,9 +50,9 @@ class RepositionQueueTest {
     }
 
     /** The request that was sent, with the first source of each item. */
-    private record Asked(long correlationId, List<Integer> sources) {}
+    private record SentRequest(long correlationId, List<Integer> sources) {}
 
-    private Asked asked() {
+    private SentRequest takeRequest() {
         em.protocol.poll(em.nowNs);
         final SentFrames.Frame frame = em.sent.take(ReserveForRepositionDecoder.TEMPLATE_ID);
         final List<Integer> sources = new ArrayList<>();
@@ -62,12 +62,12 @@ class RepositionQueueTest {
             sources.add((int) item.sources().next().chunk());
             item.exclude();
         }
-        return new Asked(frame.correlationId(), sources);
+        return new SentRequest(frame.correlationId(), sources);
     }
 
     /** Replies with one destination per item; 0 refuses the item with {@code NO_SLOT}. */
-    private void answer(final Asked request, final int... destinations) {
-        em.server.refuseBy(ResultCode.NO_SLOT);
+    private void answer(final SentRequest request, final int... destinations) {
+        em.server.refuseWith(ResultCode.NO_SLOT);
         em.deliver(em.server.repositionReserved(request.correlationId(), MIB, destinations));
     }
 
@@ -83,32 +83,32 @@ class RepositionQueueTest {
     }
 
     @Test
-    void shouldAskForTheLeastRedundantFirst() {
+    void shouldRequestTheLeastRedundantFirst() {
         queue.add(missing("late", 1, 1));
         queue.add(missing("urgent", 0, 2));
         queue.add(Reposition.move(THICK, 7).redundancyLeft(0).sources(3));
         queue.add(missing("important", 1, 4).volumePriority(9));
 
-        final Asked first = asked();
+        final SentRequest first = takeRequest();
         assertThat(first.sources()).containsExactly(2);
         answer(first, 5);
-        final Asked second = asked();
+        final SentRequest second = takeRequest();
         assertThat(second.sources()).containsExactly(4, 1);
         answer(second, 5, 6);
-        assertThat(asked().sources()).containsExactly(3);
+        assertThat(takeRequest().sources()).containsExactly(3);
         assertThat(em.listener.take()).containsExactly("runs urgent 1->5", "runs important 1->5", "runs late 1->6");
     }
 
     @Test
-    void shouldLeaveAloneWhatHasNoSourceUntilOneComesBack() {
+    void shouldDeferUnrecoverableSegmentsUntilASourceReturns() {
         queue.add(missing("a", 0, 1));
         queue.add(missing("b", 0, 2));
-        em.server.refuseBy(ResultCode.NO_SOURCE, Reason.SOURCES_LOST);
-        em.deliver(em.server.repositionReserved(asked().correlationId(), MIB, 0, 0));
+        em.server.refuseWith(ResultCode.NO_SOURCE, Reason.SOURCES_LOST);
+        em.deliver(em.server.repositionReserved(takeRequest().correlationId(), MIB, 0, 0));
         assertThat(em.listener.take()).containsExactly("unrecoverable a", "unrecoverable b");
-        assertThat(toldUnrecoverable()).isEqualTo(2);
+        assertThat(reportedUnrecoverable()).isEqualTo(2);
         for (int i = 0; i < 5; i++) {
-            em.pass(SECOND_NS);
+            em.advanceTime(SECOND_NS);
         }
         assertThat(em.sent.isEmpty()).as("nobody asks before there is news").isTrue();
 
@@ -120,66 +120,66 @@ class RepositionQueueTest {
         em.protocol.onFrame(event, 0, MessageHeaderEncoder.ENCODED_LENGTH + length, em.nowNs);
         em.nowNs += SECOND_NS;
 
-        final Asked again = asked();
+        final SentRequest again = takeRequest();
         assertThat(again.sources()).containsExactly(2);
         answer(again, 5);
         assertThat(em.listener.take()).contains("runs b 1->5");
-        assertThat(toldUnrecoverable()).isEqualTo(1);
+        assertThat(reportedUnrecoverable()).isEqualTo(1);
 
         // The queue also retries periodically, because events can be lost.
         for (int i = 0; i < 10 && em.sent.isEmpty(); i++) {
-            em.pass(SECOND_NS);
+            em.advanceTime(SECOND_NS);
         }
-        assertThat(asked().sources()).containsExactly(1);
+        assertThat(takeRequest().sources()).containsExactly(1);
     }
 
-    private long toldUnrecoverable() {
-        final UnsafeBuffer beat = new UnsafeBuffer(new byte[256]);
-        queue.encode(new EmHeartbeatEncoder().wrapAndApplyHeader(beat, 0, new MessageHeaderEncoder()));
+    private long reportedUnrecoverable() {
+        final UnsafeBuffer heartbeat = new UnsafeBuffer(new byte[256]);
+        queue.encode(new EmHeartbeatEncoder().wrapAndApplyHeader(heartbeat, 0, new MessageHeaderEncoder()));
         return new EmHeartbeatDecoder()
-                .wrapAndApplyHeader(beat, 0, new MessageHeaderDecoder())
+                .wrapAndApplyHeader(heartbeat, 0, new MessageHeaderDecoder())
                 .unrecoverable();
     }
 
     @Test
-    void shouldGoOnWhereASlotIsFree() {
+    void shouldResumeOnTheChunkWithAFreedSlot() {
         queue.add(missing("a", 1, 1));
         queue.add(missing("b", 1, 2));
         queue.add(missing("c", 1, 2));
-        answer(asked(), 0, 0, 0);
+        answer(takeRequest(), 0, 0, 0);
         assertThat(queue.waitingForSlots()).isEqualTo(3);
         em.protocol.poll(em.nowNs);
         assertThat(em.sent.isEmpty()).as("nobody asks before there is news").isTrue();
 
         slotsFreed(2);
 
-        final Asked there = asked();
-        assertThat(there.sources()).containsExactly(2, 2);
-        answer(there, 8, 0);
+        final SentRequest retry = takeRequest();
+        assertThat(retry.sources()).containsExactly(2, 2);
+        answer(retry, 8, 0);
         assertThat(em.listener.take()).contains("runs b 1->8");
         assertThat(queue.size()).isEqualTo(2);
     }
 
     @Test
-    void shouldAskAgainAfterAWhileWithoutNews() {
+    void shouldRetryPeriodicallyWithoutAnEvent() {
         queue.add(missing("a", 1, 1));
-        answer(asked(), 0);
+        answer(takeRequest(), 0);
 
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
 
-        answer(asked(), 4);
+        answer(takeRequest(), 4);
         assertThat(em.listener.take()).containsExactly("runs a 1->4");
     }
 
     @Test
-    void shouldNumberThemWhereTheServerDoesNot() {
-        em.server.countsNoRepositions();
+    void shouldNumberRepositionsLocallyForAnOlderServer() {
+        em.server.omitRepositionNumbers();
         final Reposition one = missing("a", 1, 1);
         final Reposition other = missing("b", 1, 1);
         queue.add(one);
-        answer(asked(), 4);
+        answer(takeRequest(), 4);
         queue.add(other);
-        answer(asked(), 5);
+        answer(takeRequest(), 5);
         assertThat(one.number()).isNotZero().isNotEqualTo(other.number());
 
         em.protocol.endReposition(one.number(), true);
@@ -194,10 +194,10 @@ class RepositionQueueTest {
     }
 
     @Test
-    void shouldHoldItsSlotsUntilItHasEnded() {
+    void shouldHoldSlotsUntilTheRepositionEnds() {
         final Reposition segment = missing("a", 1, 1);
         queue.add(segment);
-        answer(asked(), 4);
+        answer(takeRequest(), 4);
         assertThat(segment.destination()).isEqualTo(4);
         assertThat(segment.readFrom()).containsExactly(1);
         assertThatThrownBy(() -> queue.add(segment)).hasMessageContaining("RUNNING");
@@ -210,11 +210,11 @@ class RepositionQueueTest {
         assertThat(ended(first)).containsExactly(segment.number(), segment.number());
         assertThat(em.ledger.segments(4, THICK)).isEqualTo(1);
         // The message is resent until the server acknowledges it.
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
         final SentFrames.Frame second = em.sent.take(EndRepositionsDecoder.TEMPLATE_ID);
         assertThat(ended(second)).isEqualTo(ended(first));
         em.deliver(em.server.command(second.correlationId(), ResultCode.OK, Reason.NONE, 0, 0));
-        em.pass(SECOND_NS);
+        em.advanceTime(SECOND_NS);
         assertThat(em.sent.isEmpty()).isTrue();
     }
 
@@ -231,25 +231,25 @@ class RepositionQueueTest {
     }
 
     @Test
-    void shouldAskAgainForWhatWasNeverAnswered() {
+    void shouldRetryAfterATimeout() {
         queue.add(missing("a", 1, 1));
-        asked();
+        takeRequest();
 
-        em.pass(2 * SECOND_NS);
+        em.advanceTime(2 * SECOND_NS);
 
         assertThat(queue.size()).isEqualTo(1);
-        assertThat(asked().sources()).containsExactly(1);
+        assertThat(takeRequest().sources()).containsExactly(1);
     }
 
     @Test
-    void shouldFreeWhatWasGrantedAndNeverHeardOf() {
-        final Reposition heard = missing("a", 1, 1);
-        queue.add(heard);
-        answer(asked(), 4);
+    void shouldFreeSlotsWhoseGrantReplyWasLost() {
+        final Reposition granted = missing("a", 1, 1);
+        queue.add(granted);
+        answer(takeRequest(), 4);
         em.recover(THICK);
         em.sent.take(ReserveForRepositionDecoder.TEMPLATE_ID);
 
-        em.pass(2 * SECOND_NS);
+        em.advanceTime(2 * SECOND_NS);
         final EmHarness.Report report = em.report();
         em.accept(report);
         em.protocol.poll(em.nowNs);
@@ -257,22 +257,22 @@ class RepositionQueueTest {
         final SentFrames.Frame frame = em.sent.take(EndRepositionsDecoder.TEMPLATE_ID);
         final var message = new EndRepositionsDecoder().wrapAndApplyHeader(frame.buffer(), 0, frame.header());
         assertThat(message.version()).isEqualTo(report.version());
-        assertThat(ended(frame)).containsExactly(heard.number() + 1, Long.MAX_VALUE);
+        assertThat(ended(frame)).containsExactly(granted.number() + 1, Long.MAX_VALUE);
     }
 
     @Test
-    void shouldForgetWhatIsTakenOut() {
+    void shouldNotRequestRemovedRepositions() {
         final Reposition waits = missing("a", 1, 1);
         queue.add(waits);
         assertThat(queue.remove(waits)).isTrue();
         assertThat(queue.remove(waits)).isFalse();
         final Reposition blocked = missing("b", 1, 2);
         queue.add(blocked);
-        answer(asked(), 0);
+        answer(takeRequest(), 0);
         assertThat(queue.remove(blocked)).isTrue();
 
         slotsFreed(2);
-        em.pass(2 * SECOND_NS);
+        em.advanceTime(2 * SECOND_NS);
 
         assertThat(em.sent.isEmpty()).isTrue();
         assertThat(queue.size()).isZero();

@@ -23,10 +23,10 @@ class SlotLeaseTest {
 
     private final EmHarness em = new EmHarness();
 
-    private long copy(final long timeoutMs) {
+    private long startCopy(final long timeoutMs) {
         em.server.expireSlots(timeoutMs, 0);
         em.ready();
-        em.pass(100 * SECOND_NS);
+        em.advanceTime(100 * SECOND_NS);
         em.protocol.repositions().add(Reposition.recover(THICK, 99).sources(1));
         em.protocol.poll(em.nowNs);
         em.deliver(em.server.repositionReserved(
@@ -36,25 +36,25 @@ class SlotLeaseTest {
     }
 
     @Test
-    void shouldStopWhatRunsAfterTheSessionTimeWithoutAnAnswer() {
-        final long number = copy(TIMEOUT_MS);
+    void shouldStopCopiesAfterTheSessionTimeout() {
+        final long number = startCopy(TIMEOUT_MS);
         em.protocol.preloadCommands(CommandKind.ELEVATE, 0, 1);
         em.protocol.onDisconnected();
 
-        em.pass(30 * SECOND_NS);
+        em.advanceTime(30 * SECOND_NS);
         assertThat(em.listener.take()).isEmpty();
-        em.pass(1);
+        em.advanceTime(1);
         assertThat(em.listener.take()).containsExactly("stop " + number, "stop commands");
 
         // The server's later notice of the expiry causes no second callback.
         em.server.expireSlots(TIMEOUT_MS, number);
         em.reconnect(1);
-        assertThat(em.listener.take()).noneMatch(heard -> heard.startsWith("stop"));
+        assertThat(em.listener.take()).noneMatch(event -> event.startsWith("stop"));
     }
 
     @Test
-    void shouldStopWhatExpiredWhileItsClockStoodStill() {
-        final long number = copy(TIMEOUT_MS);
+    void shouldStopCopiesThatExpiredWhileTheClockWasPaused() {
+        final long number = startCopy(TIMEOUT_MS);
 
         em.server.expireSlots(TIMEOUT_MS, number);
         em.reconnect(1);
@@ -63,23 +63,23 @@ class SlotLeaseTest {
     }
 
     @Test
-    void shouldKeepItsSlotsThoughTheApplicationWantsNoHeartbeats() {
-        copy(TIMEOUT_MS);
+    void shouldRenewSlotsEvenIfHeartbeatsAreDisabled() {
+        startCopy(TIMEOUT_MS);
 
         for (int i = 0; i < 10; i++) {
-            em.pass(10 * SECOND_NS);
+            em.advanceTime(10 * SECOND_NS);
             em.deliver(em.server.heartbeat(
                     em.sent.take(EmHeartbeatDecoder.TEMPLATE_ID).correlationId(), 1, MigrateStrategy.LOW, false));
         }
 
-        assertThat(em.listener.take()).noneMatch(heard -> heard.startsWith("stop"));
+        assertThat(em.listener.take()).noneMatch(event -> event.startsWith("stop"));
     }
 
     @Test
-    void shouldStopNothingWhereTheServerTakesNoSlotsBack() {
-        copy(0);
+    void shouldStopNothingIfSlotsNeverExpire() {
+        startCopy(0);
 
-        em.pass(3_600 * SECOND_NS);
+        em.advanceTime(3_600 * SECOND_NS);
 
         assertThat(em.listener.take()).isEmpty();
         assertThat(em.sent.isEmpty()).isTrue();

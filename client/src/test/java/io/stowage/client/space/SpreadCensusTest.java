@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class SpreadCensusTest {
     private static final int CHUNKS = 14;
 
-    private record Naive(int needed, List<ChunkLocation> segments, long stale) {
+    private record ModelExtent(int needed, List<ChunkLocation> segments, long stale) {
         List<ChunkLocation> copies() {
             return IntStream.range(0, segments.size())
                     .filter(i -> (stale & (1L << i)) == 0 && segments.get(i).isReachable())
@@ -65,11 +65,11 @@ class SpreadCensusTest {
         return chunks;
     }
 
-    private Naive put(final long id, final List<ChunkLocation> chunks, final Random random) {
+    private ModelExtent put(final long id, final List<ChunkLocation> chunks, final Random random) {
         final List<ChunkLocation> shuffled = new ArrayList<>(chunks);
         Collections.shuffle(shuffled, random);
         final int width = 1 + random.nextInt(7);
-        final Naive extent = new Naive(
+        final ModelExtent extent = new ModelExtent(
                 1 + random.nextInt(width),
                 shuffled.subList(0, width),
                 random.nextInt(10) == 0 ? 1L << random.nextInt(width) : 0);
@@ -86,11 +86,11 @@ class SpreadCensusTest {
         return new SpreadCensus(index, new FleetView(chunks, index, _ -> true, 1, 1));
     }
 
-    private static int survives(final List<ChunkLocation> copies, final int needed, final int level, final int most) {
+    private static int survives(final List<ChunkLocation> copies, final int needed, final int level, final int maxFailures) {
         if (copies.size() < needed) {
             return -1;
         }
-        return most == 0
+        return maxFailures == 0
                 ? 0
                 : 1
                         + copies.stream()
@@ -100,37 +100,37 @@ class SpreadCensusTest {
                                                 .toList(),
                                         needed,
                                         level,
-                                        most - 1))
+                                        maxFailures - 1))
                                 .min()
                                 .orElseThrow();
     }
 
-    private static boolean canGain(final Naive extent, final ChunkLocation from, final List<ChunkLocation> chunks) {
+    private static boolean canImproveSpread(final ModelExtent extent, final ChunkLocation from, final List<ChunkLocation> chunks) {
         return chunks.stream()
                 .filter(to -> to.takesSegments(0) && !extent.segments.contains(to))
                 .anyMatch(to -> {
                     final List<Long> changes = IntStream.rangeClosed(FleetView.NODE, FleetView.ZONE)
-                            .mapToObj(level -> met(extent, from, to, level) - met(extent, from, from, level))
+                            .mapToObj(level -> siblingsInDomain(extent, from, to, level) - siblingsInDomain(extent, from, from, level))
                             .toList();
                     return Collections.max(changes) <= 0 && Collections.min(changes) < 0;
                 });
     }
 
-    private static long met(final Naive extent, final ChunkLocation moved, final ChunkLocation at, final int level) {
+    private static long siblingsInDomain(final ModelExtent extent, final ChunkLocation moved, final ChunkLocation at, final int level) {
         return extent.segments.stream()
                 .filter(each -> !each.equals(moved) && each.domain(level) == at.domain(level))
                 .count();
     }
 
     @Test
-    void shouldJudgeEachExtentAsTheNaiveTwinDoes() {
+    void shouldMatchTheBruteForceModel() {
         int poor = 0;
         for (long seed = 1; seed <= 2_000; seed++) {
             final Random random = new Random(seed);
             final List<ChunkLocation> chunks = fleet(random);
-            final Naive naive = put(1, chunks, random);
+            final ModelExtent naive = put(1, chunks, random);
 
-            final ExtentSpread extent = census(chunks).judge(index.records(ExtentIndex.bucketOf(1)), index.find(1));
+            final ExtentSpread extent = census(chunks).evaluate(index.records(ExtentIndex.bucketOf(1)), index.find(1));
 
             for (int level = 0; level < FleetView.LEVELS; level++) {
                 assertThat(extent.survives(level))
@@ -140,7 +140,7 @@ class SpreadCensusTest {
             final List<Integer> gaining = naive.copies().size() < naive.segments.size()
                     ? List.of()
                     : naive.segments.stream()
-                            .filter(from -> canGain(naive, from, chunks))
+                            .filter(from -> canImproveSpread(naive, from, chunks))
                             .map(ChunkLocation::id)
                             .toList();
             final int move = extent.bestMove();
@@ -191,7 +191,7 @@ class SpreadCensusTest {
     }
 
     @Test
-    void shouldRefuseAnExtentThatCannotBe() {
+    void shouldRejectAnInvalidExtent() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> index.put(7, Tier.CAPACITY, 3, new int[] {1, 2}, 0))
                 .withMessageContaining("extent 7 has 2 segments and needs 3");

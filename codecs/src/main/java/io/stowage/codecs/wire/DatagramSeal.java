@@ -25,7 +25,7 @@ public final class DatagramSeal {
     private static final int SEAL_LENGTH = DatagramEncoder.sealLength();
 
     /** Replaces the role when the session key is derived, so that no handshake proof can equal a key. */
-    private static final int KEY = 0x4B455953;
+    private static final int KEY_DERIVATION_TAG = 0x4B455953;
 
     private final long sessionId;
     private final int direction;
@@ -47,7 +47,7 @@ public final class DatagramSeal {
             final boolean isServer, final byte[] secret, final byte[] nonce, final long sessionId, final int sender) {
         this.sessionId = sessionId;
         this.direction = isServer ? -1 : 1;
-        final byte[] key = SessionProof.compute(secret.length == 0 ? nonce : secret, nonce, sessionId, KEY, sender);
+        final byte[] key = SessionProof.compute(secret.length == 0 ? nonce : secret, nonce, sessionId, KEY_DERIVATION_TAG, sender);
         mac = SessionProof.newMac(key);
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Writes small files so that they survive a power loss. Thread-safe. */
 public final class DurableFiles {
-    private static final String UNFINISHED = ".next";
+    private static final String TEMPORARY_SUFFIX = ".next";
 
     private DurableFiles() {}
 
@@ -32,7 +32,7 @@ public final class DurableFiles {
             }
             channel.force(true);
         }
-        forceName(file);
+        forceParent(file);
     }
 
     /**
@@ -40,22 +40,22 @@ public final class DurableFiles {
      * that. If the write fails, the old file remains.
      */
     public static void replace(final Path file, final CharSequence text) throws IOException {
-        final Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
+        final Path unfinished = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
         write(unfinished, text, StandardOpenOption.CREATE);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        forceName(file);
+        forceParent(file);
     }
 
     /** Calls {@link #replace} unless the file already has this content. */
-    public static void keep(final Path file, final CharSequence text) throws IOException {
+    public static void replaceIfChanged(final Path file, final CharSequence text) throws IOException {
         if (!Files.exists(file) || !TextReader.read(file).contentEquals(text)) {
             replace(file, text);
         }
     }
 
     /** Flushes a directory, which makes the creation or renaming of its files durable. */
-    public static void forceFolder(final Path folder) throws IOException {
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
+    public static void forceDirectory(final Path directory) throws IOException {
+        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
             names.force(true);
         }
     }
@@ -69,13 +69,13 @@ public final class DurableFiles {
                 }
             }
         }
-        forceName(root);
+        forceParent(root);
     }
 
-    private static void forceName(final Path file) throws IOException {
-        final Path folder = file.toAbsolutePath().getParent();
-        if (folder != null) {
-            forceFolder(folder);
+    private static void forceParent(final Path file) throws IOException {
+        final Path directory = file.toAbsolutePath().getParent();
+        if (directory != null) {
+            forceDirectory(directory);
         }
     }
 }

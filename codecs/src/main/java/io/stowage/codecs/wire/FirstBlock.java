@@ -41,21 +41,21 @@ public final class FirstBlock {
                 continue;
             }
             final String field = name.substring(0, name.length() - SINCE.length());
-            final int since = figure(decoder, name);
+            final int since = invokeInt(decoder, name);
             if (since < first) {
                 end = first <= version ? end : 0;
                 first = since;
             }
-            if (since <= Math.max(first, version) && isOfBlock(decoder, field)) {
+            if (since <= Math.max(first, version) && isInBlock(decoder, field)) {
                 end = Math.max(
-                        end, figure(decoder, field + "EncodingOffset") + figure(decoder, field + "EncodingLength"));
+                        end, invokeInt(decoder, field + "EncodingOffset") + invokeInt(decoder, field + "EncodingLength"));
             }
         }
         return end;
     }
 
     /** Returns whether a field is part of the fixed-length block. Groups and variable-length data are not. */
-    private static boolean isOfBlock(final Class<?> decoder, final String field) {
+    private static boolean isInBlock(final Class<?> decoder, final String field) {
         for (final Method method : decoder.getMethods()) {
             if (method.getName().equals(field + "EncodingOffset")) {
                 return true;
@@ -64,7 +64,7 @@ public final class FirstBlock {
         return false;
     }
 
-    private static int figure(final Class<?> decoder, final String method) {
+    private static int invokeInt(final Class<?> decoder, final String method) {
         try {
             return (int) decoder.getMethod(method).invoke(null);
         } catch (final NoSuchMethodException | IllegalAccessException | InvocationTargetException e) {

@@ -56,13 +56,13 @@ public final class Framing {
     public Framing() {}
 
     /** Writes the prefix for a frame of {@code length} bytes on a stream, and returns the length of the prefix. */
-    public int putPrefix(final MutableDirectBuffer buffer, final int offset, final int ofStream, final int length) {
-        final int prefix = ofStream == 0 ? HEADER_LENGTH : MAX_PREFIX_LENGTH;
+    public int putPrefix(final MutableDirectBuffer buffer, final int offset, final int streamId, final int length) {
+        final int prefix = streamId == 0 ? HEADER_LENGTH : MAX_PREFIX_LENGTH;
         buffer.putInt(offset, prefix + length, ByteOrder.BIG_ENDIAN);
         buffer.putShort(offset + Integer.BYTES, SBE_LITTLE_ENDIAN, ByteOrder.BIG_ENDIAN);
-        if (ofStream != 0) {
+        if (streamId != 0) {
             streamEncoder.wrapAndApplyHeader(buffer, offset + HEADER_LENGTH, headerEncoder).stream(
-                    Integer.toUnsignedLong(ofStream));
+                    Integer.toUnsignedLong(streamId));
         }
         return prefix;
     }

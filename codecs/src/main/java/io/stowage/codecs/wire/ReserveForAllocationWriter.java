@@ -104,9 +104,9 @@ public final class ReserveForAllocationWriter {
         for (int i = 0; i < exclude.size(); i++) {
             excluded.next().chunk(exclude.getInt(i));
         }
-        final ItemsEncoder.ExistingEncoder there = item.existingCount(existing.size());
+        final ItemsEncoder.ExistingEncoder existingGroup = item.existingCount(existing.size());
         for (int i = 0; i < existing.size(); i++) {
-            there.next().chunk(existing.getInt(i));
+            existingGroup.next().chunk(existing.getInt(i));
         }
     }
 }

@@ -44,7 +44,7 @@ public final class SecretsReader {
      * The maximum number of secrets for one role or member. It allows for rotation, but is small because each costs a
      * proof check during authentication.
      */
-    private static final int MOST_OF_ONE = 4;
+    private static final int MAX_SECRETS_PER_OWNER = 4;
 
     private SecretsReader() {}
 
@@ -116,8 +116,8 @@ public final class SecretsReader {
                     + MIN_LENGTH + " are needed");
         }
         final List<byte[]> secrets = byOwner.computeIfAbsent(owner, none -> new ArrayList<>());
-        if (secrets.size() == MOST_OF_ONE) {
-            throw new IOException(where + owner + " has more than " + MOST_OF_ONE
+        if (secrets.size() == MAX_SECRETS_PER_OWNER) {
+            throw new IOException(where + owner + " has more than " + MAX_SECRETS_PER_OWNER
                     + " secrets; remove those that are no longer in use");
         }
         secrets.add(secret);

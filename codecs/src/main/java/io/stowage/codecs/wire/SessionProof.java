@@ -21,7 +21,7 @@ public final class SessionProof {
     private static final String ALGORITHM = "HmacSHA256";
 
     /** One cached {@code Mac} for each thread, because creating one costs more than computing a proof. */
-    private static final ThreadLocal<Mac> OF_THREAD = ThreadLocal.withInitial(SessionProof::firstMac);
+    private static final ThreadLocal<Mac> THREAD_MAC = ThreadLocal.withInitial(SessionProof::createMac);
 
     private SessionProof() {}
 
@@ -37,19 +37,19 @@ public final class SessionProof {
         final ByteBuffer message = ByteBuffer.allocate(NONCE_LENGTH + Long.BYTES + 2 * Integer.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN);
         message.put(nonce, 0, NONCE_LENGTH).putLong(sessionId).putInt(role).putInt(sender);
-        return keyed(OF_THREAD.get(), secret).doFinal(message.array());
+        return keyed(THREAD_MAC.get(), secret).doFinal(message.array());
     }
 
     /** Returns a new HMAC-SHA-256 instance with the given key, which the caller owns. */
     static Mac newMac(final byte[] key) {
         try {
-            return keyed((Mac) OF_THREAD.get().clone(), key);
-        } catch (final CloneNotSupportedException ofAnotherProvider) {
-            return keyed(firstMac(), key);
+            return keyed((Mac) THREAD_MAC.get().clone(), key);
+        } catch (final CloneNotSupportedException notCloneable) {
+            return keyed(createMac(), key);
         }
     }
 
-    private static Mac firstMac() {
+    private static Mac createMac() {
         try {
             return Mac.getInstance(ALGORITHM);
         } catch (final GeneralSecurityException e) {

@@ -7,9 +7,9 @@ import io.stowage.codecs.RemoveEmDecoder;
  */
 public final class Templates {
     private static final int FIRST_COMMAND = 20;
-    private static final int FIRST_ABOUT_SPACE = 50;
-    private static final int FIRST_OF_CONTROL = 80;
-    private static final int FIRST_OF_MEMBERS = 140;
+    private static final int FIRST_SPACE_COMMAND = 50;
+    private static final int FIRST_CONTROL_COMMAND = 80;
+    private static final int FIRST_MEMBER_MESSAGE = 140;
     private static final int FIRST_QUERY = 150;
     private static final int FIRST_REPLY = 200;
     private static final int FIRST_EVENT = 300;
@@ -19,13 +19,13 @@ public final class Templates {
 
     /** Returns whether a message is a client command, which changes the state and is written to the log. */
     public static boolean isCommand(final int templateId) {
-        return templateId >= FIRST_COMMAND && templateId < FIRST_OF_MEMBERS;
+        return templateId >= FIRST_COMMAND && templateId < FIRST_MEMBER_MESSAGE;
     }
 
     /** Returns whether a message is a command that only an extent manager sends, or an operator on its behalf. */
     public static boolean isOfExtentManagers(final int templateId) {
-        return templateId >= FIRST_ABOUT_SPACE
-                && templateId < FIRST_OF_CONTROL
+        return templateId >= FIRST_SPACE_COMMAND
+                && templateId < FIRST_CONTROL_COMMAND
                 && templateId != RemoveEmDecoder.TEMPLATE_ID;
     }
 

@@ -112,7 +112,7 @@ public final class TextReader extends Reader {
         isBegun = true;
         do {
             fill();
-        } while (!isAtEnd && isBeginOfMark());
+        } while (!isAtEnd && needsMoreBytes());
         decoder = charset().newDecoder();
         if (isMark(StandardCharsets.UTF_8) || isMark(decoder.charset())) {
             bytes.position(encoded(decoder.charset()).length);
@@ -123,7 +123,7 @@ public final class TextReader extends Reader {
      * Returns whether more bytes are needed to detect the encoding. A lone newline is enough, so that an empty line of
      * interactive input does not block.
      */
-    private boolean isBeginOfMark() {
+    private boolean needsMoreBytes() {
         return switch (bytes.remaining()) {
             case 0 -> true;
             case 1 -> at(0) != '\n';

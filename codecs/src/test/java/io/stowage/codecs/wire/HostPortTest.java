@@ -39,7 +39,7 @@ class HostPortTest {
         "fd00::1:5707, has a host that is neither a name nor an address (write IPv6 in brackets)",
         "a b:5707,     has a host that is neither a name nor an address (write IPv6 in brackets)",
     })
-    void shouldNameWhatIsWrong(final String text, final String cause) {
+    void shouldExplainInvalidInput(final String text, final String cause) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HostPort.parse(text))
                 .withMessage(cause);
@@ -69,7 +69,7 @@ class HostPortTest {
     }
 
     @Test
-    void shouldNeedNoBracketsWhereAPortIsCertain() {
+    void shouldParseIpv6WithoutBracketsWhenLenient() {
         assertThat(HostPort.parseLenient("fd00::1:0")).isEqualTo(new HostPort("fd00::1", 0));
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IpAddressesTest {
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.1", "255.255.255.255", "127.0.0.1", "fd00:0:0:0:0:0:0:1", "2001:db8:0:1:2:3:4:5"})
-    void shouldWriteWhatItRead(final String text) {
+    void shouldRoundTrip(final String text) {
         final IpAddresses.Words words = IpAddresses.parse(text);
 
         assertThat(IpAddresses.format(words.high(), words.low())).isEqualTo(text);
@@ -27,7 +27,7 @@ class IpAddressesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "localhost", "10.0.0", "10.0.0.256", "fd00::g"})
-    void shouldRefuseWhatIsNoAddress(final String text) {
+    void shouldRejectInvalidAddresses(final String text) {
         assertThatThrownBy(() -> IpAddresses.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("'" + text + "' is not an IP address; write it like 10.0.0.1 or fd00::1");

@@ -39,7 +39,7 @@ class TextReaderTest {
     }
 
     @Test
-    void shouldNameTheLineThatIsNoText() {
+    void shouldReportTheLineWithInvalidUtf8() {
         final byte[] bytes = (LONG + "Z\u00FCrich").getBytes(UTF_8);
         bytes[bytes.length - 6] = (byte) 0xFC;
 
@@ -52,14 +52,14 @@ class TextReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "y", "\u00FC"})
-    void shouldWaitForNoMoreThanTheLine(final String line) throws IOException {
-        try (PipedOutputStream asked = new PipedOutputStream();
-                BufferedReader reader = TextReader.of(new PipedInputStream(asked))) {
-            asked.write((line + "\n").getBytes(UTF_8));
+    void shouldNotBlockAfterACompleteLine(final String line) throws IOException {
+        try (PipedOutputStream pipe = new PipedOutputStream();
+                BufferedReader reader = TextReader.of(new PipedInputStream(pipe))) {
+            pipe.write((line + "\n").getBytes(UTF_8));
 
             assertThat(reader.readLine()).isEqualTo(line);
 
-            asked.write("next\n".getBytes(UTF_8));
+            pipe.write("next\n".getBytes(UTF_8));
             assertThat(reader.readLine()).isEqualTo("next");
         }
     }
@@ -71,7 +71,7 @@ class TextReaderTest {
     }
 
     @Test
-    void shouldHandOnWhatFollowsBehindWhatCameFirst() throws IOException {
+    void shouldHonourTheOffsetInBulkReads() throws IOException {
         final char[] text = new char[20_000];
         int length = 0;
         try (BufferedReader reader =
@@ -84,8 +84,8 @@ class TextReaderTest {
     }
 
     @Test
-    void shouldRefuseAFileThatIsFarTooLarge(@TempDir final Path folder) throws IOException {
-        final Path file = Files.writeString(folder.resolve("secrets"), "#".repeat(TextReader.MAX_CHARACTERS));
+    void shouldRefuseAFileThatIsFarTooLarge(@TempDir final Path directory) throws IOException {
+        final Path file = Files.writeString(directory.resolve("secrets"), "#".repeat(TextReader.MAX_CHARACTERS));
         assertThat(TextReader.read(file)).hasSize(TextReader.MAX_CHARACTERS);
 
         Files.writeString(file, "#", StandardOpenOption.APPEND);
@@ -94,8 +94,8 @@ class TextReaderTest {
     }
 
     @Test
-    void shouldTakeLittleMemoryForASmallFile(@TempDir final Path folder) throws IOException {
-        final Path file = Files.writeString(folder.resolve("small"), "CHUNK=00\n");
+    void shouldTakeLittleMemoryForASmallFile(@TempDir final Path directory) throws IOException {
+        final Path file = Files.writeString(directory.resolve("small"), "CHUNK=00\n");
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         assertThat(TextReader.read(file)).isEqualTo("CHUNK=00\n");
 

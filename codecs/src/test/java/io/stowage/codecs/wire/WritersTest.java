@@ -95,13 +95,13 @@ class WritersTest {
 
     @ParameterizedTest
     @MethodSource("messages")
-    void shouldLeaveNothingOfWhatStoodInTheBuffer(final ToIntFunction<UnsafeBuffer> message) {
+    void shouldOverwriteStaleBufferContents(final ToIntFunction<UnsafeBuffer> message) {
         assertThat(writtenOver(0xFF, message)).isEqualTo(writtenOver(0, message));
     }
 
-    private static byte[] writtenOver(final int rest, final ToIntFunction<UnsafeBuffer> message) {
+    private static byte[] writtenOver(final int fillByte, final ToIntFunction<UnsafeBuffer> message) {
         final byte[] bytes = new byte[1024];
-        Arrays.fill(bytes, (byte) rest);
+        Arrays.fill(bytes, (byte) fillByte);
         final int length = message.applyAsInt(new UnsafeBuffer(bytes));
         return Arrays.copyOf(bytes, MessageHeaderEncoder.ENCODED_LENGTH + length);
     }
@@ -163,7 +163,7 @@ class WritersTest {
 
     /** One writer encodes both messages, which works only while they have the same fields. */
     @Test
-    void shouldGiveBackPlacesAndDestinationsInTheSameWay() {
+    void shouldEncodeBothFreeMessagesAlike() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
         final FreeWriter writer = new FreeWriter();
         writer.wrap(buffer, true, 5, THIN, 6);
@@ -176,17 +176,17 @@ class WritersTest {
         writer.wrap(buffer, false, 5, THIN, 6);
         writer.chunk(7);
         writer.encodedLength();
-        final String places = fields(new FreeForAllocationDecoder()
+        final String locations = fields(new FreeForAllocationDecoder()
                 .wrapAndApplyHeader(buffer, 0, header)
                 .toString());
 
         assertThat(destinations)
-                .isEqualTo(places)
+                .isEqualTo(locations)
                 .contains("version=5", "segmentBytes=6", "provision=THIN", "priority=PRIORITIZED", "chunk=7");
     }
 
     @Test
-    void shouldWriteRowsOfAReportAndChangesInTheSameWay() {
+    void shouldEncodeReportAndDeltaRowsAlike() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
         final SpaceRowsWriter writer = new SpaceRowsWriter();
         writer.wrap(buffer, false, 5);

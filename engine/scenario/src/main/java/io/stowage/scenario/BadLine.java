@@ -7,11 +7,11 @@ package io.stowage.scenario;
 final class BadLine extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private static final int LONGEST = 400;
-    private static final int LONGEST_VALUE = 120;
+    private static final int MAX_MESSAGE_CHARS = 400;
+    private static final int MAX_VALUE_CHARS = 120;
 
     /** Replies have a higher limit, because a row of the space view is longer than any error message. */
-    private static final int LONGEST_REPLY = 1_000;
+    private static final int MAX_REPLY_CHARS = 1_000;
 
     private final String text;
     private String field = "";
@@ -22,7 +22,7 @@ final class BadLine extends RuntimeException {
 
     /** Creates an error whose message ends with the unexpected reply. */
     BadLine(final String text, final Object reply) {
-        super(cut(text, LONGEST) + cut(reply.toString(), LONGEST_REPLY));
+        super(truncate(text, MAX_MESSAGE_CHARS) + truncate(reply.toString(), MAX_REPLY_CHARS));
         this.text = String.valueOf(getMessage());
     }
 
@@ -47,10 +47,10 @@ final class BadLine extends RuntimeException {
 
     /** Truncates a value for quoting in a message. */
     static String brief(final Object value) {
-        return cut(value.toString(), LONGEST_VALUE);
+        return truncate(value.toString(), MAX_VALUE_CHARS);
     }
 
-    private static String cut(final String text, final int longest) {
+    private static String truncate(final String text, final int longest) {
         return text.length() <= longest ? text : text.substring(0, longest) + "...";
     }
 }

@@ -8,7 +8,7 @@ import io.stowage.codecs.TickEncoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.log.EntryLog;
 import java.util.HexFormat;
 import java.util.UUID;
@@ -17,7 +17,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Runs scenarios against a new in-process engine. Only {@link #tick} and {@link #pass} advance its clock, so a scenario
+ * Runs scenarios against a new in-process engine. Only {@link #tick} and {@link #advanceClock} advance its clock, so a scenario
  * always gives byte-identical replies. The log is kept in memory for restarts, up to 256 MiB or a sixteenth of the
  * heap.
  */
@@ -57,7 +57,7 @@ public final class EngineTarget implements ScenarioHost {
      * @param verifies whether to recompute and check all sums after every entry, for tests.
      */
     public EngineTarget(final Limits limits, final boolean verifies) {
-        this(limits, verifies, RulesLevel.NEWEST);
+        this(limits, verifies, FeatureLevel.NEWEST);
     }
 
     /**
@@ -89,7 +89,7 @@ public final class EngineTarget implements ScenarioHost {
 
     @Override
     public DirectBuffer exchange(final long sessionId, final MutableDirectBuffer frame, final int length) {
-        startAsUsual();
+        ensureStarted();
         reply.wrap(0, 0);
         if (Engine.isQuery(Engine.templateId(frame, 0, length))) {
             engine.onQuery(sessionId, frame, 0, length, sink);
@@ -104,13 +104,13 @@ public final class EngineTarget implements ScenarioHost {
 
     @Override
     public void append(final MutableDirectBuffer frame, final int length) {
-        startAsUsual();
+        ensureStarted();
         apply(HOST_SESSION_ID, frame, length);
     }
 
     @Override
     public void tick(final long millis, final long stepMs) {
-        startAsUsual();
+        ensureStarted();
         long left = millis;
         do {
             final long stepped = Math.min(left, stepMs);
@@ -122,14 +122,14 @@ public final class EngineTarget implements ScenarioHost {
     }
 
     @Override
-    public void pass(final long millis) {
+    public void advanceClock(final long millis) {
         timestampMs += millis;
     }
 
     @Override
     public String restart(final boolean fromSnapshot) {
-        startAsUsual();
-        if (!log.isWhole()) {
+        ensureStarted();
+        if (!log.isComplete()) {
             return "its log is longer than " + MAX_LOG_BYTES + " bytes and was not kept";
         }
         final long before = engine.stateHash();
@@ -153,7 +153,7 @@ public final class EngineTarget implements ScenarioHost {
 
     @Override
     public long position() {
-        startAsUsual();
+        ensureStarted();
         return log.position();
     }
 
@@ -164,13 +164,13 @@ public final class EngineTarget implements ScenarioHost {
 
     @Override
     public long clusterHigh() {
-        startAsUsual();
+        ensureStarted();
         return engine.clusterHigh();
     }
 
     @Override
     public long clusterLow() {
-        startAsUsual();
+        ensureStarted();
         return engine.clusterLow();
     }
 
@@ -189,7 +189,7 @@ public final class EngineTarget implements ScenarioHost {
         engine.close();
     }
 
-    private void startAsUsual() {
+    private void ensureStarted() {
         if (!engine.isStarted()) {
             start(CLUSTER_ID.getMostSignificantBits(), CLUSTER_ID.getLeastSignificantBits(), SEED);
         }

@@ -31,13 +31,13 @@ final class Exchange {
             Set.of("command", CLUSTER, SESSION, AFTER, ROLE, SENDER, CORRELATION_ID, INCARNATION);
 
     private final FrameTarget target;
-    private final Memory memory = new Memory();
+    private final ScenarioState state = new ScenarioState();
     private final ReplyReader reader = new ReplyReader();
     private final CommandHeaderEncoder header = new CommandHeaderEncoder();
     private MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private OptionalLong session = OptionalLong.empty();
     private long correlationId;
-    private boolean isAgain;
+    private boolean isResend;
 
     Exchange(final FrameTarget target) {
         this.target = target;
@@ -51,8 +51,8 @@ final class Exchange {
         return reader.lastFound();
     }
 
-    Memory memory() {
-        return memory;
+    ScenarioState state() {
+        return state;
     }
 
     /**
@@ -67,11 +67,11 @@ final class Exchange {
     }
 
     /**
-     * Prepares for a command: selects its session and advances the clock by its {@code after} field. If {@code again}
+     * Prepares for a command: selects its session and advances the clock by its {@code after} field. If {@code resend}
      * is true, the command is a resend and reuses the previous correlation ID.
      */
-    void begin(final Fields fields, final boolean again) {
-        isAgain = again;
+    void begin(final Fields fields, final boolean resend) {
+        isResend = resend;
         if (fields.has(CORRELATION_ID)) {
             host("field '" + CORRELATION_ID + "'");
         }
@@ -81,7 +81,7 @@ final class Exchange {
         }
         if (fields.has(AFTER)) {
             host("field '" + AFTER + "'")
-                    .pass(fields.number(AFTER, -ScenarioRunner.LONGEST_TICK_MS, ScenarioRunner.LONGEST_TICK_MS));
+                    .advanceClock(fields.number(AFTER, -ScenarioRunner.LONGEST_TICK_MS, ScenarioRunner.LONGEST_TICK_MS));
         }
     }
 
@@ -94,7 +94,7 @@ final class Exchange {
     /** Encodes a message of the schema, sends it and reads the reply. */
     ObjectNode send(final SchemaMessage message, final Fields fields) {
         final int length = write(message, fields);
-        address(message.templateId(), fields);
+        writeHeader(message.templateId(), fields);
         return reader.read(
                 session.isPresent()
                         ? host(SESSION).exchange(session.getAsLong(), buffer, length)
@@ -108,32 +108,32 @@ final class Exchange {
 
     /** Returns the ID of the extent manager that a line specifies, or else of the one that connected last. */
     int em(final Fields fields) {
-        if (!fields.has(EM) && memory.lastEm() == 0) {
+        if (!fields.has(EM) && state.lastEm() == 0) {
             throw new BadLine("field 'em' is missing, and no extent manager has connected before");
         }
-        return fields.uint32(EM, memory.lastEm());
+        return fields.uint32(EM, state.lastEm());
     }
 
     /** Writes the command header, with the role, sender and incarnation that the message type implies. */
-    private void address(final int templateId, final Fields fields) {
+    private void writeHeader(final int templateId, final Fields fields) {
         final Role role = Sender.of(templateId).role();
         switch (role) {
             case EXTENT_MANAGER -> {
                 final int em = em(fields);
-                address(fields, role, em, memory.emIncarnation(em));
+                writeHeader(fields, role, em, state.emIncarnation(em));
             }
             case CHUNK -> {
                 // DiskGone identifies the disk by its address, not by a chunk ID.
                 final int chunk = templateId == DiskGoneDecoder.TEMPLATE_ID ? 0 : fields.uint32(CHUNK);
-                address(fields, role, chunk, memory.chunkIncarnation(chunk));
+                writeHeader(fields, role, chunk, state.chunkIncarnation(chunk));
             }
             // A registering chunk requests its previous ID through the sender field.
             default ->
-                address(fields, role, templateId == RegisterChunkDecoder.TEMPLATE_ID ? fields.uint32(CHUNK, 0) : 0, 0);
+                writeHeader(fields, role, templateId == RegisterChunkDecoder.TEMPLATE_ID ? fields.uint32(CHUNK, 0) : 0, 0);
         }
     }
 
-    private void address(final Fields fields, final Role role, final int sender, final long incarnation) {
+    private void writeHeader(final Fields fields, final Role role, final int sender, final long incarnation) {
         long clusterHigh = target.clusterHigh();
         long clusterLow = target.clusterLow();
         if (fields.has(CLUSTER)) {
@@ -141,7 +141,7 @@ final class Exchange {
             clusterHigh = cluster.getMostSignificantBits();
             clusterLow = cluster.getLeastSignificantBits();
         }
-        correlationId += isAgain ? 0 : 1;
+        correlationId += isResend ? 0 : 1;
         header.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH)
                 .clusterHigh(clusterHigh)
                 .clusterLow(clusterLow)
@@ -155,7 +155,7 @@ final class Exchange {
     /** Appends the encoded frame as a host entry that has no reply. */
     ObjectNode append(final ScenarioHost host, final int length) {
         host.append(buffer, length);
-        return done(host);
+        return syntheticReply(host);
     }
 
     /** Appends the encoded frame as a host entry and reads the reply. */
@@ -164,7 +164,7 @@ final class Exchange {
     }
 
     /** Returns a synthetic OK reply for a line that has no real reply. */
-    static ObjectNode done(final ScenarioTarget target) {
+    static ObjectNode syntheticReply(final ScenarioTarget target) {
         return JsonNodeFactory.instance.objectNode().put("result", "OK").put("position", target.position());
     }
 

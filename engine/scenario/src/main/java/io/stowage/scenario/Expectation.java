@@ -49,7 +49,7 @@ final class Expectation {
         final Expectation wrong = new Expectation(unexpected);
         try {
             wrong.check(lastReply, exchange);
-        } catch (final BadLine asItShouldBe) {
+        } catch (final BadLine expectedFailure) {
             return;
         }
         throw new BadLine("expected anything but " + unexpected);
@@ -69,13 +69,13 @@ final class Expectation {
                 return;
             }
         }
-        requireNothing(chunk, tier);
+        requireAllZero(chunk, tier);
     }
 
     /**
      * Requires all expected terms to be zero. The space view has no row for a tier that is neither offered nor in use.
      */
-    private void requireNothing(final int chunk, final String tier) {
+    private void requireAllZero(final int chunk, final String tier) {
         for (final Map.Entry<String, JsonNode> field : expected.properties()) {
             if (!field.getKey().equals(CHUNK) && !field.getKey().equals(TIER) && !isZero(field.getValue())) {
                 throw new BadLine(

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@link BadLine}.
  */
 final class Fields {
-    private static final int MOST_TO_LIST = 10;
+    private static final int MAX_LISTED_VALUES = 10;
     static final long UINT8_MAX = 254;
     static final long UINT32_MAX = 0xFFFF_FFFEL;
 
@@ -91,8 +91,8 @@ final class Fields {
         return number(required(name), path + name, minimum, maximum);
     }
 
-    long number(final String name, final long minimum, final long maximum, final long otherwise) {
-        return has(name) ? number(name, minimum, maximum) : otherwise;
+    long number(final String name, final long minimum, final long maximum, final long defaultValue) {
+        return has(name) ? number(name, minimum, maximum) : defaultValue;
     }
 
     /** Reads an unsigned 32-bit value, such as an ID or a count. */
@@ -100,8 +100,8 @@ final class Fields {
         return (int) number(name, 0, UINT32_MAX);
     }
 
-    int uint32(final String name, final int otherwise) {
-        return has(name) ? uint32(name) : otherwise;
+    int uint32(final String name, final int defaultValue) {
+        return has(name) ? uint32(name) : defaultValue;
     }
 
     /** Reads a non-negative 64-bit value, such as a size or a bit mask. */
@@ -109,12 +109,12 @@ final class Fields {
         return number(name, 0, Long.MAX_VALUE);
     }
 
-    long size(final String name, final long otherwise) {
-        return has(name) ? size(name) : otherwise;
+    long size(final String name, final long defaultValue) {
+        return has(name) ? size(name) : defaultValue;
     }
 
-    long signed(final String name, final long otherwise) {
-        return number(name, Long.MIN_VALUE, Long.MAX_VALUE, otherwise);
+    long signed(final String name, final long defaultValue) {
+        return number(name, Long.MIN_VALUE, Long.MAX_VALUE, defaultValue);
     }
 
     <E extends Enum<E>> E oneOf(final String name, final Class<E> type) {
@@ -145,7 +145,7 @@ final class Fields {
         if (known.contains(text)) {
             return text;
         }
-        if (known.size() > MOST_TO_LIST && value.isString()) {
+        if (known.size() > MAX_LISTED_VALUES && value.isString()) {
             throw BadLine.ofField(
                     path + name, "has the unknown value '" + BadLine.brief(text) + "'" + NearestName.hint(text, known));
         }

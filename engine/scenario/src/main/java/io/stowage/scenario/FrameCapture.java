@@ -34,7 +34,7 @@ final class FrameCapture implements ScenarioHost {
     }
 
     /** Returns whether a line encodes to exactly this frame, ignoring the correlation ID. */
-    boolean makes(final String line, final DirectBuffer frame) {
+    boolean encodesTo(final String line, final DirectBuffer frame) {
         captured = new byte[0];
         try {
             runner.runLine(line);
@@ -92,7 +92,7 @@ final class FrameCapture implements ScenarioHost {
     public void tick(final long millis, final long stepMs) {}
 
     @Override
-    public void pass(final long millis) {}
+    public void advanceClock(final long millis) {}
 
     @Override
     public String restart(final boolean fromSnapshot) {

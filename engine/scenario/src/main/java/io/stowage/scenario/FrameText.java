@@ -101,13 +101,13 @@ final class FrameText {
     }
 
     private void putNumber(final SchemaField field, final long number, final ObjectNode target) {
-        final boolean isSaid = field.isRequired() || number != field.otherwise();
-        if (isLine ? !isSaid : field.isOptional() && number == field.otherwise()) {
+        final boolean isNeeded = field.isRequired() || number != field.defaultValue();
+        if (isLine ? !isNeeded : field.isOptional() && number == field.defaultValue()) {
             return;
         }
         switch (field.kind()) {
             case FLAG -> target.put(field.name(), number == 1);
-            case NAME_OF_VALUE -> target.put(field.name(), field.nameOf(number));
+            case ENUM -> target.put(field.name(), field.nameOf(number));
             default -> target.put(field.name(), number);
         }
     }

@@ -87,14 +87,14 @@ final class FrameWriter {
         }
         if (!fields.has(name)) {
             if (field.kind() == SchemaField.Kind.NUMBER || field.isOptional()) {
-                putNumber(field, offset, field.otherwise());
+                putNumber(field, offset, field.defaultValue());
             }
             return;
         }
         switch (field.kind()) {
             case NUMBER -> putNumber(field, offset, fields.number(name, field.minimum(), field.maximum()));
             case FLAG -> putNumber(field, offset, fields.flag(name) ? 1 : 0);
-            case NAME_OF_VALUE ->
+            case ENUM ->
                 putNumber(
                         field,
                         offset,

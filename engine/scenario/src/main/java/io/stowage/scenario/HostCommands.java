@@ -64,7 +64,7 @@ final class HostCommands {
         if (!started) {
             throw new BadLine("'clusterStart' must be the first command");
         }
-        return Exchange.done(host);
+        return Exchange.syntheticReply(host);
     }
 
     /** Appends a ChunksHeard entry, converting the line's list of chunk rows to a bit set. */

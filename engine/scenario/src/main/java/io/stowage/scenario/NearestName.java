@@ -8,16 +8,16 @@ import java.util.Locale;
 /** Suggests a known name for a misspelled one, in a scenario or on the command line. */
 public final class NearestName {
     /** Longer names get no hint: they are unlikely to be typos, and are slow to compare. */
-    private static final int LONGEST = 64;
+    private static final int MAX_HINTED_CHARS = 64;
 
     /** {@link #of} compares only this many leading characters, because a pasted file would take seconds. */
-    private static final int COMPARED = 256;
+    private static final int MAX_COMPARED_CHARS = 256;
 
     private NearestName() {}
 
     /** Returns a "did you mean" suffix for an error message, or an empty string if no known name is close. */
     static String hint(final String name, final Collection<String> known) {
-        if (name.length() > LONGEST) {
+        if (name.length() > MAX_HINTED_CHARS) {
             return "";
         }
         String nearest = "";
@@ -38,7 +38,7 @@ public final class NearestName {
      * @param known at least one name.
      */
     public static String of(final String name, final List<String> known) {
-        final String start = name.substring(0, Math.min(name.length(), COMPARED));
+        final String start = name.substring(0, Math.min(name.length(), MAX_COMPARED_CHARS));
         return known.stream()
                 .min(Comparator.comparingInt(candidate -> distance(start, candidate)))
                 .orElseThrow();

@@ -47,7 +47,7 @@ final class ReplyReader {
         } else if (fields.has(HASH)) {
             reply.put(STATE_HASH, HexFormat.of().toHexDigits(take(fields, HASH)));
         } else if (fields.has("items")) {
-            fields.get("items").forEach(item -> tellItem((ObjectNode) item));
+            fields.get("items").forEach(item -> formatItem((ObjectNode) item));
         }
         return reply.setAll(fields);
     }
@@ -84,7 +84,7 @@ final class ReplyReader {
      * Reformats an item of a reservation reply: keeps the filter statistics ({@code funnel}) only if the item failed,
      * and groups its chunks by extent.
      */
-    private static void tellItem(final ObjectNode item) {
+    private static void formatItem(final ObjectNode item) {
         if (isOk(item.get(RESULT))) {
             item.remove(FUNNEL);
         }

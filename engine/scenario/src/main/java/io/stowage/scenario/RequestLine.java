@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RequestLine {
     private static final String COMMAND = "command";
     private static final String FENCE = "fence";
-    private static final List<String> STEERING_LINES = List.of("tick", "restart", "verify", "expect", "comment");
-    private static final List<String> STEERING_FIELDS = List.of(Exchange.SESSION, Exchange.CORRELATION_ID);
+    private static final List<String> TEST_ONLY_LINES = List.of("tick", "restart", "verify", "expect", "comment");
+    private static final List<String> TEST_ONLY_FIELDS = List.of(Exchange.SESSION, Exchange.CORRELATION_ID);
 
     /** The commands and queries, by name. */
     static final Map<String, SchemaMessage> MESSAGES = messages();
@@ -35,7 +35,7 @@ public final class RequestLine {
 
     private RequestLine(final JsonNode json) {
         if (!json.has(COMMAND)) {
-            for (final String kind : STEERING_LINES) {
+            for (final String kind : TEST_ONLY_LINES) {
                 refuseIf(json.has(kind), "'" + kind + "'");
             }
             throw new BadLine("a request is a JSON object with a 'command', as in {\"command\":\"status\"}");
@@ -48,7 +48,7 @@ public final class RequestLine {
         }
         message = sent;
         fields = Fields.of(json, "", command.fields());
-        for (final String field : STEERING_FIELDS) {
+        for (final String field : TEST_ONLY_FIELDS) {
             refuseIf(fields.has(field), "field '" + field + "'");
         }
         refuseIf(fields.has(Paging.AFTER) && !message.body().has(Paging.AFTER), "field 'after'");

@@ -124,10 +124,10 @@ final class RequestSchemas {
         }
         // Avoid the keyword 'default', which makes some generators treat the field as mandatory.
         if (!field.isRequired() && !field.isOptional()) {
-            if (field.kind() == SchemaField.Kind.NAME_OF_VALUE && field.values().containsValue(0L)) {
+            if (field.kind() == SchemaField.Kind.ENUM && field.values().containsValue(0L)) {
                 schema.put("description", field.description() + ". Default: " + field.nameOf(0));
-            } else if (field.otherwise() != 0) {
-                schema.put("description", field.description() + ". Default: " + field.otherwise());
+            } else if (field.defaultValue() != 0) {
+                schema.put("description", field.description() + ". Default: " + field.defaultValue());
             }
         }
         return schema;

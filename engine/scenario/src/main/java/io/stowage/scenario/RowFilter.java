@@ -29,7 +29,7 @@ final class RowFilter {
         return query.templateId() != ChunksQueryDecoder.TEMPLATE_ID
                 ? List.of()
                 : ROW.fields().stream()
-                        .filter(field -> field.kind() == SchemaField.Kind.NAME_OF_VALUE)
+                        .filter(field -> field.kind() == SchemaField.Kind.ENUM)
                         .toList();
     }
 

@@ -31,7 +31,7 @@ public interface ScenarioHost extends ScenarioTarget {
     void append(MutableDirectBuffer frame, int length);
 
     /** Advances the clock without appending a tick to the log. */
-    void pass(long millis);
+    void advanceClock(long millis);
 
     /**
      * Simulates a process restart by closing the engine and rebuilding its state.

@@ -58,7 +58,7 @@ public final class ScenarioRunner {
     private final Exchange exchange;
     private @Nullable ObjectNode lastReply;
     private String lastText = "";
-    private boolean isAgain;
+    private boolean isRepeatedLine;
     private int line;
 
     /**
@@ -87,7 +87,7 @@ public final class ScenarioRunner {
      * @throws ScenarioException at the first invalid line or failed expectation.
      */
     public int run(final Reader scenario, final Writer replies) throws IOException {
-        final Lines lines = new Lines(scenario);
+        final BoundedLineReader lines = new BoundedLineReader(scenario);
         for (String text = next(lines); text != null; text = next(lines)) {
             final String reply = runLine(text);
             if (!reply.isEmpty()) {
@@ -99,7 +99,7 @@ public final class ScenarioRunner {
         return line;
     }
 
-    private @Nullable String next(final Lines lines) throws IOException {
+    private @Nullable String next(final BoundedLineReader lines) throws IOException {
         try {
             return lines.next();
         } catch (final BadLine tooLong) {
@@ -118,7 +118,7 @@ public final class ScenarioRunner {
         if (text.isBlank()) {
             return "";
         }
-        isAgain = text.equals(lastText);
+        isRepeatedLine = text.equals(lastText);
         lastText = text;
         try {
             return JSON.writeValueAsString(apply(parse(text)));
@@ -191,7 +191,7 @@ public final class ScenarioRunner {
     private ObjectNode command(final JsonNode json) {
         final ScenarioCommand command = commandOf(json);
         final Fields fields = Fields.of(json, "", command.fields());
-        exchange.begin(fields, isAgain && DELTAS.contains(command.name()));
+        exchange.begin(fields, isRepeatedLine && DELTAS.contains(command.name()));
         return command.step().run(fields, exchange);
     }
 
@@ -204,7 +204,7 @@ public final class ScenarioRunner {
                     + "; take a longer 'step'");
         }
         target.tick(millis, stepMs);
-        return Exchange.done(target).put("time", target.timestampMs());
+        return Exchange.syntheticReply(target).put("time", target.timestampMs());
     }
 
     /** Restarts the engine, and checks that it recovers the same state. */
@@ -217,7 +217,7 @@ public final class ScenarioRunner {
         if (!fault.isEmpty()) {
             throw new BadLine("not the same after a restart from the " + from + ": " + fault);
         }
-        return Exchange.done(target);
+        return Exchange.syntheticReply(target);
     }
 
     private ObjectNode verify(final Fields fields) {
@@ -225,6 +225,6 @@ public final class ScenarioRunner {
             throw fields.wrong("verify", "\"sums\"", fields.required("verify"));
         }
         exchange.host("'verify'").verify();
-        return Exchange.done(target);
+        return Exchange.syntheticReply(target);
     }
 }

@@ -38,25 +38,25 @@ public final class ScenarioWriter {
      * Converts a log to scenario lines.
      *
      * @param log the entries in ascending position, starting with ClusterStart; gaps in the positions are closed.
-     * @throws IllegalArgumentException if a scenario cannot express an entry; {@link #canExpress} filters those out.
+     * @throws IllegalArgumentException if a scenario cannot express an entry; {@link #expressibleEntries} filters those out.
      */
     public static List<String> write(final List<LogEntry> log) {
         final ScenarioWriter writer = new ScenarioWriter();
         final List<String> lines = new ArrayList<>();
-        final LineNumbers numbers = new LineNumbers();
-        try (Acks acks = new Acks()) {
+        final CorrelationIdTracker correlationIds = new CorrelationIdTracker();
+        try (FenceTracker fences = new FenceTracker()) {
             for (final LogEntry entry : Renumbering.of(log)) {
                 final ObjectNode line = writer.line(entry)
                         .orElseThrow(() -> new IllegalArgumentException("no scenario can express the entry at position "
                                 + entry.position() + ", template " + entry.templateId()));
                 if (entry.templateId() == KeepAliveDecoder.TEMPLATE_ID) {
-                    sayFence(line, acks);
+                    useSymbolicFence(line, fences);
                 }
-                acks.apply(entry);
+                fences.apply(entry);
                 lines.add(
                         isHost(entry.templateId())
-                                ? numbers.say(line)
-                                : numbers.say(
+                                ? correlationIds.format(line)
+                                : correlationIds.format(
                                         entry.templateId(),
                                         header(entry.frame()).correlationId(),
                                         line));
@@ -66,7 +66,7 @@ public final class ScenarioWriter {
     }
 
     /** Returns the entries that a scenario can express, omitting truncated and malformed frames. */
-    public static List<LogEntry> canExpress(final List<LogEntry> log) {
+    public static List<LogEntry> expressibleEntries(final List<LogEntry> log) {
         final ScenarioWriter writer = new ScenarioWriter();
         return log.stream().filter(entry -> writer.line(entry).isPresent()).toList();
     }
@@ -84,9 +84,9 @@ public final class ScenarioWriter {
         if (!isHost) {
             putCluster(line, entry.frame());
         }
-        if (!capture.makes(line.toString(), entry.frame())) {
+        if (!capture.encodesTo(line.toString(), entry.frame())) {
             // The sender may differ from the one that the command implies, so retry with an explicit sender.
-            if (isHost || !capture.makes(withSender(line, entry.frame()), entry.frame())) {
+            if (isHost || !capture.encodesTo(withSender(line, entry.frame()), entry.frame())) {
                 return Optional.empty();
             }
         }
@@ -164,8 +164,8 @@ public final class ScenarioWriter {
         }
     }
 
-    private static void putUnless(final long otherwise, final ObjectNode line, final String name, final long value) {
-        if (value != otherwise) {
+    private static void putUnless(final long defaultValue, final ObjectNode line, final String name, final long value) {
+        if (value != defaultValue) {
             line.put(name, value);
         }
     }
@@ -188,11 +188,11 @@ public final class ScenarioWriter {
      * Replaces a numeric fence with "none" or "last" where possible, so that the scenario still works if lines are
      * deleted by hand.
      */
-    private static void sayFence(final ObjectNode line, final Acks acks) {
+    private static void useSymbolicFence(final ObjectNode line, final FenceTracker fences) {
         final long fence = line.get("fence").longValue();
-        if (fence == Memory.NO_FENCE) {
+        if (fence == ScenarioState.NO_FENCE) {
             line.put("fence", "none");
-        } else if (fence == acks.fence(line.get("chunk").longValue())) {
+        } else if (fence == fences.fence(line.get("chunk").longValue())) {
             line.put("fence", "last");
         }
     }

@@ -28,7 +28,7 @@ final class SchemaComponents {
         final ObjectNode schema = switch (field.kind()) {
             case NUMBER -> integer(field);
             case FLAG -> type("boolean");
-            case NAME_OF_VALUE -> enumeration(field);
+            case ENUM -> enumeration(field);
             case TEXT, ADDRESS -> type("string");
             case OBJECT -> throw new IllegalArgumentException(field.name() + " is a composite");
         };

@@ -45,7 +45,7 @@ record SchemaField(
         NUMBER,
         TEXT,
         FLAG,
-        NAME_OF_VALUE,
+        ENUM,
         ADDRESS,
         OBJECT
     }
@@ -106,8 +106,8 @@ record SchemaField(
     }
 
     /** Returns the value that is encoded if a line omits the field. */
-    long otherwise() {
-        return isOptional ? type.nullValue().longValue() : Shorthand.otherwise(name);
+    long defaultValue() {
+        return isOptional ? type.nullValue().longValue() : Shorthand.defaultValue(name);
     }
 
     /** Returns the numeric value of an enumeration constant. */
@@ -127,7 +127,7 @@ record SchemaField(
 
     private static Kind kind(final Token type) {
         return switch (type.signal()) {
-            case BEGIN_ENUM -> "BooleanType".equals(type.name()) ? Kind.FLAG : Kind.NAME_OF_VALUE;
+            case BEGIN_ENUM -> "BooleanType".equals(type.name()) ? Kind.FLAG : Kind.ENUM;
             case BEGIN_COMPOSITE -> "IpAddress".equals(type.name()) ? Kind.ADDRESS : Kind.OBJECT;
             default -> type.arrayLength() > 1 ? Kind.TEXT : Kind.NUMBER;
         };

@@ -118,7 +118,7 @@ final class Shorthand {
         return REQUIRED.contains(name) || REQUIRED.contains(path);
     }
 
-    static long otherwise(final String name) {
+    static long defaultValue(final String name) {
         return ONE_IF_LEFT_OUT.contains(name) ? 1 : 0;
     }
 

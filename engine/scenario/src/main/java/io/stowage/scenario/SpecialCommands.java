@@ -35,9 +35,9 @@ final class SpecialCommands {
                 (name, command) ->
                         command.with((fields, exchange) -> space(exchange, fields, fields.uint32(CHUNK, 0))));
         commands.computeIfPresent("reservations", (name, command) -> {
-            final ScenarioCommand.Step ask = command.step();
+            final ScenarioCommand.Step query = command.step();
             return command.with((fields, exchange) ->
-                    ask.run(fields.with(Exchange.EM, Integer.toUnsignedLong(exchange.em(fields))), exchange));
+                    query.run(fields.with(Exchange.EM, Integer.toUnsignedLong(exchange.em(fields))), exchange));
         });
         commands.put(
                 REPORT_SPACE,
@@ -60,39 +60,39 @@ final class SpecialCommands {
         final int em = fields.uint32(Exchange.EM);
         final ObjectNode reply = exchange.send(SchemaMessage.of(ConnectEmDecoder.TEMPLATE_ID), fields);
         if (ReplyReader.isOk(reply)) {
-            exchange.memory()
+            exchange.state()
                     .connected(
                             em,
                             fields.signed(
-                                    Exchange.INCARNATION, exchange.memory().emIncarnation(em)));
+                                    Exchange.INCARNATION, exchange.state().emIncarnation(em)));
         }
         return reply;
     }
 
     private static ObjectNode keepAlive(final Fields fields, final Exchange exchange) {
-        final Memory memory = exchange.memory();
+        final ScenarioState state = exchange.state();
         final int chunk = fields.uint32(CHUNK);
         final ObjectNode reply = exchange.send(
-                SchemaMessage.of(KeepAliveDecoder.TEMPLATE_ID), fields.with(FENCE, fence(fields, memory, chunk)));
+                SchemaMessage.of(KeepAliveDecoder.TEMPLATE_ID), fields.with(FENCE, fence(fields, state, chunk)));
         if (reply.has(FENCE)) {
-            memory.acknowledged(
+            state.acknowledged(
                     chunk,
-                    fields.signed(Exchange.INCARNATION, memory.chunkIncarnation(chunk)),
+                    fields.signed(Exchange.INCARNATION, state.chunkIncarnation(chunk)),
                     reply.get(FENCE).longValue());
         }
         return reply;
     }
 
-    private static long fence(final Fields fields, final Memory memory, final int chunk) {
+    private static long fence(final Fields fields, final ScenarioState state, final int chunk) {
         final JsonNode value = fields.required(FENCE);
         if (value.isString()) {
             return switch (value.stringValue()) {
-                case "last" -> memory.fence(chunk);
-                case "none" -> Memory.NO_FENCE;
+                case "last" -> state.fence(chunk);
+                case "none" -> ScenarioState.NO_FENCE;
                 default -> throw fields.wrong(FENCE, "a position, \"last\" or \"none\"", value);
             };
         }
-        return fields.number(FENCE, Memory.NO_FENCE, Long.MAX_VALUE);
+        return fields.number(FENCE, ScenarioState.NO_FENCE, Long.MAX_VALUE);
     }
 
     /**

@@ -9,7 +9,7 @@ class NearestNameTest {
     private static final List<String> KNOWN = List.of("rack", "zone");
 
     @Test
-    void shouldFindWhatWasMistyped() {
+    void shouldSuggestTheNearestNameForATypo() {
         assertThat(NearestName.of("zoen", KNOWN)).isEqualTo("zone");
         assertThat(NearestName.near("rak", KNOWN)).isEqualTo("rack");
     }

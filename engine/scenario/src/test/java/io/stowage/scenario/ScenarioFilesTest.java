@@ -26,15 +26,15 @@ class ScenarioFilesTest {
         return Stream.concat(in(DOCUMENTED), in(TESTED));
     }
 
-    private static Stream<Path> in(final Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static Stream<Path> in(final Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList().stream();
         }
     }
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void shouldHold(final Path scenario) throws IOException {
+    void shouldPassDeterministically(final Path scenario) throws IOException {
         // given
         final List<String> lines = Files.readAllLines(scenario);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ScenarioHostTest {
     private static final String CHUNK = "{\"command\":\"registerChunk\",\"ip\":\"10.0.0.1\",\"port\":10201}";
-    private static final String ALIVE =
+    private static final String KEEPALIVE =
             "{\"command\":\"keepAlive\",\"chunk\":1,\"fence\":\"last\",\"tiers\":{\"CAPACITY\":{\"total\":1099511627776}}}";
     private static final String RESERVE =
             "{\"command\":\"reserveForAllocation\",\"em\":1,\"version\":1,\"items\":[{\"tier\":\"CAPACITY\",\"provision\":\"THIN\",\"replicas\":1}]}";
@@ -35,9 +35,9 @@ class ScenarioHostTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"log", "snapshot"})
-    void shouldBeTheSameAfterARestart(final String from) {
+    void shouldKeepTheStateAcrossARestart(final String from) {
         // given
-        run(CHUNK, ALIVE, "{\"command\":\"connectEm\",\"em\":1}", RESERVE, "{\"tick\":2500}", ALIVE);
+        run(CHUNK, KEEPALIVE, "{\"command\":\"connectEm\",\"em\":1}", RESERVE, "{\"tick\":2500}", KEEPALIVE);
         run("{\"command\":\"sessionClosed\",\"sessionId\":0}");
         final long hash = target.stateHash();
 
@@ -53,7 +53,7 @@ class ScenarioHostTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"log", "snapshot"})
-    void shouldDiscardHalfAReportAtARestart(final String from) {
+    void shouldDiscardAnUnfinishedReportOnRestart(final String from) {
         // given
         run(CHUNK, "{\"command\":\"connectEm\",\"em\":1}");
         run("{\"command\":\"reportSpaceBegin\",\"em\":1,\"version\":2}", "{\"expect\":{\"result\":\"OK\"}}");
@@ -70,7 +70,7 @@ class ScenarioHostTest {
     }
 
     @Test
-    void shouldStartTheLogAsTold() {
+    void shouldStartTheLogWithTheGivenClusterId() {
         // given
         final String cluster = "11111111-2222-3333-4444-555555555555";
 
@@ -95,9 +95,9 @@ class ScenarioHostTest {
     }
 
     @Test
-    void shouldOweReportsAfterAStartAfresh() {
+    void shouldRequireReportsAfterStartAfresh() {
         // given
-        run("{\"command\":\"startAfresh\",\"ems\":[1,2]}", "{\"expect\":{\"result\":\"OK\"}}", CHUNK, ALIVE);
+        run("{\"command\":\"startAfresh\",\"ems\":[1,2]}", "{\"expect\":{\"result\":\"OK\"}}", CHUNK, KEEPALIVE);
         run("{\"command\":\"connectEm\",\"em\":1}", "{\"expect\":{\"reportWanted\":true}}");
 
         // when
@@ -111,9 +111,9 @@ class ScenarioHostTest {
     }
 
     @Test
-    void shouldSpeakOverTheSessionNamed() {
+    void shouldSendOnTheGivenSession() {
         // given
-        run(CHUNK, ALIVE, "{\"command\":\"connectEm\",\"em\":1,\"session\":8}");
+        run(CHUNK, KEEPALIVE, "{\"command\":\"connectEm\",\"em\":1,\"session\":8}");
 
         // when, then
         run(
@@ -145,7 +145,7 @@ class ScenarioHostTest {
     @Test
     void shouldCompareWithBounds() {
         // given
-        run(CHUNK, ALIVE);
+        run(CHUNK, KEEPALIVE);
 
         // when, then
         run(
@@ -155,7 +155,7 @@ class ScenarioHostTest {
     }
 
     @Test
-    void shouldExpectAnythingBut() {
+    void shouldSupportNegatedExpectations() {
         // given
         run("{\"command\":\"removeNode\",\"node\":9}");
 
@@ -178,7 +178,7 @@ class ScenarioHostTest {
             {"command":"status","session":"x"}                    | field 'session' must be a whole number from 0 to 9223372036854775807, found "x"
             {"command":"status","after":1e11}                     | field 'after' must be a whole number from -31622400000 to 31622400000, found 1.0E11
             """)
-    void shouldSayWhatIsWrongWithALine(final String line, final String text) {
+    void shouldExplainAnInvalidLine(final String line, final String text) {
         // when, then
         assertThatThrownBy(() -> runner.runLine(line))
                 .isInstanceOf(ScenarioException.class)
@@ -196,9 +196,9 @@ class ScenarioHostTest {
             {"command":"status","session":1}                      | field 'session'
             {"command":"status","after":1}                        | field 'after'
             """)
-    void shouldRefuseOnARunningServer(final String line, final String what) {
+    void shouldRefuseEngineOnlyLinesOnARunningServer(final String line, final String what) {
         // given
-        final ScenarioRunner connected = new ScenarioRunner(new Connected());
+        final ScenarioRunner connected = new ScenarioRunner(new RemoteTargetStub());
 
         // when, then
         assertThatThrownBy(() -> connected.runLine(line))
@@ -214,7 +214,7 @@ class ScenarioHostTest {
      * A target that, like a running server, has no in-process engine. It fails the test if it receives a request or a
      * tick.
      */
-    private static final class Connected implements ScenarioTarget {
+    private static final class RemoteTargetStub implements ScenarioTarget {
         @Override
         public DirectBuffer exchange(final MutableDirectBuffer frame, final int length) {
             throw new AssertionError("nothing may be sent");

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScenarioRunnerTest {
     private static final String NODE = "{\"command\":\"registerNode\",\"name\":\"n1\",\"dataIp\":\"10.0.0.1\"}";
     private static final String CHUNK = "{\"command\":\"registerChunk\",\"ip\":\"10.0.0.1\",\"port\":10201}";
-    private static final String ALIVE =
+    private static final String KEEPALIVE =
             "{\"command\":\"keepAlive\",\"chunk\":1,\"fence\":\"none\",\"tiers\":{\"CAPACITY\":{\"total\":1099511627776}}}";
 
     private final ScenarioTarget target = new EngineTarget(Limits.small(), true);
@@ -50,7 +50,7 @@ class ScenarioRunnerTest {
     }
 
     @Test
-    void shouldTellReasonAndFiguresOfARefusal() {
+    void shouldReportTheReasonAndValuesOfARefusal() {
         // given
         runner.runLine("{\"command\":\"connectEm\",\"em\":1,\"incarnation\":5}");
 
@@ -87,7 +87,7 @@ class ScenarioRunnerTest {
             {"coment":"x"}                                       | a line needs 'command', 'tick', 'restart', 'verify', 'expect' or 'comment', found {"coment":"x"}
             [1]                                                  | a line must be a JSON object, found [1]
             """)
-    void shouldSayWhatIsWrongWithALine(final String line, final String text) {
+    void shouldExplainAnInvalidLine(final String line, final String text) {
         // when, then
         assertThatThrownBy(() -> runner.runLine(line))
                 .isInstanceOf(ScenarioException.class)
@@ -105,7 +105,7 @@ class ScenarioRunnerTest {
             {"tier":"CAPACITY","provision":"THIN","replicas":1,"existing":3} | field 'items[0].existing' must be a list, found 3
             {"tier":"CAPACITY","provision":"THIN","replicas":1,"extent":3} | unknown field 'items[0].extent'; did you mean 'extents'?
             """)
-    void shouldSayWhatIsWrongWithAnItem(final String item, final String text) {
+    void shouldExplainAnInvalidItem(final String item, final String text) {
         // given
         final String line = "{\"command\":\"reserveForAllocation\",\"em\":1,\"version\":1,\"items\":[" + item + "]}";
 
@@ -114,7 +114,7 @@ class ScenarioRunnerTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNotJson() {
+    void shouldRefuseInvalidJson() {
         assertThatThrownBy(() -> runner.runLine("{\"command\":"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith("line 1: not JSON at column ");
@@ -126,12 +126,12 @@ class ScenarioRunnerTest {
     }
 
     @Test
-    void shouldNameLineExpectedAndFound() {
+    void shouldReportLineNumberAndValuesOfAFailedExpectation() {
         // given
         runner.runLine(NODE);
         runner.runLine("");
         runner.runLine(CHUNK);
-        runner.runLine(ALIVE);
+        runner.runLine(KEEPALIVE);
 
         // when, then
         assertThat(runner.runLine("{\"expect\":{\"result\":\"OK\",\"health\":\"HEALTHY\"}}"))
@@ -208,7 +208,7 @@ class ScenarioRunnerTest {
         // given
         runner.runLine(NODE);
         runner.runLine(CHUNK);
-        runner.runLine(ALIVE);
+        runner.runLine(KEEPALIVE);
 
         // when
         final String reply = runner.runLine("{\"tick\":16500}");
@@ -220,7 +220,7 @@ class ScenarioRunnerTest {
     }
 
     @Test
-    void shouldAnswerEachLineAtOnce() throws IOException {
+    void shouldFlushEachReplyImmediately() throws IOException {
         // given
         final PipedWriter lines = new PipedWriter();
         final PipedReader scenario = new PipedReader(lines);
@@ -279,7 +279,7 @@ class ScenarioRunnerTest {
             {"tick":31622400000,"step":1}    | line 1: field 'tick' means 31622400000 ticks, and a line may have 31622400; take a longer 'step'
             {"tick":31622400000,"step":999}  | line 1: field 'tick' means 31654054 ticks, and a line may have 31622400; take a longer 'step'
             """)
-    void shouldRefuseToTickForHours(final String line, final String text) {
+    void shouldRefuseTooManyTicksInOneLine(final String line, final String text) {
         assertThatThrownBy(() -> runner.runLine(line)).hasMessage(text);
     }
 
@@ -301,7 +301,7 @@ class ScenarioRunnerTest {
     }
 
     @Test
-    void shouldRefuseALineWithoutAnEnd() {
+    void shouldRefuseAnEndlessLine() {
         // given: endless input without a line break
         final Reader endless = new Reader() {
             @Override
@@ -323,7 +323,7 @@ class ScenarioRunnerTest {
     }
 
     @Test
-    void shouldEndLinesAsEverybodyDoes() throws IOException {
+    void shouldAcceptAllLineEndings() throws IOException {
         final StringWriter replies = new StringWriter();
 
         final int lines = runner.run(
@@ -348,7 +348,7 @@ class ScenarioRunnerTest {
                 "{\"@\":1}",
                 "@"
             })
-    void shouldNotRepeatALongLineWhole(final String line) {
+    void shouldTruncateLongInputInErrorMessages(final String line) {
         final String text = line.replace("@", "x".repeat(40_000));
 
         assertThatThrownBy(() -> runner.runLine(text))

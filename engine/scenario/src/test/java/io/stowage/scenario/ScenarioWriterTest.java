@@ -80,14 +80,14 @@ class ScenarioWriterTest {
     }
 
     @Test
-    void shouldRefuseAFrameThatIsCut() {
+    void shouldRefuseATruncatedFrame() {
         // given
         final List<LogEntry> log = new ArrayList<>(
                 run(List.of("{\"command\":\"removeNode\",\"node\":1}")).entries());
         log.add(new LogEntry(1_000, EngineTarget.START_MS, 1, new UnsafeBuffer(new byte[] {1, 2, 3})));
 
         // when, then
-        assertThat(ScenarioWriter.canExpress(log)).hasSize(2);
+        assertThat(ScenarioWriter.expressibleEntries(log)).hasSize(2);
         assertThatThrownBy(() -> ScenarioWriter.write(log))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("no scenario can express the entry at position 144, template -1");

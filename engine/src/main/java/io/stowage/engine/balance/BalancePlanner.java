@@ -13,7 +13,7 @@ import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Run;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SteeringTable;
@@ -31,7 +31,7 @@ import java.util.function.IntPredicate;
  */
 public final class BalancePlanner {
     /** Caps the refusal count, so that its product with the largest extent size fits in a long. */
-    private static final long MOST_REFUSALS = 1 << 20;
+    private static final long MAX_REFUSALS = 1 << 20;
 
     private static final int EARLY_PLANS_PER_PERIOD = 4;
 
@@ -82,12 +82,12 @@ public final class BalancePlanner {
         steering.set(Field.ELIGIBLE, cluster.count(Count.ELIGIBLE));
         steering.set(Field.WAS_OPEN, isOpen);
         steering.set(Field.TICK_AT, activeMs);
-        if (steering.is(Field.CURSOR) || begins(activeMs)) {
+        if (steering.is(Field.CURSOR) || beginIfDue(activeMs)) {
             planNext(nowMs, activeMs);
         }
     }
 
-    private boolean begins(final long activeMs) {
+    private boolean beginIfDue(final long activeMs) {
         // Plan early when a chunk returns, or one that is unavailable at every regular plan would never be balanced.
         final boolean isEarly = steering.is(Field.IS_ANY_BACK) && steering.is(Field.HAS_MOVES);
         final long periodMs = config.value(Setting.BALANCE_PERIOD_MS) / (isEarly ? EARLY_PLANS_PER_PERIOD : 1);
@@ -133,33 +133,33 @@ public final class BalancePlanner {
     private void plan(final int pool, final int tier, final long nowMs, final long activeMs) {
         if (activeMs - pools.run(pool, tier, Run.AGED_AT) >= rules.confirmationMs()) {
             pools.run(pool, tier, Run.AGED_AT, activeMs);
-            forgetUnconfirmed(pool, tier, false);
+            expireUnconfirmed(pool, tier, false);
         }
-        final boolean learns = cluster.level() >= RulesLevel.V0_4;
-        targets.find(pool, tier, isRemoving);
-        if (learns && inputs.hasUnconfirmedMoves() && !inputs.hasCopies()) {
+        final boolean usesFeedback = cluster.level() >= FeatureLevel.V0_4;
+        targets.compute(pool, tier, isRemoving);
+        if (usesFeedback && inputs.hasUnconfirmedMoves() && !inputs.hasCopies()) {
             // A running move holds space at its destination. None does, so all unconfirmed moves have failed or were
             // released.
-            forgetUnconfirmed(pool, tier, true);
-            targets.find(pool, tier, isRemoving);
+            expireUnconfirmed(pool, tier, true);
+            targets.compute(pool, tier, isRemoving);
         }
-        imbalance.of(targets);
-        if (learns && search.review(rules.moversShare(nowMs) == 1, activeMs)) {
-            targets.findAgain();
-            imbalance.of(targets);
+        imbalance.measure(targets);
+        if (usesFeedback && search.review(rules.movableShare(nowMs) == 1, activeMs)) {
+            targets.recompute();
+            imbalance.measure(targets);
         }
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
-        if (learns && search.endsIn(state)) {
+        if (usesFeedback && search.endsIn(state)) {
             search.settle(activeMs);
-            targets.findAgain();
-            imbalance.of(targets);
+            targets.recompute();
+            imbalance.measure(targets);
         }
         if (state == BalanceState.EVEN) {
             pools.run(pool, tier, Run.IS_RUNNING, 0);
         } else if (state == BalanceState.STARTING) {
             start(pool, tier);
-            if (learns) {
-                search.forgetDirections();
+            if (usesFeedback) {
+                search.clearDirections();
             }
         } else if (BalanceRules.isYielding(state)) {
             // Time spent yielding to more urgent copies does not count as a stall.
@@ -167,29 +167,29 @@ public final class BalancePlanner {
         }
         final boolean moves = (!imbalance.isEven() || targets.corrections().isSearching())
                 && (state == BalanceState.STARTING || state == BalanceState.RUNNING || state == BalanceState.BLOCKED);
-        final boolean freesSpace = learns && drains.plan(nowMs);
-        final double moversShare = moves || freesSpace ? rules.moversShare(nowMs) : 0;
-        boolean isAnyAsked = false;
+        final boolean freesSpace = usesFeedback && drains.plan(nowMs);
+        final double moversShare = moves || freesSpace ? rules.movableShare(nowMs) : 0;
+        boolean hasAnySource = false;
         for (int i = targets.start(); i < targets.end(); i++) {
             final int position = index.order().inRowOrder(i);
-            final long toFree = freesSpace ? drains.toGive(position) : 0;
-            isAnyAsked |= write(position, tier, moves, toFree, moves || toFree > 0 ? moversShare : 0);
-            if (learns && moves) {
-                search.direct(position);
+            final long toFree = freesSpace ? drains.bytesToMove(position) : 0;
+            hasAnySource |= write(position, tier, moves, toFree, moves || toFree > 0 ? moversShare : 0);
+            if (usesFeedback && moves) {
+                search.assignDirection(position);
             }
         }
-        if (learns && moves) {
-            search.planned(isAnyAsked);
+        if (usesFeedback && moves) {
+            search.onPlanWritten(hasAnySource);
         }
         steering.set(Field.HAS_MOVES, moves || freesSpace || steering.is(Field.HAS_MOVES));
-        index.emptiest().close();
+        index.emptiest().invalidate();
     }
 
     /**
      * Expires the older generation of unconfirmed outgoing bytes, and the recent one if {@code recentToo}. They must
      * expire because failed moves are not reported.
      */
-    private void forgetUnconfirmed(final int pool, final int tier, final boolean recentToo) {
+    private void expireUnconfirmed(final int pool, final int tier, final boolean recentToo) {
         final TopologyOrder order = index.order();
         for (int i = order.poolStart(pool); i < order.poolEnd(pool); i++) {
             final int chunk = order.chunk(order.inRowOrder(i));
@@ -216,29 +216,29 @@ public final class BalancePlanner {
      * {@code OUT_LEFT} still limits what actually moves.
      */
     private long spareBytes(final int chunk) {
-        return Math.min(MOST_REFUSALS, plan.get(chunk, OfChunk.REFUSALS)) * 2 * config.value(Setting.EXTENT_BYTES);
+        return Math.min(MAX_REFUSALS, plan.get(chunk, OfChunk.REFUSALS)) * 2 * config.value(Setting.EXTENT_BYTES);
     }
 
     /** Returns the stored (not nominal) bytes that balance should move off the chunk. Zero or less means none. */
     private long surplus(final int position, final boolean isSearching) {
         // Ignore unmeasured bytes, or a chunk that has just received thin segments would move them out again.
-        final long unsure = ChunkLoads.stored(inputs.unmeasured(position), targets.thinSparsePpm());
+        final long unmeasuredBytes = ChunkLoads.stored(inputs.unmeasured(position), targets.thinSparsePpm());
         final boolean isSettled = targets.corrections().isSettled() && targets.isLevelled(position);
         if (!targets.takesPart(position) || !inputs.isEligible(position) || isSettled) {
             return 0;
         }
-        return (isSearching ? search.toGive(position) : targets.load(position) - targets.target(position)) - unsure;
+        return (isSearching ? search.bytesToMove(position) : targets.load(position) - targets.target(position)) - unmeasuredBytes;
     }
 
-    private long gainsBelow(final int position, final boolean moves) {
+    private long receiveLimit(final int position, final boolean moves) {
         final long target = targets.takesPart(position) ? targets.target(position) : 0;
         if (!moves) {
             return target;
         }
-        final boolean onlyGives = targets.corrections().keepsDirections()
+        final boolean isSourceOnly = targets.corrections().keepsDirections()
                 && plan.get(targets.chunk(position), targets.tier(), PlanTable.Correction.DIRECTION) > 0
                 && target <= targets.load(position);
-        return onlyGives ? 0 : imbalance.gainsBelow(target);
+        return isSourceOnly ? 0 : imbalance.receiveLimit(target);
     }
 
     /** Writes one chunk's part of the plan, and returns whether data should move off the chunk. */
@@ -254,7 +254,7 @@ public final class BalancePlanner {
             final double nominal = (double) over * ChunkLoads.WHOLE_PPM / Math.max(1, ChunkLoads.WHOLE_PPM - sparsePpm);
             out = Math.clamp((long) nominal, 0, holdings);
         }
-        plan.set(chunk, tier, OfTier.TARGET, isSearching ? targets.highestLoad(position) : gainsBelow(position, moves));
+        plan.set(chunk, tier, OfTier.TARGET, isSearching ? targets.highestLoad(position) : receiveLimit(position, moves));
         plan.set(chunk, tier, PlanTable.Correction.FREES_SPACE, Long.signum(toFree));
         plan.set(chunk, tier, OfTier.SPARSE_PPM, sparsePpm);
         plan.set(chunk, tier, OfTier.THIN_SPARSE_PPM, targets.thinSparsePpm());

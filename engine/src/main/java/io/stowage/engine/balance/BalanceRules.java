@@ -3,7 +3,7 @@ package io.stowage.engine.balance;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.MigrateStrategy;
 import io.stowage.engine.candidate.FreeSlots;
-import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.spread.SpreadReports;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
@@ -11,7 +11,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Run;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.SteeringTable.Field;
@@ -33,7 +33,7 @@ public final class BalanceRules {
     private final SteeringTable steering;
     private final PoolTable pools;
     private final ExtentManagerTable ems;
-    private final ExtentManagerSilence silence;
+    private final ExtentManagerLiveness liveness;
     private final SpreadReports reports;
 
     public BalanceRules(final Tables tables) {
@@ -42,18 +42,18 @@ public final class BalanceRules {
         steering = tables.steering;
         pools = tables.pools;
         ems = tables.ems;
-        silence = new ExtentManagerSilence(tables);
+        liveness = new ExtentManagerLiveness(tables);
         reports = new SpreadReports(tables);
     }
 
     /** Returns the balance state of a pool's tier, given its measured imbalance. */
     public BalanceState state(final int pool, final int tier, final Imbalance imbalance, final long nowMs) {
         final boolean isRunning = pools.run(pool, tier, Run.IS_RUNNING) != 0;
-        final boolean isStalled = isRunning && idleMs(pool, tier) > patienceMs();
+        final boolean isStalled = isRunning && idleMs(pool, tier) > stallTimeoutMs();
         final boolean isDone = (isRunning && !isStalled)
-                ? (imbalance.isEven() && imbalance.underWay() == 0 && areLoadsSure(pool, tier, imbalance))
+                ? (imbalance.isEven() && imbalance.inFlightBytes() == 0 && areLoadsReliable(pool, tier, imbalance))
                 : !imbalance.isUneven();
-        final boolean searches = imbalance.needsSearch() && !isStalled && moversShare(nowMs) == 1;
+        final boolean searches = imbalance.needsSearch() && !isStalled && movableShare(nowMs) == 1;
         if (isDone && !searches) {
             return BalanceState.EVEN;
         } else if (steering.is(Field.IS_PAUSED)) {
@@ -62,9 +62,9 @@ public final class BalanceRules {
             return BalanceState.OUTSIDE_WINDOW;
         } else if (cluster.reportsOwed() > 0) {
             return BalanceState.REPORTS_OWED;
-        } else if (FreeSlots.moveShare(config) == 0) {
+        } else if (FreeSlots.moveLimit(config) == 0) {
             return BalanceState.NO_SLOTS;
-        } else if (moversShare(nowMs) == 0) {
+        } else if (movableShare(nowMs) == 0) {
             return BalanceState.NO_MOVERS;
         } else if (waitsForRecovery(pool, nowMs)) {
             return BalanceState.WAITS_FOR_RECOVERY;
@@ -89,8 +89,8 @@ public final class BalanceRules {
      * Returns whether the loads are reliable enough to end a run. A newly arrived thin segment counts twice until it is
      * measured, so its chunk may look fuller than it is. The wait is limited, because new segments may keep arriving.
      */
-    boolean areLoadsSure(final int pool, final int tier, final Imbalance imbalance) {
-        return cluster.level() < RulesLevel.V0_4 || imbalance.isAllMeasured() || idleMs(pool, tier) >= confirmationMs();
+    boolean areLoadsReliable(final int pool, final int tier, final Imbalance imbalance) {
+        return cluster.level() < FeatureLevel.V0_4 || imbalance.isAllMeasured() || idleMs(pool, tier) >= confirmationMs();
     }
 
     /** Returns whether balance is waiting for more urgent copies in this state. */
@@ -109,7 +109,7 @@ public final class BalanceRules {
             return BalanceState.PAUSED;
         } else if (cluster.reportsOwed() > 0) {
             return BalanceState.REPORTS_OWED;
-        } else if (FreeSlots.moveShare(config) == 0) {
+        } else if (FreeSlots.moveLimit(config) == 0) {
             return BalanceState.NO_SLOTS;
         }
         return isTopologyStable(nowMs) ? BalanceState.RUNNING : BalanceState.TOPOLOGY_CHANGING;
@@ -142,7 +142,7 @@ public final class BalanceRules {
 
     /** Returns whether balance must wait for the pool's rebuilds, which change the loads that a plan relies on. */
     boolean waitsForRecovery(final int pool, final long nowMs) {
-        return cluster.level() >= RulesLevel.V0_4
+        return cluster.level() >= FeatureLevel.V0_4
                 && config.value(Setting.BALANCE_WAITS_FOR_RECOVERY) != 0
                 && reports.isRebuilding(pool, nowMs);
     }
@@ -169,7 +169,7 @@ public final class BalanceRules {
      * Returns the idle time after which a run counts as stalled. It is long enough for failed moves to expire and be
      * retried.
      */
-    private long patienceMs() {
+    private long stallTimeoutMs() {
         return Math.max(IDLE_PERIODS * config.value(Setting.BALANCE_PERIOD_MS), 2 * confirmationMs());
     }
 
@@ -210,13 +210,13 @@ public final class BalanceRules {
      * Returns the fraction of all reported bytes that belongs to responsive extent managers that accept moves. Balance
      * proceeds without the others.
      */
-    double moversShare(final long nowMs) {
+    double movableShare(final long nowMs) {
         long all = 0;
         long moving = 0;
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
                 all += ems.reportedBytes(em);
-                moving += ems.mover(em, Mover.TAKES_MOVES) != 0 && silence.silentMs(em, nowMs) == 0
+                moving += ems.mover(em, Mover.TAKES_MOVES) != 0 && liveness.unresponsiveMs(em, nowMs) == 0
                         ? ems.reportedBytes(em)
                         : 0;
             }

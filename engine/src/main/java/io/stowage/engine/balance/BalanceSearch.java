@@ -62,30 +62,30 @@ final class BalanceSearch {
     /**
      * Starts, settles or resets the search, based on the moves granted and refused since the last plan.
      *
-     * @param doAllMove whether every extent manager with data accepts moves.
+     * @param allAcceptMoves whether every extent manager with data accepts moves.
      * @return whether the targets must be recomputed.
      */
-    boolean review(final boolean doAllMove, final long activeMs) {
+    boolean review(final boolean allAcceptMoves, final long activeMs) {
         final boolean hasProgress = take(Feedback.HAS_PROGRESS);
         final boolean hasRefusal = take(Feedback.HAS_REFUSAL);
         final TargetCorrections corrections = targets.corrections();
-        final boolean mayGoOn =
-                doAllMove && imbalance.maySearch() && pools.run(targets.pool(), targets.tier(), Run.IS_RUNNING) != 0;
-        set(Feedback.UNEVEN_PLANS, imbalance.isInDoubt() ? get(Feedback.UNEVEN_PLANS) + 1 : 0);
-        final boolean isOutdated = imbalance.areLevelsUneven()
+        final boolean mayContinue =
+                allAcceptMoves && imbalance.maySearch() && pools.run(targets.pool(), targets.tier(), Run.IS_RUNNING) != 0;
+        set(Feedback.UNEVEN_PLANS, imbalance.isTentativelyUneven() ? get(Feedback.UNEVEN_PLANS) + 1 : 0);
+        final boolean isOutdated = imbalance.areHealthyUneven()
                 || get(Feedback.UNEVEN_PLANS) >= UNEVEN_PLANS
                 || activeMs - get(Feedback.SETTLED_AT) >= SETTLED_MS;
         if (corrections.layout() != get(Feedback.LAYOUT)
-                || (corrections.isSearching() && !mayGoOn)
+                || (corrections.isSearching() && !mayContinue)
                 || (corrections.isSettled() && isOutdated)) {
             set(Feedback.LAYOUT, corrections.layout());
             enter(false, 0);
             return corrections.isSearching() || corrections.isSettled();
         }
-        final boolean isSure = rules.areLoadsSure(targets.pool(), targets.tier(), imbalance);
+        final boolean isReliable = rules.areLoadsReliable(targets.pool(), targets.tier(), imbalance);
         set(
                 Feedback.FRUITLESS_PLANS,
-                hasProgress || !mayGoOn || !isSure ? 0 : get(Feedback.FRUITLESS_PLANS) + (hasRefusal ? 1 : 0));
+                hasProgress || !mayContinue || !isReliable ? 0 : get(Feedback.FRUITLESS_PLANS) + (hasRefusal ? 1 : 0));
         final boolean isStuck = get(Feedback.FRUITLESS_PLANS) >= FRUITLESS_PLANS;
         if (corrections.isSearching()) {
             if (isStuck) {
@@ -93,11 +93,11 @@ final class BalanceSearch {
             }
             return isStuck;
         }
-        final boolean begins = mayGoOn
-                && isSure
+        final boolean begins = mayContinue
+                && isReliable
                 && (imbalance.needsSearch()
-                        ? isStuck || imbalance.areLevelsEven()
-                        : isStuck && imbalance.areLevelsUneven());
+                        ? isStuck || imbalance.areHealthyEven()
+                        : isStuck && imbalance.areHealthyUneven());
         if (begins) {
             enter(true, 0);
             pools.run(targets.pool(), targets.tier(), Run.MOVED_AT, steering.get(SteeringTable.Field.OPEN_MS));
@@ -116,7 +116,7 @@ final class BalanceSearch {
         }
         return corrections.keepsDirections()
                 && imbalance.maySearch()
-                && (state == BalanceState.EVEN || (state == BalanceState.BLOCKED && !imbalance.areLevelsUneven()));
+                && (state == BalanceState.EVEN || (state == BalanceState.BLOCKED && !imbalance.areHealthyUneven()));
     }
 
     /** Ends the search by accepting the current loads as the targets. */
@@ -137,10 +137,10 @@ final class BalanceSearch {
         set(Feedback.MARGIN_PPM, isSearching ? config.value(margin) : 0);
         set(Feedback.SETTLED_AT, settledAtMs);
         set(Feedback.FRUITLESS_PLANS, 0);
-        forgetDirections();
+        clearDirections();
     }
 
-    void forgetDirections() {
+    void clearDirections() {
         for (int position = targets.start(); position < targets.end(); position++) {
             plan.set(targets.chunk(position), targets.tier(), Correction.DIRECTION, 0);
         }
@@ -150,7 +150,7 @@ final class BalanceSearch {
      * Marks the chunk as a source or a destination for the rest of the run, unless it is already marked. Called for
      * plans with moves.
      */
-    void direct(final int position) {
+    void assignDirection(final int position) {
         final int chunk = targets.chunk(position);
         if (targets.isLevelled(position) && plan.get(chunk, targets.tier(), Correction.DIRECTION) == 0) {
             plan.set(
@@ -162,19 +162,19 @@ final class BalanceSearch {
     }
 
     /** Called after a plan with moves is written. During a search, a plan without any source counts as a refusal. */
-    void planned(final boolean isAnyAsked) {
-        if (targets.corrections().isSearching() && !isAnyAsked) {
+    void onPlanWritten(final boolean hasAnySource) {
+        if (targets.corrections().isSearching() && !hasAnySource) {
             set(Feedback.HAS_REFUSAL, 1);
         }
     }
 
     /** Returns the stored bytes that should move off a healthy chunk in one plan of the search. */
-    long toGive(final int position) {
+    long bytesToMove(final int position) {
         final long levelPpm = Math.min(ChunkLoads.WHOLE_PPM, imbalance.lowestLevelPpm() + get(Feedback.MARGIN_PPM));
-        final long lead = targets.load(position)
+        final long surplus = targets.load(position)
                 - Math.max(targets.floor(position), ConfigTable.share(targets.capacity(position), levelPpm));
         final long extent = config.value(Setting.EXTENT_BYTES);
-        return lead < extent ? 0 : Math.max(extent, lead / PLANS_TO_LEVEL);
+        return surplus < extent ? 0 : Math.max(extent, surplus / PLANS_TO_LEVEL);
     }
 
     private boolean take(final Feedback flag) {

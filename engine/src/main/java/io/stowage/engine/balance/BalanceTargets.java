@@ -11,7 +11,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.ExtentWidthTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
@@ -37,7 +37,7 @@ import java.util.function.IntPredicate;
  */
 public final class BalanceTargets {
     /** Bisection steps used to find a fill ratio. They are accurate to one byte in a few GiB. */
-    private static final int HALVINGS = 32;
+    private static final int BISECTION_STEPS = 32;
 
     private static final int CHUNKS = TopologyOrder.NODE - 1;
     private static final int LEVELS = TopologyOrder.ZONE + 1;
@@ -49,7 +49,7 @@ public final class BalanceTargets {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final PlanInputs inputs;
-    private final AilingSources sources;
+    private final Level3FailingSources sources;
     private final TargetCorrections corrections;
     private final FailingSources failing;
 
@@ -65,8 +65,8 @@ public final class BalanceTargets {
 
     // Indexed by topology level: the minimum and maximum bytes of a domain, and whether these bounds can constrain any
     // domain.
-    private final double[] least = new double[LEVELS];
-    private final double[] most = new double[LEVELS];
+    private final double[] minBytes = new double[LEVELS];
+    private final double[] maxBytes = new double[LEVELS];
     private final boolean[] binds = new boolean[LEVELS];
 
     private int pool;
@@ -94,7 +94,7 @@ public final class BalanceTargets {
         this.index = index;
         order = index.order();
         inputs = new PlanInputs(tables, index);
-        sources = new AilingSources(tables, index);
+        sources = new Level3FailingSources(tables, index);
         failing = new FailingSources(tables, index);
         corrections = new TargetCorrections(tables);
         targets = new long[chunks.capacity()];
@@ -106,18 +106,18 @@ public final class BalanceTargets {
     }
 
     /** Computes the targets for a pool's tier. {@code leaves} selects, by row, the chunks to be drained. */
-    public void find(final int poolRow, final int tierCode, final IntPredicate leaves) {
+    public void compute(final int poolRow, final int tierCode, final IntPredicate leaves) {
         index.prepare();
         pool = poolRow;
         tier = tierCode;
         start = order.poolStart(pool);
         end = order.poolEnd(pool);
         inputs.read(start, end, tier, leaves);
-        findAgain();
+        recompute();
     }
 
     /** Recomputes the targets from the inputs already read, after their corrections have changed. */
-    void findAgain() {
+    void recompute() {
         overflow = 0;
         isAnyBoundBroken = false;
         collect();
@@ -127,7 +127,7 @@ public final class BalanceTargets {
             final double mean = (double) (total - sum(leftOutLoad, start, end)) / capacity;
             // Above the high-water mark placement gives up spread, and so must a drain.
             highestLevel = limitLevel = Math.max(mean, highestLevel);
-            if (cluster.level() >= RulesLevel.V0_4) {
+            if (cluster.level() >= FeatureLevel.V0_4) {
                 boundAndRaise(mean);
             } else {
                 bound(1L << widths.widest(pool, tier), false);
@@ -139,7 +139,7 @@ public final class BalanceTargets {
                     levelFor(TopologyOrder.ZONE, start, end, (double) total, mean, highestLevel),
                     false);
         }
-        if (cluster.level() >= RulesLevel.V0_4) {
+        if (cluster.level() >= FeatureLevel.V0_4) {
             corrections.apply(this, targets, roles);
         }
     }
@@ -177,7 +177,7 @@ public final class BalanceTargets {
         }
         double low = 0;
         double high = (double) total;
-        for (int i = 0; i < HALVINGS; i++) {
+        for (int i = 0; i < BISECTION_STEPS; i++) {
             overflow = (low + high) / 2;
             if (heldAt(TopologyOrder.ZONE, start, end, highestLevel) < amount) {
                 low = overflow;
@@ -202,9 +202,9 @@ public final class BalanceTargets {
                 highestFloor = Math.max(highestFloor, (double) floors[position] / capacity(position));
             }
         }
-        if (disks.isAnyAiling() && cluster.level() >= RulesLevel.V0_4) {
+        if (disks.isAnyDegraded() && cluster.level() >= FeatureLevel.V0_4) {
             failing.lower(this, targets, widths.inUse(pool, tier));
-        } else if (disks.isAnyAiling()) {
+        } else if (disks.isAnyDegraded()) {
             sources.lower(this, targets, widths.widest(pool, tier));
         }
         sharingCapacity[start] = leftOutLoad[start] = stayingLoad[start] = 0;
@@ -229,13 +229,13 @@ public final class BalanceTargets {
      * Computes the minimum and maximum bytes per domain at each topology level. Bit w of {@code widthSet} is set if
      * width w is in use.
      */
-    private void bound(final long widthSet, final boolean isOneANode) {
+    private void bound(final long widthSet, final boolean isOnePerNode) {
         for (int at = TopologyOrder.NODE; at < LEVELS; at++) {
             int domains = 0;
             double largest = 0;
             for (int from = start, to; from < end; from = to) {
                 to = order.end(from, at);
-                final double full = unbound(from, to, highestLevel);
+                final double full = heldWithoutBounds(from, to, highestLevel);
                 domains += full > 0 && mayHoldSegments(from, to) ? 1 : 0;
                 if (full > largest) {
                     largest = full;
@@ -243,16 +243,16 @@ public final class BalanceTargets {
             }
             binds[at] = widthSet >>> 2 != 0 && domains > 1;
             if (binds[at]) {
-                least[at] = 0;
-                most[at] = Double.MAX_VALUE;
+                minBytes[at] = 0;
+                maxBytes[at] = Double.MAX_VALUE;
                 for (long left = widthSet & ~1L; left != 0; left &= left - 1) {
                     final int width = Long.numberOfTrailingZeros(left);
-                    final int segments = isOneANode && at == TopologyOrder.NODE ? 1 : Math.ceilDiv(width, domains);
-                    least[at] = Math.max(least[at], (double) total / width * Math.floorDiv(width, domains));
-                    most[at] = Math.min(most[at], (double) total / width * segments);
+                    final int segments = isOnePerNode && at == TopologyOrder.NODE ? 1 : Math.ceilDiv(width, domains);
+                    minBytes[at] = Math.max(minBytes[at], (double) total / width * Math.floorDiv(width, domains));
+                    maxBytes[at] = Math.min(maxBytes[at], (double) total / width * segments);
                 }
-                least[at] = Math.min(least[at], most[at]);
-                binds[at] = least[at] > 0 || largest > most[at];
+                minBytes[at] = Math.min(minBytes[at], maxBytes[at]);
+                binds[at] = minBytes[at] > 0 || largest > maxBytes[at];
             }
         }
     }
@@ -262,7 +262,7 @@ public final class BalanceTargets {
      * few thin bytes, which must not count.
      */
     private boolean mayHoldSegments(final int from, final int to) {
-        boolean may = cluster.level() < RulesLevel.V0_4 || sum(sharingCapacity, from, to) > 0;
+        boolean may = cluster.level() < FeatureLevel.V0_4 || sum(sharingCapacity, from, to) > 0;
         for (int position = from; !may && position < to; position++) {
             may = targets[position] > 0 && inputs.reported(position) > 0;
         }
@@ -275,7 +275,7 @@ public final class BalanceTargets {
      */
     private double heldAt(final int at, final int from, final int to, final double level) {
         if (at == CHUNKS) {
-            return unbound(from, to, level);
+            return heldWithoutBounds(from, to, level);
         }
         if (!binds[at]) {
             return heldAt(at - 1, from, to, level);
@@ -288,7 +288,7 @@ public final class BalanceTargets {
         return held;
     }
 
-    private double unbound(final int from, final int to, final double level) {
+    private double heldWithoutBounds(final int from, final int to, final double level) {
         double held = level * sum(sharingCapacity, from, to) + sum(leftOutLoad, from, to);
         for (int position = from; level < highestFloor && position < to; position++) {
             held += Math.max(0, floors[position] - level * sum(sharingCapacity, position, position + 1));
@@ -299,7 +299,7 @@ public final class BalanceTargets {
     private double bounded(final int at, final int from, final int to, final double amount) {
         final double now = (double) sum(stayingLoad, from, to);
         return Math.clamp(
-                amount, Math.min(least[at], now), Math.max(most[at], now) + (at == TopologyOrder.NODE ? 0 : overflow));
+                amount, Math.min(minBytes[at], now), Math.max(maxBytes[at], now) + (at == TopologyOrder.NODE ? 0 : overflow));
     }
 
     /**
@@ -308,12 +308,12 @@ public final class BalanceTargets {
      */
     private double levelFor(
             final int at, final int from, final int to, final double amount, final double guess, final double highest) {
-        if (Math.abs(heldAt(at, from, to, guess) - amount) <= amount / (1L << HALVINGS)) {
+        if (Math.abs(heldAt(at, from, to, guess) - amount) <= amount / (1L << BISECTION_STEPS)) {
             return guess;
         }
         double low = 0;
         double high = highest;
-        for (int i = 0; i < HALVINGS; i++) {
+        for (int i = 0; i < BISECTION_STEPS; i++) {
             final double middle = (low + high) / 2;
             if (heldAt(at, from, to, middle) < amount) {
                 low = middle;
@@ -345,7 +345,7 @@ public final class BalanceTargets {
         final double free = heldAt(at - 1, from, to, level);
         final double amount = bounded(at, from, to, free);
         final double now = (double) sum(stayingLoad, from, to);
-        isAnyBoundBroken |= Math.abs(now - Math.clamp(now, least[at], most[at])) > config.value(Setting.EXTENT_BYTES);
+        isAnyBoundBroken |= Math.abs(now - Math.clamp(now, minBytes[at], maxBytes[at])) > config.value(Setting.EXTENT_BYTES);
         // A domain that cannot shed its data stays above the high-water mark.
         final double own = levelFor(at - 1, from, to, amount, level, limitLevel);
         assign(at - 1, from, to, own, isBound || Math.abs(amount - free) > config.value(Setting.EXTENT_BYTES));
@@ -445,13 +445,13 @@ public final class BalanceTargets {
     }
 
     /** Returns whether data should move off the chunk because its disk is failing. */
-    boolean isSource(final int position) {
+    boolean isFailingSource(final int position) {
         return roles[position] == BalanceRole.AILING && targets[position] < load(position);
     }
 
     /** Returns whether the chunk is failing and its data may fill other chunks beyond their targets. */
-    boolean givesAnywhere(final int position) {
-        return cluster.level() >= RulesLevel.V0_4 && isSource(position);
+    boolean mayExceedTargets(final int position) {
+        return cluster.level() >= FeatureLevel.V0_4 && isFailingSource(position);
     }
 
     /** Returns the unwritten share of the pool's nominal thin bytes. */

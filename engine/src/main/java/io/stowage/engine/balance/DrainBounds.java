@@ -58,14 +58,14 @@ public final class DrainBounds {
      */
     private final long[] sizes;
 
-    private int places;
-    private int placesLeft;
-    private int takers;
+    private int hosts;
+    private int hostsLeft;
+    private int eligibleChunks;
     private long totalBytes;
     private long leavingBytes;
     private long lostBytes;
     private long arrivingBytes;
-    private long silentBytes;
+    private long unresponsiveBytes;
     private long fullestBytes;
     private long missingBytes;
 
@@ -91,24 +91,24 @@ public final class DrainBounds {
      * Returns whether draining the chunk rows selected by {@code leaves} can complete. The targets must have been
      * computed for the same selection.
      */
-    public Feasibility judge(final IntPredicate leaves, final long nowMs) {
+    public Feasibility evaluate(final IntPredicate leaves, final long nowMs) {
         collect(leaves);
         mix.measure(targets, nowMs);
         final int widest = mix.widest();
-        final long mostOnAPlace = Math.max(fullestBytes, Math.ceilDiv(totalBytes, mix.narrowest()));
+        final long maxBytesPerHost = Math.max(fullestBytes, Math.ceilDiv(totalBytes, mix.narrowest()));
         missingBytes = leavingBytes;
-        for (int place = 0; place < places; place++) {
-            missingBytes -= Math.min(free[place], mostOnAPlace - staying[place]);
+        for (int host = 0; host < hosts; host++) {
+            missingBytes -= Math.min(free[host], maxBytesPerHost - staying[host]);
         }
-        if (missingBytes > 0 || takers == 0 || placesLeft < widest) {
+        if (missingBytes > 0 || eligibleChunks == 0 || hostsLeft < widest) {
             missingBytes = Math.max(0, missingBytes);
             return Feasibility.NO;
         }
-        missingBytes = staysOnItsNodes(mostOnAPlace) ? 0 : missingToBeSure(widest);
+        missingBytes = staysOnItsNodes(maxBytesPerHost) ? 0 : missingForGuarantee(widest);
         if (missingBytes == 0) {
             return Feasibility.YES;
         }
-        final long lackingBytes = mix.isKnown() ? missingForCertain() : 0;
+        final long lackingBytes = mix.isKnown() ? provenMissingBytes() : 0;
         missingBytes = lackingBytes > 0 ? lackingBytes : missingBytes;
         return lackingBytes > 0 ? Feasibility.NO : Feasibility.NOT_KNOWN;
     }
@@ -117,7 +117,7 @@ public final class DrainBounds {
      * Returns the bytes that do not fit even without rebuilds or, if all fit, the bytes that the drain would take from
      * rebuilds.
      */
-    private long missingForCertain() {
+    private long provenMissingBytes() {
         final long withoutRebuilds = unplacedBytes(true, false);
         if (withoutRebuilds > 0 || lostBytes == 0) {
             return withoutRebuilds;
@@ -131,18 +131,18 @@ public final class DrainBounds {
      */
     private long unplacedBytes(final boolean withLost, final boolean withLeaving) {
         long outside = 0;
-        for (int place = 0; place < places; place++) {
-            sorted[place] =
-                    staying[place] + free[place] + (withLost ? lost[place] : 0) + (withLeaving ? leaving[place] : 0);
-            outside += sorted[place];
+        for (int host = 0; host < hosts; host++) {
+            sorted[host] =
+                    staying[host] + free[host] + (withLost ? lost[host] : 0) + (withLeaving ? leaving[host] : 0);
+            outside += sorted[host];
         }
-        Arrays.sort(sorted, 0, places);
+        Arrays.sort(sorted, 0, hosts);
         final long bytes = totalBytes - Math.min(arrivingBytes, lostBytes + leavingBytes);
         long unplaced = 0;
         for (int largest = 0; largest < mix.widest(); largest++) {
-            final long needed = withLeaving ? mix.mostOutside(largest, bytes) : mix.leastOutside(largest, bytes);
+            final long needed = withLeaving ? mix.maxBytesOutside(largest, bytes) : mix.minBytesOutside(largest, bytes);
             unplaced = Math.max(unplaced, needed - outside);
-            outside -= sorted[places - 1 - largest];
+            outside -= sorted[hosts - 1 - largest];
         }
         return unplaced;
     }
@@ -156,22 +156,22 @@ public final class DrainBounds {
     }
 
     private void collect(final IntPredicate leaves) {
-        places = placesLeft = takers = 0;
-        totalBytes = leavingBytes = lostBytes = arrivingBytes = silentBytes = fullestBytes = 0;
+        hosts = hostsLeft = eligibleChunks = 0;
+        totalBytes = leavingBytes = lostBytes = arrivingBytes = unresponsiveBytes = fullestBytes = 0;
         final long segmentBytes = segmentBytes();
         int end;
         for (int start = targets.start(); start < targets.end(); start = end) {
             end = RebuildHeadroom.nodesApart(config) ? order.end(start, TopologyOrder.NODE) : start + 1;
-            staying[places] = leaving[places] = lost[places] = free[places] = usable[places] = sizes[places] = 0;
+            staying[hosts] = leaving[hosts] = lost[hosts] = free[hosts] = usable[hosts] = sizes[hosts] = 0;
             final long totalBefore = totalBytes;
             boolean isLeft = false;
             for (int position = start; position < end; position++) {
                 isLeft |= add(position, leaves, segmentBytes);
             }
             fullestBytes = Math.max(fullestBytes, totalBytes - totalBefore);
-            leavingBytes += leaving[places];
-            placesLeft += isLeft ? 1 : 0;
-            places++;
+            leavingBytes += leaving[hosts];
+            hostsLeft += isLeft ? 1 : 0;
+            hosts++;
         }
     }
 
@@ -186,23 +186,23 @@ public final class DrainBounds {
         totalBytes += load;
         arrivingBytes += loads.arriving(chunk, targets.tier());
         if (leaves.test(chunk)) {
-            leaving[places] += load;
+            leaving[hosts] += load;
             return false;
         }
         if (targets.role(position) == BalanceRole.LOST) {
             lostBytes += load;
-            lost[places] += load;
+            lost[hosts] += load;
             return load > 0;
         }
-        final boolean isSilent = chunks.health(chunk) == Health.DISCONNECTED.value();
+        final boolean isUnresponsive = chunks.health(chunk) == Health.DISCONNECTED.value();
         final boolean takes = index.isEligible(chunk) && chunks.offers(chunk, targets.tier());
-        final long room = takes ? Math.max(0, limits.limit(chunk, targets.tier(), true) - load) : 0;
-        silentBytes += isSilent ? load : 0;
-        staying[places] += load;
-        free[places] += room;
-        usable[places] += Math.max(0, room - segmentBytes);
-        sizes[places] += isSilent ? 0 : load + Math.max(0, room - 2 * segmentBytes);
-        takers += takes ? 1 : 0;
+        final long freeBytes = takes ? Math.max(0, limits.limit(chunk, targets.tier(), true) - load) : 0;
+        unresponsiveBytes += isUnresponsive ? load : 0;
+        staying[hosts] += load;
+        free[hosts] += freeBytes;
+        usable[hosts] += Math.max(0, freeBytes - segmentBytes);
+        sizes[hosts] += isUnresponsive ? 0 : load + Math.max(0, freeBytes - 2 * segmentBytes);
+        eligibleChunks += takes ? 1 : 0;
         return takes || load > 0;
     }
 
@@ -220,33 +220,33 @@ public final class DrainBounds {
         return bytes;
     }
 
-    private boolean staysOnItsNodes(final long mostOnAPlace) {
-        final long movingBytes = leavingBytes + lostBytes + silentBytes;
-        for (int place = 0; place < places; place++) {
-            if (leaving[place] > 0
-                    && usable[place] < Math.min(movingBytes, mostOnAPlace - staying[place] + silentBytes)) {
+    private boolean staysOnItsNodes(final long maxBytesPerHost) {
+        final long movingBytes = leavingBytes + lostBytes + unresponsiveBytes;
+        for (int host = 0; host < hosts; host++) {
+            if (leaving[host] > 0
+                    && usable[host] < Math.min(movingBytes, maxBytesPerHost - staying[host] + unresponsiveBytes)) {
                 return false;
             }
         }
         return true;
     }
 
-    private long missingToBeSure(final int widest) {
-        Arrays.sort(usable, 0, places);
-        Arrays.sort(sizes, 0, places);
+    private long missingForGuarantee(final int widest) {
+        Arrays.sort(usable, 0, hosts);
+        Arrays.sort(sizes, 0, hosts);
         long usableOutside = 0;
         long sizeOutside = 0;
-        for (int place = 0; place < places; place++) {
-            usableOutside += usable[place];
-            sizeOutside += sizes[place];
+        for (int host = 0; host < hosts; host++) {
+            usableOutside += usable[host];
+            sizeOutside += sizes[host];
         }
         long missing = 0;
         for (int blocked = 0; blocked < widest; blocked++) {
-            final long withoutMoreMoves = leavingBytes + lostBytes + silentBytes - usableOutside;
-            final long withMoreMoves = mix.mostOutside(blocked, totalBytes) - sizeOutside;
+            final long withoutMoreMoves = leavingBytes + lostBytes + unresponsiveBytes - usableOutside;
+            final long withMoreMoves = mix.maxBytesOutside(blocked, totalBytes) - sizeOutside;
             missing = Math.max(missing, Math.min(withoutMoreMoves, withMoreMoves));
-            usableOutside -= usable[places - 1 - blocked];
-            sizeOutside -= sizes[places - 1 - blocked];
+            usableOutside -= usable[hosts - 1 - blocked];
+            sizeOutside -= sizes[hosts - 1 - blocked];
         }
         return missing;
     }

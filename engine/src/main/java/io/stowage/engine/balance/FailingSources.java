@@ -41,8 +41,8 @@ final class FailingSources {
     // Nominal bytes, indexed by topology level: each domain's total (stored at its first position), and the minimum and
     // maximum for any domain.
     private final long[][] held = new long[LEVELS][];
-    private final double[] least = new double[LEVELS];
-    private final double[] most = new double[LEVELS];
+    private final double[] minBytes = new double[LEVELS];
+    private final double[] maxBytes = new double[LEVELS];
 
     /** Free bytes that no rebuild or drain needs. */
     private long spare;
@@ -69,16 +69,16 @@ final class FailingSources {
      */
     void lower(final BalanceTargets pool, final long[] targets, final long widths) {
         measure(pool, widths);
-        long places = DiskTable.budget(config, pool.end() - pool.start());
-        for (int urgency = DiskTable.MOST_URGENT; urgency >= 0; urgency--) {
-            for (int position = pool.start(); position < pool.end() && places > 0 && spare > 0; position++) {
+        long budgetLeft = DiskTable.budget(config, pool.end() - pool.start());
+        for (int urgency = DiskTable.MAX_URGENCY; urgency >= 0; urgency--) {
+            for (int position = pool.start(); position < pool.end() && budgetLeft > 0 && spare > 0; position++) {
                 final int chunk = pool.chunk(position);
                 final boolean isCandidate = pool.role(position) == BalanceRole.AILING
                         && disks.score(chunk) == 0
                         && disks.urgency(chunk) == urgency
                         && index.isEligible(chunk);
-                if (isCandidate && empty(pool, targets, position) && !isStuck(chunk, pool.tier())) {
-                    places--;
+                if (isCandidate && evacuate(pool, targets, position) && !isStuck(chunk, pool.tier())) {
+                    budgetLeft--;
                 }
             }
         }
@@ -112,7 +112,7 @@ final class FailingSources {
                 ofNode += free[position];
             }
             spare += ofNode;
-            usable += Math.clamp((long) most[TopologyOrder.NODE] - held[TopologyOrder.NODE][from], 0, ofNode);
+            usable += Math.clamp((long) maxBytes[TopologyOrder.NODE] - held[TopologyOrder.NODE][from], 0, ofNode);
         }
         spare -= Math.min(urgent, usable);
     }
@@ -123,15 +123,15 @@ final class FailingSources {
     private int sumDomains(final BalanceTargets pool, final int level) {
         int domains = 0;
         for (int from = pool.start(); from < pool.end(); from = order.end(from, level)) {
-            boolean isThere = false;
+            boolean hasCapacity = false;
             held[level][from] = 0;
             for (int position = from; position < order.end(from, level); position++) {
                 if (stays(pool, position)) {
-                    isThere |= pool.capacity(position) > 0;
+                    hasCapacity |= pool.capacity(position) > 0;
                     held[level][from] += nominal(pool, position);
                 }
             }
-            domains += isThere ? 1 : 0;
+            domains += hasCapacity ? 1 : 0;
         }
         return Math.max(1, domains);
     }
@@ -142,18 +142,18 @@ final class FailingSources {
      */
     private void bound(final int level, final int domains, final long widths, final long total) {
         final boolean isApart = level == TopologyOrder.NODE && RebuildHeadroom.nodesApart(config);
-        least[level] = total;
-        most[level] = 0;
+        minBytes[level] = total;
+        maxBytes[level] = 0;
         for (long left = widths == 0 ? 1L << 1 : widths; left != 0; left &= left - 1) {
             final int width = Math.max(1, Long.numberOfTrailingZeros(left));
             final double share = (double) total / width;
-            least[level] = Math.min(least[level], isApart ? 0 : share * Math.floorDiv(width, domains));
-            most[level] = Math.max(most[level], isApart ? share : share * Math.ceilDiv(width, domains));
+            minBytes[level] = Math.min(minBytes[level], isApart ? 0 : share * Math.floorDiv(width, domains));
+            maxBytes[level] = Math.max(maxBytes[level], isApart ? share : share * Math.ceilDiv(width, domains));
         }
     }
 
     /** Assigns a failing chunk's segments to healthy chunks, then to degraded ones. Returns whether any data moves. */
-    private boolean empty(final BalanceTargets pool, final long[] targets, final int source) {
+    private boolean evacuate(final BalanceTargets pool, final long[] targets, final int source) {
         final long segments = chunks.segments(pool.chunk(source), pool.tier());
         if (segments == 0) {
             return false;
@@ -172,7 +172,7 @@ final class FailingSources {
             final long[] targets,
             final int source,
             final long segments,
-            final boolean toAiling) {
+            final boolean toDegraded) {
         final long all = chunks.segments(pool.chunk(source), pool.tier());
         final long nominalBytes = Math.max(1, nominal(pool, source) / all);
         final long storedBytes = Math.max(1, pool.load(source) / all);
@@ -182,11 +182,11 @@ final class FailingSources {
             final int to = level == LEVELS ? pool.end() : order.end(source, level);
             for (int position = from; position < to && left > 0; position++) {
                 // A thin segment needs its nominal size to be granted, but then occupies only its stored size.
-                if (free[position] >= nominalBytes && (pool.role(position) == BalanceRole.AILING) == toAiling) {
+                if (free[position] >= nominalBytes && (pool.role(position) == BalanceRole.AILING) == toDegraded) {
                     final long fit = Math.min(1 + (free[position] - nominalBytes) / storedBytes, spare / storedBytes);
-                    final long count = Math.min(Math.min(left, fit), keepingSpread(source, position, nominalBytes));
+                    final long count = Math.min(Math.min(left, fit), movableSegments(source, position, nominalBytes));
                     move(source, position, count * nominalBytes, count * storedBytes);
-                    targets[position] += toAiling ? count * storedBytes : 0;
+                    targets[position] += toDegraded ? count * storedBytes : 0;
                     left -= count;
                 }
             }
@@ -195,13 +195,13 @@ final class FailingSources {
     }
 
     /** Returns how many segments can move between two positions without violating their domains' bounds. */
-    private long keepingSpread(final int source, final int destination, final long segmentBytes) {
+    private long movableSegments(final int source, final int destination, final long segmentBytes) {
         double bytes = Double.MAX_VALUE;
         for (int level = TopologyOrder.NODE; level < LEVELS; level++) {
             final int from = order.start(source, level);
             final int to = order.start(destination, level);
             if (from != to) {
-                bytes = Math.min(bytes, Math.min(held[level][from] - least[level], most[level] - held[level][to]));
+                bytes = Math.min(bytes, Math.min(held[level][from] - minBytes[level], maxBytes[level] - held[level][to]));
             }
         }
         return Math.max(0, Math.round(bytes / segmentBytes));

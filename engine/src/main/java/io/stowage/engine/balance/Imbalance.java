@@ -7,7 +7,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PlanTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
@@ -21,7 +21,7 @@ public final class Imbalance {
      * The tolerance around a target, in extents. Balance cannot get closer, because segments are indivisible and no
      * move may leave its destination fuller than its source.
      */
-    static final int GRAIN_EXTENTS = 2;
+    static final int TOLERANCE_EXTENTS = 2;
 
     private final ClusterTable cluster;
     private final SteeringTable steering;
@@ -32,10 +32,10 @@ public final class Imbalance {
 
     private long surplus;
     private long usableSurplus;
-    private long usableLack;
-    private long toGo;
-    private long underWay;
-    private long largestLack;
+    private long usableDeficit;
+    private long evacuationBytes;
+    private long inFlightBytes;
+    private long largestDeficit;
     private long held;
     private long segments;
     private int takingPart;
@@ -45,17 +45,17 @@ public final class Imbalance {
     private long emptiestPpm;
     private long fullestAfterPpm;
     private long emptiestAfterPpm;
-    private long offPpm;
+    private long deviationPpm;
     private boolean isUneven;
     private boolean isEven;
     private boolean isAnyShort;
-    private long lack;
+    private long deficit;
     private boolean isAllMeasured;
     private long lowestLevelPpm;
     private long highestLevelPpm;
-    private boolean areLevelsUneven;
-    private boolean areLevelsEven;
-    private boolean isInDoubt;
+    private boolean areHealthyUneven;
+    private boolean areHealthyEven;
+    private boolean isTentativelyUneven;
     private boolean maySearch;
     private boolean needsSearch;
     private boolean hasJustDrained;
@@ -71,17 +71,17 @@ public final class Imbalance {
     }
 
     /** Computes the summary for the most recently computed targets. */
-    public void of(final BalanceTargets targets) {
-        surplus = usableSurplus = usableLack = toGo = underWay = largestLack = held = 0;
+    public void measure(final BalanceTargets targets) {
+        surplus = usableSurplus = usableDeficit = evacuationBytes = inFlightBytes = largestDeficit = held = 0;
         segments = targets.inputs().segments();
-        fullestPpm = fullestAfterPpm = offPpm = 0;
+        fullestPpm = fullestAfterPpm = deviationPpm = 0;
         emptiestPpm = emptiestAfterPpm = Integer.MAX_VALUE;
         takingPart = bound = leftOut = 0;
-        lack = highestLevelPpm = 0;
+        deficit = highestLevelPpm = 0;
         lowestLevelPpm = Integer.MAX_VALUE;
-        maySearch = cluster.level() >= RulesLevel.V0_4;
-        hasJustDrained = areLevelsUneven = isInDoubt = false;
-        areLevelsEven = isAllMeasured = true;
+        maySearch = cluster.level() >= FeatureLevel.V0_4;
+        hasJustDrained = areHealthyUneven = isTentativelyUneven = false;
+        areHealthyEven = isAllMeasured = true;
         for (int position = targets.start(); position < targets.end(); position++) {
             add(targets, position);
         }
@@ -93,20 +93,20 @@ public final class Imbalance {
         canEmptyFailing = false;
         for (int position = targets.start(); position < targets.end(); position++) {
             if (targets.takesPart(position)) {
-                judge(targets, position);
+                classify(targets, position);
             }
         }
         final long gapPpm = highestLevelPpm - lowestLevelPpm;
         final long startPpm = config.value(Setting.BALANCE_START_PPM);
         // The bounds may be too tight: the amount of data per width is unknown, as is the spread of data placed above
         // the high-water mark.
-        final boolean mayGetEvener = bound > 0
+        final boolean mayImprove = bound > 0
                 && (highestLevelPpm > config.value(Setting.HIGH_WATER_PPM)
                         ? gapPpm > startPpm
                         : (Long.bitCount(targets.widths()) > 1 || targets.isAnyBoundBroken()) && gapPpm > 2 * startPpm);
         needsSearch = maySearch
                 && (targets.corrections().isSearching()
-                        || (mayGetEvener && !targets.corrections().isSettled()));
+                        || (mayImprove && !targets.corrections().isSettled()));
     }
 
     private void add(final BalanceTargets targets, final int position) {
@@ -115,7 +115,7 @@ public final class Imbalance {
         final long capacity = targets.capacity(position);
         held += load;
         final long loadPpm = ChunkLoads.ppm(load, capacity);
-        if (targets.role(position) == BalanceRole.LEAVES && cluster.level() >= RulesLevel.V0_4) {
+        if (targets.role(position) == BalanceRole.LEAVES && cluster.level() >= FeatureLevel.V0_4) {
             maySearch &= load == 0;
             hasJustDrained |= steering.get(SteeringTable.Field.TICK_AT)
                             - plan.get(targets.chunk(position), targets.tier(), PlanTable.OfTier.DRAINED_AT)
@@ -126,7 +126,7 @@ public final class Imbalance {
             highestLevelPpm = Math.max(highestLevelPpm, loadPpm);
         }
         if (!targets.takesPart(position)) {
-            toGo += load - targets.target(position);
+            evacuationBytes += load - targets.target(position);
             leftOut += targets.role(position) == BalanceRole.LEFT_OUT && capacity > 0 ? 1 : 0;
             return;
         }
@@ -135,12 +135,12 @@ public final class Imbalance {
         bound += targets.role(position) == BalanceRole.BOUND ? 1 : 0;
         surplus += Math.max(0, over);
         isAllMeasured &= inputs.unmeasured(position) == 0;
-        lack += Math.max(0, -over);
-        largestLack = Math.max(largestLack, -over);
-        underWay += inputs.underWay(position);
+        deficit += Math.max(0, -over);
+        largestDeficit = Math.max(largestDeficit, -over);
+        inFlightBytes += inputs.inFlightBytes(position);
         if (inputs.isEligible(position)) {
             usableSurplus += Math.max(0, over);
-            usableLack += Math.max(0, -over);
+            usableDeficit += Math.max(0, -over);
         }
         fullestPpm = Math.max(fullestPpm, loadPpm);
         emptiestPpm = Math.min(emptiestPpm, loadPpm);
@@ -153,37 +153,37 @@ public final class Imbalance {
      * Classifies one chunk's deviation from its target. A deficit counts only up to the other chunks' surplus; drains
      * and rebuilds supply the rest.
      */
-    private void judge(final BalanceTargets targets, final int position) {
+    private void classify(final BalanceTargets targets, final int position) {
         final long over = targets.load(position) - targets.target(position);
         // While chunks are fixed as sources or destinations, a surplus may remain that no chunk will take.
-        final long off = over > 0
-                ? (targets.corrections().keepsDirections() && isAllMeasured ? Math.min(over, lack) : over)
+        final long deviation = over > 0
+                ? (targets.corrections().keepsDirections() && isAllMeasured ? Math.min(over, deficit) : over)
                 : Math.min(-over, surplus);
         final long capacity = targets.capacity(position);
-        offPpm = Math.max(offPpm, ChunkLoads.ppm(off, capacity));
-        if (targets.isSource(position) && hasSegmentToGive(targets, position)) {
+        deviationPpm = Math.max(deviationPpm, ChunkLoads.ppm(deviation, capacity));
+        if (targets.isFailingSource(position) && hasSegmentToMove(targets, position)) {
             isEven = false;
             isUneven = true;
-            canEmptyFailing |= targets.givesAnywhere(position);
-        } else if (off > GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)
-                && off > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
+            canEmptyFailing |= targets.mayExceedTargets(position);
+        } else if (deviation > TOLERANCE_EXTENTS * config.value(Setting.EXTENT_BYTES)
+                && deviation > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
             // A drain that is short of space fills any chunk. Data that it left above the high-water mark should move
             // again.
             final boolean isOverfilled = hasJustDrained
                     && over > 0
                     && targets.load(position) > ConfigTable.share(capacity, config.value(Setting.HIGH_WATER_PPM));
             final long startBytes = ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
-            final boolean isFar = off >= startBytes || isOverfilled;
-            final boolean mayVary = targets.hasThinData() && off < 2 * startBytes;
+            final boolean isFar = deviation >= startBytes || isOverfilled;
+            final boolean mayVary = targets.hasThinData() && deviation < 2 * startBytes;
             if (targets.corrections().isSettled() && targets.isLevelled(position) && (!isFar || mayVary)) {
-                isInDoubt |= isFar;
+                isTentativelyUneven |= isFar;
                 return;
             }
             isEven = false;
             isAnyShort |= over < 0;
             isUneven |= isFar;
-            areLevelsEven &= !targets.isLevelled(position);
-            areLevelsUneven |= isFar && targets.isLevelled(position);
+            areHealthyEven &= !targets.isLevelled(position);
+            areHealthyUneven |= isFar && targets.isLevelled(position);
         }
     }
 
@@ -191,7 +191,7 @@ public final class Imbalance {
      * Returns whether a failing chunk still has a segment to move. No tolerance applies, because every segment is at
      * risk.
      */
-    private boolean hasSegmentToGive(final BalanceTargets targets, final int position) {
+    private boolean hasSegmentToMove(final BalanceTargets targets, final int position) {
         final long target = targets.target(position);
         return chunks.segments(targets.chunk(position), targets.tier()) > 0
                 && (target == 0 || targets.load(position) - target >= config.value(Setting.EXTENT_BYTES));
@@ -203,18 +203,18 @@ public final class Imbalance {
     }
 
     /** Like {@link #isUneven}, but considers only chunks with healthy disks. */
-    boolean areLevelsUneven() {
-        return areLevelsUneven;
+    boolean areHealthyUneven() {
+        return areHealthyUneven;
     }
 
     /** Returns whether a settled pool with thin data deviates enough to restart balance if the deviation persists. */
-    boolean isInDoubt() {
-        return isInDoubt;
+    boolean isTentativelyUneven() {
+        return isTentativelyUneven;
     }
 
     /** Like {@link #isEven}, but considers only chunks with healthy disks. */
-    boolean areLevelsEven() {
-        return areLevelsEven;
+    boolean areHealthyEven() {
+        return areHealthyEven;
     }
 
     /**
@@ -249,7 +249,7 @@ public final class Imbalance {
      * Returns the load below which a chunk with this target may receive another segment. Normally this is the target
      * itself, which the last segment overshoots.
      */
-    long gainsBelow(final long target) {
+    long receiveLimit(final long target) {
         final long endPpm = config.value(Setting.BALANCE_END_PPM);
         if (bound > 0 && surplus <= ConfigTable.share(held, endPpm)) {
             // A bounded domain still needs a few extents, which the chunks with a surplus may not hold. Let other
@@ -258,12 +258,12 @@ public final class Imbalance {
         }
         // If many chunks overshot their targets, the last one to be filled would fall short, and data would have to
         // move again.
-        return isAnyShort && toGo == 0 ? Math.max(0, target - segmentBytes() + 1) : target;
+        return isAnyShort && evacuationBytes == 0 ? Math.max(0, target - segmentBytes() + 1) : target;
     }
 
     /** Returns whether the chunks' current states allow any segment to move. */
     boolean canMove() {
-        return canEmptyFailing || Math.min(usableSurplus, usableLack) >= config.value(Setting.EXTENT_BYTES);
+        return canEmptyFailing || Math.min(usableSurplus, usableDeficit) >= config.value(Setting.EXTENT_BYTES);
     }
 
     /**
@@ -275,16 +275,16 @@ public final class Imbalance {
     }
 
     /** Returns the bytes of unconfirmed moves off participating chunks. */
-    public long underWay() {
-        return underWay;
+    public long inFlightBytes() {
+        return inFlightBytes;
     }
 
     /**
      * Estimates the bytes that the busiest chunk must read and write, including drains and rebuilds. Reads spread over
      * all chunks, because any sibling can be the source.
      */
-    public long busiest() {
-        return Math.max(largestLack, 2 * (surplus + toGo) / Math.max(1, takingPart));
+    public long busiestChunkBytes() {
+        return Math.max(largestDeficit, 2 * (surplus + evacuationBytes) / Math.max(1, takingPart));
     }
 
     /**
@@ -292,8 +292,8 @@ public final class Imbalance {
      * moves have no slots.
      */
     public long rounds() {
-        final int share = FreeSlots.moveShare(config);
-        return share == 0 ? 0 : Math.ceilDiv(Math.ceilDiv(busiest(), segmentBytes()), share);
+        final int share = FreeSlots.moveLimit(config);
+        return share == 0 ? 0 : Math.ceilDiv(Math.ceilDiv(busiestChunkBytes(), segmentBytes()), share);
     }
 
     private long segmentBytes() {
@@ -325,7 +325,7 @@ public final class Imbalance {
     }
 
     /** Returns the largest deviation of any chunk from its target, as a share of its capacity. */
-    public long offPpm() {
-        return offPpm;
+    public long deviationPpm() {
+        return deviationPpm;
     }
 }

@@ -14,7 +14,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Mode;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SteeringTable;
@@ -57,7 +57,7 @@ public final class Modes {
     /** Updates the modes and sends {@code ModeChanged} if any changed. Called on each tick from feature level 3 on. */
     public void onTick(final CommandContext command, final PoolModes poolModes) {
         final long activeMs = command.timestampMs() - cluster.pausedMs();
-        if (cluster.level() >= RulesLevel.V0_4 ? poolModes.follow(activeMs) : followCluster(activeMs)) {
+        if (cluster.level() >= FeatureLevel.V0_4 ? poolModes.update(activeMs) : updateClusterModes(activeMs)) {
             changed.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                     .position(command.position())
                     .migrate(migrate())
@@ -76,14 +76,14 @@ public final class Modes {
         }
     }
 
-    private boolean followCluster(final long activeMs) {
-        boolean isChanged = follow(Field.MIGRATE, Field.MIGRATE_SINCE, MIGRATE_PPM, SpaceClass.CAPACITY, activeMs);
-        isChanged |= follow(Field.DRAIN, Field.DRAIN_SINCE, DRAIN_PPM, SpaceClass.PERFORMANCE, activeMs);
-        isChanged |= follow(Field.ELEVATE, Field.ELEVATE_SINCE, ELEVATE_PPM, SpaceClass.PERFORMANCE, activeMs);
+    private boolean updateClusterModes(final long activeMs) {
+        boolean isChanged = updateMode(Field.MIGRATE, Field.MIGRATE_SINCE, MIGRATE_PPM, SpaceClass.CAPACITY, activeMs);
+        isChanged |= updateMode(Field.DRAIN, Field.DRAIN_SINCE, DRAIN_PPM, SpaceClass.PERFORMANCE, activeMs);
+        isChanged |= updateMode(Field.ELEVATE, Field.ELEVATE_SINCE, ELEVATE_PPM, SpaceClass.PERFORMANCE, activeMs);
         return isChanged;
     }
 
-    private boolean follow(
+    private boolean updateMode(
             final Field mode, final Field since, final long[] fromPpm, final int tier, final long activeMs) {
         final long step = steering.get(mode);
         int next = 0;

@@ -16,7 +16,7 @@ import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Feedback;
 import io.stowage.engine.state.PoolTable.Run;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.SteeringTable.Field;
@@ -94,8 +94,8 @@ public final class MoveAccounting {
     /**
      * Records whether a destination was found for a planned move. A destination that only lacks a slot counts as found.
      */
-    public void sought(final int chunk, final int tier, final boolean isFound) {
-        if (cluster.level() < RulesLevel.V0_4) {
+    public void onDestinationSearch(final int chunk, final int tier, final boolean isFound) {
+        if (cluster.level() < FeatureLevel.V0_4) {
             return;
         }
         if (!freesSpace(chunk, tier)) {
@@ -106,8 +106,8 @@ public final class MoveAccounting {
     }
 
     /** Records that a segment of a draining chunk found no destination, so that the next plan can free space for it. */
-    public void unplaced(final int chunk, final int tier, final long bytes) {
-        if (cluster.level() >= RulesLevel.V0_4 && chunks.isRemoving(chunk)) {
+    public void onUnplaced(final int chunk, final int tier, final long bytes) {
+        if (cluster.level() >= FeatureLevel.V0_4 && chunks.isRemoving(chunk)) {
             final int pool = chunks.pool(chunk);
             pools.feedback(
                     pool,
@@ -118,29 +118,29 @@ public final class MoveAccounting {
     }
 
     /** Returns whether moves that repair spread are allowed now. */
-    public boolean repairsSpread(final long nowMs) {
+    public boolean allowsSpreadRepair(final long nowMs) {
         return rules.spreadRepair(nowMs) == BalanceState.RUNNING;
     }
 
     /** Returns whether locality moves off the chunk are allowed now. */
-    public boolean followsVolumes(final int chunk, final int tier, final long nowMs) {
+    public boolean allowsLocalityMoves(final int chunk, final int tier, final long nowMs) {
         return rules.locality(chunks.pool(chunk), tier, nowMs) == BalanceState.RUNNING;
     }
 
     /** Records whether the extent manager's latest balance move is waiting for a slot. */
-    public void answered(final int em, final ResultCode result) {
+    public void onAnswered(final int em, final ResultCode result) {
         ems.mover(em, Mover.IS_WAITING, result == ResultCode.NO_SLOT ? 1 : 0);
     }
 
     /** Counts a granted move off the chunk against the plan. */
-    public void granted(final int chunk, final int tier, final long bytes) {
+    public void onGranted(final int chunk, final int tier, final long bytes) {
         plan.add(chunk, tier, OfTier.LEAVING, bytes);
         plan.set(chunk, tier, OfTier.OUT_LEFT, Math.max(0, plan.get(chunk, tier, OfTier.OUT_LEFT) - bytes));
-        index.emptiest().follow(chunk);
+        index.emptiest().chunkChanged(chunk);
     }
 
     /** Records a refused move off the chunk, for planning and for drain diagnostics. */
-    public void refused(final int em, final int chunk, final ResultCode result, final Reason reason, final long nowMs) {
+    public void onRefused(final int em, final int chunk, final ResultCode result, final Reason reason, final long nowMs) {
         if (chunks.isRemoving(chunk)) {
             ems.mover(em, Mover.REFUSED_AT, nowMs - cluster.pausedMs());
             ems.mover(em, Mover.REFUSED_CHUNK, Integer.toUnsignedLong(chunks.id(chunk)));
@@ -161,8 +161,8 @@ public final class MoveAccounting {
      * @param arrivedBytes the part of the growth that had been reserved. From feature level 4 on it is discounted, so
      *     that arrivals do not mask departures.
      */
-    public void settled(final int chunk, final int tier, final long growthBytes, final long arrivedBytes) {
-        final long bytes = (cluster.level() >= RulesLevel.V0_4 ? arrivedBytes : 0) - growthBytes;
+    public void onSettled(final int chunk, final int tier, final long growthBytes, final long arrivedBytes) {
+        final long bytes = (cluster.level() >= FeatureLevel.V0_4 ? arrivedBytes : 0) - growthBytes;
         if (bytes <= 0) {
             return;
         }
@@ -186,7 +186,7 @@ public final class MoveAccounting {
 
     /** Resets a chunk's drain progress and schedules a new plan, after its removal was started or cancelled. */
     public void removalChanged(final int chunk, final long nowMs) {
-        if (cluster.level() < RulesLevel.V0_3) {
+        if (cluster.level() < FeatureLevel.V0_3) {
             return;
         }
         final boolean isRemoving = chunks.isRemoving(chunk);
@@ -210,6 +210,6 @@ public final class MoveAccounting {
     }
 
     public void chunkRemoved(final int chunk) {
-        plan.forgetChunk(chunk);
+        plan.clearRow(chunk);
     }
 }

@@ -52,7 +52,7 @@ public final class MoveShares {
     }
 
     /** Appends the extent manager's share of moves to its heartbeat reply. Used from feature level 3 on. */
-    public void answer(final int em, final boolean takesMoves, final EmHeartbeatReplyEncoder reply) {
+    public void appendMoves(final int em, final boolean takesMoves, final EmHeartbeatReplyEncoder reply) {
         ems.mover(em, Mover.TAKES_MOVES, takesMoves ? 1 : 0);
         final EmHeartbeatReplyEncoder.MovesEncoder moves = reply.movesCount(MOVES_PER_HEARTBEAT);
         if (takesMoves && steering.is(Field.HAS_MOVES) && !steering.is(Field.CURSOR)) {
@@ -74,8 +74,8 @@ public final class MoveShares {
             row = ems.firstSpaceRow(em);
         }
         ems.mover(em, Mover.PLAN, plan());
-        for (int walked = 0, told = 0;
-                row != RowTable.NONE && walked < ROWS_PER_HEARTBEAT && told < MOVES_PER_HEARTBEAT;
+        for (int walked = 0, sent = 0;
+                row != RowTable.NONE && walked < ROWS_PER_HEARTBEAT && sent < MOVES_PER_HEARTBEAT;
                 walked++) {
             final int tier = SpaceClass.tier(rows.spaceClass(row));
             final long share = shareOf(row, rows.chunk(row), tier);
@@ -85,7 +85,7 @@ public final class MoveShares {
                         .source(chunks.id(rows.chunk(row)))
                         .destination(0)
                         .tier(Tier.get((short) tier));
-                told++;
+                sent++;
             }
             row = rows.next(row);
         }
@@ -101,7 +101,7 @@ public final class MoveShares {
         final double walked =
                 Math.min(1, (double) plan.get(chunk, tier, OfTier.WALKED) / plan.get(chunk, tier, OfTier.HOLDINGS));
         final long segmentBytes = Math.max(1, rows.bytes(row) / rows.segments(row));
-        final long offset = Math.unsignedMultiplyHigh(ClusterTable.drawn(plan(), chunks.id(chunk)), segmentBytes);
+        final long offset = Math.unsignedMultiplyHigh(ClusterTable.random(plan(), chunks.id(chunk)), segmentBytes);
         final long due = (long) (out * walked) + offset - plan.get(chunk, tier, OfTier.GIVEN);
         final long share = Math.clamp(due / segmentBytes, 0, rows.segments(row)) * segmentBytes;
         plan.add(chunk, tier, OfTier.GIVEN, share);

@@ -80,7 +80,7 @@ final class PlanInputs {
         for (int i = start; needsThinWeight && i < end; i++) {
             final int position = order.inRowOrder(i);
             if (dependsOnThinWeight(position)) {
-                values[position * FIELDS + LOAD] = weighedLoad(position);
+                values[position * FIELDS + LOAD] = weightedLoad(position);
             }
         }
     }
@@ -116,7 +116,7 @@ final class PlanInputs {
         if (plan.get(chunk, OfChunk.IS_LEFT_OUT) != 0 || space.capacity(chunk, tier) == 0) {
             return BalanceRole.LEFT_OUT;
         }
-        return disks.isAiling(chunk) ? BalanceRole.AILING : BalanceRole.SHARES;
+        return disks.isDegraded(chunk) ? BalanceRole.AILING : BalanceRole.SHARES;
     }
 
     /**
@@ -131,7 +131,7 @@ final class PlanInputs {
      * Returns the chunk's load using the pool's thin sparseness. A lost chunk sends no measurements, so its load is
      * estimated from the space reports.
      */
-    private long weighedLoad(final int position) {
+    private long weightedLoad(final int position) {
         final int chunk = order.chunk(position);
         return role(position) == BalanceRole.LOST
                 ? space.term(chunk, tier, Term.THICK)
@@ -162,7 +162,7 @@ final class PlanInputs {
     }
 
     /** Returns the stored bytes of unconfirmed moves off the chunk. */
-    long underWay(final int position) {
+    long inFlightBytes(final int position) {
         return values[position * FIELDS + UNDER_WAY];
     }
 

@@ -7,7 +7,7 @@ import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
@@ -55,7 +55,7 @@ public final class PoolLoads {
             }
         }
         for (int at = 0; at < usable.length; at++) {
-            usable[at] = capacity[at] > 0 && cluster.level() >= RulesLevel.V0_5
+            usable[at] = capacity[at] > 0 && cluster.level() >= FeatureLevel.V0_5
                     ? usableSize.bytes(at / SpaceClass.TIERS, at % SpaceClass.TIERS, capacity[at], allocated[at])
                     : capacity[at];
         }

@@ -44,7 +44,7 @@ public final class PoolModes {
     }
 
     /** Updates the modes of all pools, and returns whether any changed. */
-    boolean follow(final long nowActiveMs) {
+    boolean update(final long nowActiveMs) {
         activeMs = nowActiveMs;
         isChanged = false;
         loads.sum();

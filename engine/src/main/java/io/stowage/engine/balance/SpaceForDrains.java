@@ -6,7 +6,7 @@ import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Feedback;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
@@ -21,7 +21,7 @@ final class SpaceForDrains {
      * Minimum segments to free per chunk: one for the drain, and one so that the chunk can take a segment from another
      * full chunk.
      */
-    private static final int LEAST_SEGMENTS = 2;
+    private static final int MIN_SEGMENTS = 2;
 
     private final ClusterTable cluster;
     private final PoolTable pools;
@@ -54,15 +54,15 @@ final class SpaceForDrains {
             full += isFull(position) ? 1 : 0;
             leftBytes += isRemoving.test(targets.chunk(position)) ? targets.load(position) : 0;
         }
-        final boolean frees = full > 0 && leftBytes > 0 && bounds.judge(isRemoving, nowMs) != Feasibility.NO;
-        shareBytes = frees ? Math.max(LEAST_SEGMENTS * unplacedBytes, leftBytes / full) : 0;
-        final boolean wasInVain =
+        final boolean frees = full > 0 && leftBytes > 0 && bounds.evaluate(isRemoving, nowMs) != Feasibility.NO;
+        shareBytes = frees ? Math.max(MIN_SEGMENTS * unplacedBytes, leftBytes / full) : 0;
+        final boolean madeNoProgress =
                 pools.is(pool, tier, Feedback.IS_FREEING) && !pools.is(pool, tier, Feedback.HAS_FREED);
         pools.set(
                 pool,
                 tier,
                 Feedback.MAY_LOWER_SPREAD,
-                frees && (wasInVain || pools.is(pool, tier, Feedback.MAY_LOWER_SPREAD)));
+                frees && (madeNoProgress || pools.is(pool, tier, Feedback.MAY_LOWER_SPREAD)));
         pools.set(pool, tier, Feedback.IS_FREEING, frees);
         pools.set(pool, tier, Feedback.HAS_FREED, false);
         pools.feedback(pool, tier, Feedback.UNPLACED_BYTES, 0);
@@ -70,13 +70,13 @@ final class SpaceForDrains {
     }
 
     /** Returns the stored bytes that should move off the chunk to free space for the drain. */
-    long toGive(final int position) {
+    long bytesToMove(final int position) {
         return shareBytes > 0 && isFull(position) ? shareBytes : 0;
     }
 
     /** A chunk with space for just one segment may have too little to take one from a full chunk, so from level 5 on it frees space too. */
     private boolean isFull(final int position) {
-        final int segments = cluster.level() >= RulesLevel.V0_5 ? LEAST_SEGMENTS : 1;
+        final int segments = cluster.level() >= FeatureLevel.V0_5 ? MIN_SEGMENTS : 1;
         final int chunk = targets.chunk(position);
         return index.isEligible(chunk)
                 && targets.role(position) != BalanceRole.LEAVES

@@ -63,7 +63,7 @@ final class TargetCorrections {
             if (found.isLevelled(position)) {
                 final long offset = isSettled ? plan.get(found.chunk(position), tier, Correction.OFFSET) : 0;
                 targets[position] = Math.max(0, targets[position] + offset);
-                if (Math.abs(offset) > Imbalance.GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)) {
+                if (Math.abs(offset) > Imbalance.TOLERANCE_EXTENTS * config.value(Setting.EXTENT_BYTES)) {
                     roles[position] = BalanceRole.BOUND;
                 }
                 if (keepsDirections && isSlightlyPast(found, position)) {
@@ -92,7 +92,7 @@ final class TargetCorrections {
     }
 
     private static long mix(final long hash, final long value) {
-        return ClusterTable.drawn(hash + value, 0);
+        return ClusterTable.random(hash + value, 0);
     }
 
     /** Returns the target computed from totals alone. */

@@ -72,28 +72,28 @@ final class WidthMix {
      * Returns an upper bound on the bytes that must lie outside that many hosts, by assuming that every extent has the
      * smallest or the largest width.
      */
-    long mostOutside(final int places, final long totalBytes) {
+    long maxBytesOutside(final int hosts, final long totalBytes) {
         return isKnown() && totalBytes < layerBytes * widest()
-                ? (long) Math.ceil(outside(places, totalBytes, narrowest(), widest()))
-                : Math.ceilDiv(totalBytes, widest()) * (widest() - places);
+                ? (long) Math.ceil(outside(hosts, totalBytes, narrowest(), widest()))
+                : Math.ceilDiv(totalBytes, widest()) * (widest() - hosts);
     }
 
     /**
      * Returns a lower bound on the bytes that must lie outside that many hosts, by assuming that every extent has one
      * of the two widths nearest the mean. Requires {@link #isKnown}.
      */
-    long leastOutside(final int places, final long totalBytes) {
+    long minBytesOutside(final int hosts, final long totalBytes) {
         final long upToMean = widths & ((2L << Math.min(widest(), totalBytes / layerBytes)) - 1);
         final long beyond = widths & ~upToMean;
         if (upToMean == 0 || beyond == 0) {
-            return Math.max(0, Math.min(totalBytes, layerBytes * widest()) - places * layerBytes);
+            return Math.max(0, Math.min(totalBytes, layerBytes * widest()) - hosts * layerBytes);
         }
         final int below = Long.SIZE - 1 - Long.numberOfLeadingZeros(upToMean);
-        return (long) outside(places, totalBytes, below, Long.numberOfTrailingZeros(beyond));
+        return (long) outside(hosts, totalBytes, below, Long.numberOfTrailingZeros(beyond));
     }
 
-    private double outside(final int places, final long totalBytes, final int narrow, final int wide) {
+    private double outside(final int hosts, final long totalBytes, final int narrow, final int wide) {
         final double wideBytes = (double) Math.max(0, totalBytes - layerBytes * narrow) / Math.max(1, wide - narrow);
-        return wideBytes * Math.max(0, wide - places) + (layerBytes - wideBytes) * Math.max(0, narrow - places);
+        return wideBytes * Math.max(0, wide - hosts) + (layerBytes - wideBytes) * Math.max(0, narrow - hosts);
     }
 }

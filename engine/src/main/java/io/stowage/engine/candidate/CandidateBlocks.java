@@ -39,7 +39,7 @@ final class CandidateBlocks {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
     }
 
-    static int atMostInt(final long mib) {
+    static int clampToInt(final long mib) {
         return (int) Math.min(mib, Integer.MAX_VALUE);
     }
 
@@ -107,18 +107,18 @@ final class CandidateBlocks {
         return true;
     }
 
-    /** Returns the chunk's allocated space plus {@code more} MiB, divided by its weight. */
-    double filledShare(final int lane, final long more) {
-        return (double) (filled(lane) + more) / weight(lane);
+    /** Returns the chunk's allocated space plus {@code addedMib} MiB, divided by its weight. */
+    double filledShare(final int lane, final long addedMib) {
+        return (double) (filled(lane) + addedMib) / weight(lane);
     }
 
     /**
      * Returns 1 if {@code lane} has a smaller {@link #filledShare} than {@code other}, or else 0. Cross-multiplication
      * makes the comparison exact.
      */
-    int lessFilled(final int lane, final int other, final long more) {
-        final long here = (filled(lane) + more) * weight(other);
-        final long there = (filled(other) + more) * weight(lane);
+    int lessFilled(final int lane, final int other, final long addedMib) {
+        final long here = (filled(lane) + addedMib) * weight(other);
+        final long there = (filled(other) + addedMib) * weight(lane);
         return (int) ((here - there) >>> (Long.SIZE - 1));
     }
 
@@ -138,11 +138,11 @@ final class CandidateBlocks {
     }
 
     /**
-     * Returns the position in block {@code found} that contains a cumulative weight, which must be below the block's
+     * Returns the position in block {@code block} that contains a cumulative weight, which must be below the block's
      * total in the view.
      */
-    int find(final int view, final int tier, final int found, final long weight) {
-        final int first = lane(found * LANES, tier);
+    int find(final int view, final int tier, final int block, final long weight) {
+        final int first = lane(block * LANES, tier);
         final int bit = view - CandidateView.first(tier);
         long left = weight - weightIn(first, bit);
         int at = 1 + (int) (left >> 63);
@@ -150,7 +150,7 @@ final class CandidateBlocks {
         at += 1 + (int) (left >> 63);
         left -= weightIn(first + 2 * LANE_LENGTH, bit);
         at += 1 + (int) (left >> 63);
-        return found * LANES + at;
+        return block * LANES + at;
     }
 
     /**

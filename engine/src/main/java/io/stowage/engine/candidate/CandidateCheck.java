@@ -46,10 +46,10 @@ final class CandidateCheck {
         for (int view = 0; view < CandidateView.COUNT; view++) {
             Invariant.checkEquals(sums[view], views.totalWeight(view), "weight of a view", view);
             for (int pool = 0; pool < order.pools(); pool++) {
-                final int most = largest[pool * SpaceClass.TIERS + CandidateView.tier(view)];
-                Invariant.checkEquals(most, views.maxWeight(view, pool), "largest weight of a pool", pool);
+                final int maxWeight = largest[pool * SpaceClass.TIERS + CandidateView.tier(view)];
+                Invariant.checkEquals(maxWeight, views.maxWeight(view, pool), "largest weight of a pool", pool);
                 Invariant.checkEquals(
-                        most, heaviest.search(pool, CandidateView.tier(view)), "root of the weights", pool);
+                        maxWeight, heaviest.search(pool, CandidateView.tier(view)), "root of the weights", pool);
             }
         }
     }
@@ -58,7 +58,7 @@ final class CandidateCheck {
         final int lane = blocks.lane(position, tier);
         final long slack = (long) blocks.slack(lane) << CandidateBlocks.MIB_SHIFT;
         Invariant.check(
-                slack < 0 || slack <= eligibility.mostSlack(chunk, tier),
+                slack < 0 || slack <= eligibility.maxSlack(chunk, tier),
                 "the slack of a candidate is never more than it has");
         Invariant.checkEquals(eligibility.filledOf(chunk, tier), blocks.filled(lane), "fill of a candidate", chunk);
         final int weight = eligibility.weightOf(chunk, tier);
@@ -72,16 +72,16 @@ final class CandidateCheck {
 
     private void verifyView(final int view, final int chunk, final int position) {
         final int tier = CandidateView.tier(view);
-        final int room = view >> 1;
+        final int limitSet = view >> 1;
         Invariant.checkEquals(sums[view], views.weightBefore(view, position), "weight before a position", view);
         final boolean isIn = ((eligibility.viewsOf(chunk, tier) >>> view) & 1) != 0;
         Invariant.check(isIn == views.contains(view, position), "view membership matches the tables");
         sums[view] += isIn ? eligibility.weightOf(chunk, tier) : 0;
         final boolean isTight =
-                eligibility.takesSegments(chunk, tier) && ((eligibility.viewsOf(chunk, tier) >>> (2 * room)) & 1) == 0;
+                eligibility.takesSegments(chunk, tier) && ((eligibility.viewsOf(chunk, tier) >>> (2 * limitSet)) & 1) == 0;
         Invariant.checkEquals(
-                isTight ? Math.max(0, eligibility.roomOf(chunk, tier, room)) : 0,
-                views.rooms().value(room, position),
+                isTight ? Math.max(0, eligibility.freeBytes(chunk, tier, limitSet)) : 0,
+                views.nearlyFull().value(limitSet, position),
                 "free space of a nearly full chunk",
                 chunk);
     }

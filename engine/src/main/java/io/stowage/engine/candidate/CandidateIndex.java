@@ -27,17 +27,17 @@ public final class CandidateIndex {
     private final ChunkEligibility eligibility;
     private final TopologyOrder order;
     private final RebuildHeadroom headroom;
-    private final FormerLimit former;
+    private final LegacyLimit legacy;
     private final PoolFill fill;
     private final PrefetchAllowance prefetch;
     private final CandidateViews views;
-    private final RoomIndex allRooms;
+    private final FreeSpaceIndex freeSpace;
     private final FreeSlots slots;
     private final EmptiestChunks emptiest;
     private boolean isStale = true;
     private long statesChanged;
 
-    public CandidateIndex(final Tables tables, final FormerLimit.Factory formerLimit) {
+    public CandidateIndex(final Tables tables, final LegacyLimit.Factory legacyLimit) {
         chunks = tables.chunks;
         config = tables.config;
         space = tables.chunkSpace;
@@ -45,9 +45,9 @@ public final class CandidateIndex {
         order = new TopologyOrder(tables.memory, chunks, tables.nodes, tables.domains, tables.pools.capacity());
         fill = new PoolFill(order.pools());
         headroom = new RebuildHeadroom(tables, order, fill);
-        former = formerLimit.create(tables, order, fill);
+        legacy = legacyLimit.create(tables, order, fill);
         views = new CandidateViews(tables.memory, order, eligibility, chunks.capacity());
-        allRooms = new RoomIndex(tables.memory, order, eligibility, chunks.capacity());
+        freeSpace = new FreeSpaceIndex(tables.memory, order, eligibility, chunks.capacity());
         slots = new FreeSlots(tables, eligibility);
         emptiest = new EmptiestChunks(tables, order, eligibility, slots);
         prefetch = new PrefetchAllowance(tables, this, order);
@@ -59,7 +59,7 @@ public final class CandidateIndex {
      */
     public void invalidate() {
         isStale = true;
-        emptiest.close();
+        emptiest.invalidate();
     }
 
     /** {@return whether the next {@link #prepare} will rebuild the index} */
@@ -81,21 +81,21 @@ public final class CandidateIndex {
         views.clear();
         fill.clear(config.value(Setting.EXTENT_BYTES));
         headroom.clear();
-        former.clear();
+        legacy.clear();
         for (int position = 0; position < order.count(); position++) {
             final int chunk = order.chunk(position);
             for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
                 views.collect(chunk, tier, position);
                 headroom.changed(chunk, tier);
-                former.changed(chunk, tier, position, eligibility.takesSegments(chunk, tier), 0);
+                legacy.changed(chunk, tier, position, eligibility.takesSegments(chunk, tier), 0);
                 fill.addCapacity(order.pool(position), tier, space.capacity(chunk, tier));
                 fill.addAllocated(order.pool(position), tier, space.allocated(chunk, tier));
             }
             slots.collect(chunk, position);
         }
-        views.close();
-        allRooms.close();
-        slots.close(order.count());
+        views.finishBuild();
+        freeSpace.close();
+        slots.finishBuild(order.count());
         isStale = false;
         fill.stateChanged();
     }
@@ -111,12 +111,12 @@ public final class CandidateIndex {
             final int position = order.position(chunk);
             final int pool = order.pool(position);
             fill.addAllocated(pool, tier, delta);
-            fill.addMoves(pool, tier, 1, Math.max(Math.abs(delta), Math.abs(nominalDelta)));
-            if (follow(chunk, tier, position, delta, nominalDelta)) {
-                former.filled(pool, tier, delta);
+            fill.addChurn(pool, tier, 1, Math.max(Math.abs(delta), Math.abs(nominalDelta)));
+            if (updateChunk(chunk, tier, position, delta, nominalDelta)) {
+                legacy.filled(pool, tier, delta);
             }
             if (delta < 0) {
-                emptiest.follow(chunk);
+                emptiest.chunkChanged(chunk);
             }
         }
     }
@@ -135,7 +135,7 @@ public final class CandidateIndex {
      * @return false if nothing was done; the caller must then update the tables and call {@link #count}.
      */
     public boolean countAhead(final PlacedSegments segments, final int from, final int to) {
-        if (allRooms.isOpen() || !views.fill(segments, from, to)) {
+        if (freeSpace.isOpen() || !views.fill(segments, from, to)) {
             return false;
         }
         countInPool(segments, to - from, to - from);
@@ -148,7 +148,7 @@ public final class CandidateIndex {
         final long bytes = segments.bytes();
         int far = 0;
         for (int i = from; i < to; i++) {
-            far += follow(segments.chunk(i), tier, segments.position(i), bytes, bytes) ? 1 : 0;
+            far += updateChunk(segments.chunk(i), tier, segments.position(i), bytes, bytes) ? 1 : 0;
         }
         countInPool(segments, to - from, far);
     }
@@ -156,35 +156,35 @@ public final class CandidateIndex {
     private void countInPool(final PlacedSegments segments, final int count, final int far) {
         final int tier = SpaceClass.tier(segments.spaceClass());
         fill.addAllocated(segments.pool(), tier, count * segments.bytes());
-        fill.addMoves(segments.pool(), tier, count, segments.bytes());
-        former.filled(segments.pool(), tier, far * segments.bytes());
+        fill.addChurn(segments.pool(), tier, count, segments.bytes());
+        legacy.filled(segments.pool(), tier, far * segments.bytes());
     }
 
     /**
      * Applies a space change to a chunk's entries, but not to its pool's totals. Returns true if the chunk is far from
-     * all limits before and after, and both deltas are equal; the caller must then call {@link FormerLimit#filled}.
+     * all limits before and after, and both deltas are equal; the caller must then call {@link LegacyLimit#filled}.
      */
-    private boolean follow(
+    private boolean updateChunk(
             final int chunk, final int tier, final int position, final long delta, final long nominalDelta) {
-        final boolean isFar = views.filled(chunk, tier, position, taken(tier, delta, nominalDelta));
-        final boolean keepsStake = isFar && delta == nominalDelta;
-        if (!isFar) {
+        final boolean isFarFromLimits = views.filled(chunk, tier, position, slackUsedMib(tier, delta, nominalDelta));
+        final boolean onlyChangesTotals = isFarFromLimits && delta == nominalDelta;
+        if (!isFarFromLimits) {
             headroom.changed(chunk, tier);
         }
-        if (!keepsStake) {
-            former.changed(chunk, tier, position, eligibility.takesSegments(chunk, tier), delta);
+        if (!onlyChangesTotals) {
+            legacy.changed(chunk, tier, position, eligibility.takesSegments(chunk, tier), delta);
         }
-        if (allRooms.isOpen()) {
-            allRooms.follow(chunk, tier, position);
+        if (freeSpace.isOpen()) {
+            freeSpace.update(chunk, tier, position);
         }
-        return keepsStake;
+        return onlyChangesTotals;
     }
 
     /**
      * Returns the most slack that a change can consume, in MiB. On PERFORMANCE it is never negative, because freeing
      * other data adds nothing to the prioritized share.
      */
-    private static long taken(final int tier, final long delta, final long nominalDelta) {
+    private static long slackUsedMib(final int tier, final long delta, final long nominalDelta) {
         final long most = Math.max(delta, nominalDelta);
         return CandidateViews.mib(tier == SpaceClass.PERFORMANCE ? Math.max(0, most) : most);
     }
@@ -196,23 +196,23 @@ public final class CandidateIndex {
         }
         final int position = order.position(chunk);
         fill.stateChanged();
-        allRooms.close();
+        freeSpace.close();
         boolean viewsChanged = false;
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             headroom.changed(chunk, tier);
-            former.changed(chunk, tier, position, eligibility.takesSegments(chunk, tier), 0);
+            legacy.changed(chunk, tier, position, eligibility.takesSegments(chunk, tier), 0);
             viewsChanged |= views.changed(chunk, tier, position);
         }
-        slots.follow(chunk, position);
-        emptiest.follow(chunk);
-        giveUpAfterMany(viewsChanged);
+        slots.update(chunk, position);
+        emptiest.chunkChanged(chunk);
+        invalidateAfterManyChanges(viewsChanged);
     }
 
     /** Updates the index after a reposition has taken or released a slot on the chunk. */
     public void slotsChanged(final int chunk) {
         if (!isStale) {
-            slots.follow(chunk, order.position(chunk));
-            emptiest.follow(chunk);
+            slots.update(chunk, order.position(chunk));
+            emptiest.chunkChanged(chunk);
         }
     }
 
@@ -229,7 +229,7 @@ public final class CandidateIndex {
      * Invalidates the index if many chunks change state between two decisions, because a rebuild is then cheaper than
      * single updates. Grants never cause this, since the index must stay valid throughout a decision.
      */
-    private void giveUpAfterMany(final boolean viewsChanged) {
+    private void invalidateAfterManyChanges(final boolean viewsChanged) {
         statesChanged += viewsChanged ? 1 : 0;
         if (statesChanged > FEW_CHANGES + order.count() / 8) {
             invalidate();
@@ -276,8 +276,8 @@ public final class CandidateIndex {
     }
 
     /** {@return the limit on new data at feature levels 1 and 2} */
-    public FormerLimit former() {
-        return former;
+    public LegacyLimit legacy() {
+        return legacy;
     }
 
     /** {@return a counter that increases when any chunk's state, tiers or capacity change} */
@@ -286,8 +286,8 @@ public final class CandidateIndex {
     }
 
     /** {@return the free space of all chunks; a view must be opened before it is read} */
-    public RoomIndex rooms() {
-        return allRooms;
+    public FreeSpaceIndex freeSpace() {
+        return freeSpace;
     }
 
     /** Checks every mask, sum, weight and maximum against the tables, unless the index is stale. */
@@ -295,7 +295,7 @@ public final class CandidateIndex {
         if (!isStale) {
             views.verify(chunks);
             headroom.verify();
-            former.verify();
+            legacy.verify();
             slots.verify(order);
             emptiest.verify();
             verifyFill();

@@ -19,7 +19,7 @@ public final class CandidateView {
     static final int COUNT = 24;
 
     /** The number of limit sets. */
-    static final int ROOMS = COUNT / 2;
+    static final int LIMIT_SETS = COUNT / 2;
 
     /** The mask of the views that ignore the high-water mark. */
     static final int AMPLE_BITS = 0x555555;
@@ -32,8 +32,8 @@ public final class CandidateView {
 
     private CandidateView() {}
 
-    /** Returns the number of a limit set, from 0 to {@link #ROOMS} - 1. */
-    public static int room(final int spaceClass, final boolean protects) {
+    /** Returns the number of a limit set, from 0 to {@link #LIMIT_SETS} - 1. */
+    public static int limitSet(final int spaceClass, final boolean protects) {
         return view(spaceClass, protects, false) >> 1;
     }
 
@@ -52,13 +52,13 @@ public final class CandidateView {
     }
 
     /** Returns the space class of a limit set. The priority is NORMAL where it does not affect the limits. */
-    static int spaceClassOf(final int tier, final int room) {
-        final int limits = 2 * (room - firstRoom(tier));
+    static int spaceClassOf(final int tier, final int limitSet) {
+        final int limits = 2 * (limitSet - firstLimitSet(tier));
         return SpaceClass.of(tier, (limits & THIN) != 0 ? 1 : 0, (limits & PRIORITIZED) != 0 ? 1 : 0);
     }
 
-    static boolean protects(final int room) {
-        return ((2 * room) & PROTECTS) != 0;
+    static boolean protects(final int limitSet) {
+        return ((2 * limitSet) & PROTECTS) != 0;
     }
 
     static boolean isBelowHighWater(final int view) {
@@ -70,12 +70,12 @@ public final class CandidateView {
     }
 
     /** Returns the first limit set of a tier. */
-    static int firstRoom(final int tier) {
+    static int firstLimitSet(final int tier) {
         return tier == SpaceClass.CAPACITY ? 0 : PERFORMANCE_FIRST >> 1;
     }
 
     /** Returns the number of limit sets of a tier. */
-    static int rooms(final int tier) {
+    static int limitSets(final int tier) {
         return tier == SpaceClass.CAPACITY ? 4 : 8;
     }
 

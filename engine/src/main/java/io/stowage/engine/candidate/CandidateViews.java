@@ -20,7 +20,7 @@ public final class CandidateViews {
     private final ChunkEligibility eligibility;
     private final CandidateBlocks blocks;
     private final WeightTree weights;
-    private final MaxTree rooms;
+    private final MaxTree nearlyFull;
     private final HeaviestChunks heaviest;
     private final GuideTable guide;
     private long changes;
@@ -34,7 +34,7 @@ public final class CandidateViews {
         this.eligibility = eligibility;
         blocks = new CandidateBlocks(memory, chunks);
         weights = new WeightTree(memory, CandidateView.COUNT, CandidateBlocks.count(chunks));
-        rooms = new MaxTree(memory, CandidateView.ROOMS, chunks);
+        nearlyFull = new MaxTree(memory, CandidateView.LIMIT_SETS, chunks);
         heaviest = new HeaviestChunks(memory, order, chunks);
         guide = new GuideTable(memory, chunks);
     }
@@ -43,11 +43,11 @@ public final class CandidateViews {
     void clear() {
         blocks.clear();
         weights.clear(CandidateBlocks.count(order.count()));
-        rooms.clear();
+        nearlyFull.clear();
         heaviest.clear();
     }
 
-    /** Adds a chunk during a rebuild, between {@link #clear} and {@link #close}. */
+    /** Adds a chunk during a rebuild, between {@link #clear} and {@link #finishBuild}. */
     void collect(final int chunk, final int tier, final int position) {
         final int weight = eligibility.weightOf(chunk, tier);
         final int bits = eligibility.viewsOf(chunk, tier);
@@ -61,16 +61,16 @@ public final class CandidateViews {
             weights.collect(Integer.numberOfTrailingZeros(left), CandidateBlocks.of(position), weight);
         }
         if ((bits & CandidateView.AMPLE_BITS) != (CandidateView.maskOf(tier) & CandidateView.AMPLE_BITS)) {
-            updateRooms(chunk, tier, position, bits);
+            updateNearlyFull(chunk, tier, position, bits);
         }
     }
 
     /** Builds the trees after all chunks have been collected. */
-    void close() {
+    void finishBuild() {
         for (int view = 0; view < CandidateView.COUNT; view++) {
             weights.sumUp(view, CandidateBlocks.count(order.count()));
         }
-        heaviest.raise();
+        heaviest.finishBuild();
         changes++;
     }
 
@@ -89,8 +89,8 @@ public final class CandidateViews {
      */
     private void measureSlack(final int chunk, final int tier, final int lane, final int bits) {
         final boolean isInAll = bits == CandidateView.maskOf(tier);
-        final long slack = isInAll ? eligibility.mostSlack(chunk, tier) >> MIB_SHIFT : NO_SLACK;
-        blocks.slack(lane, CandidateBlocks.atMostInt(slack));
+        final long slack = isInAll ? eligibility.maxSlack(chunk, tier) >> MIB_SHIFT : NO_SLACK;
+        blocks.slack(lane, CandidateBlocks.clampToInt(slack));
     }
 
     /** Updates a chunk after its state, tiers or capacity have changed. Returns whether it entered or left a view. */
@@ -115,13 +115,13 @@ public final class CandidateViews {
         final int slack = blocks.slack(lane);
         final long left = slack - taken;
         blocks.filled(lane, eligibility.filledOf(chunk, tier));
-        final boolean isFar = slack >= 0 && left >= 0;
-        if (isFar) {
-            blocks.slack(lane, CandidateBlocks.atMostInt(left));
+        final boolean isFarFromLimits = slack >= 0 && left >= 0;
+        if (isFarFromLimits) {
+            blocks.slack(lane, CandidateBlocks.clampToInt(left));
         } else {
             update(chunk, tier, position);
         }
-        return isFar;
+        return isFarFromLimits;
     }
 
     /** Re-evaluates the chunk's views and slack. Returns whether it entered or left a view. */
@@ -139,7 +139,7 @@ public final class CandidateViews {
             blocks.changeMask(position, tier, changed);
         }
         if (changed != 0 || (bits & CandidateView.AMPLE_BITS) != (all & CandidateView.AMPLE_BITS)) {
-            updateRooms(chunk, tier, position, bits);
+            updateNearlyFull(chunk, tier, position, bits);
         }
         return changed != 0;
     }
@@ -151,13 +151,13 @@ public final class CandidateViews {
         }
     }
 
-    private void updateRooms(final int chunk, final int tier, final int position, final int bits) {
+    private void updateNearlyFull(final int chunk, final int tier, final int position, final int bits) {
         final boolean takesSegments = eligibility.takesSegments(chunk, tier);
-        final int first = CandidateView.firstRoom(tier);
-        for (int room = first; room < first + CandidateView.rooms(tier); room++) {
-            final boolean isAmple = (bits & 1 << (2 * room)) != 0;
-            rooms.set(
-                    room, position, isAmple || !takesSegments ? 0 : Math.max(0, eligibility.roomOf(chunk, tier, room)));
+        final int first = CandidateView.firstLimitSet(tier);
+        for (int limitSet = first; limitSet < first + CandidateView.limitSets(tier); limitSet++) {
+            final boolean isAmple = (bits & 1 << (2 * limitSet)) != 0;
+            nearlyFull.set(
+                    limitSet, position, isAmple || !takesSegments ? 0 : Math.max(0, eligibility.freeBytes(chunk, tier, limitSet)));
         }
     }
 
@@ -232,18 +232,18 @@ public final class CandidateViews {
             for (int position = 0; position < order.count(); position++) {
                 guide.add(position, blocks.weightIn(view, tier, position));
             }
-            guide.close();
+            guide.finishBuild();
         }
         final int block = weights.find(view, weight);
         return blocks.find(view, tier, block, weights.remainder());
     }
 
     /**
-     * {@return the free bytes of chunks without space for a whole extent, by {@link CandidateView#room}; 0 for all
+     * {@return the free bytes of chunks without space for a whole extent, by {@link CandidateView#limitSet}; 0 for all
      * other chunks}
      */
-    public MaxTree rooms() {
-        return rooms;
+    public MaxTree nearlyFull() {
+        return nearlyFull;
     }
 
     /** Converts bytes to MiB, rounding up. */
@@ -251,17 +251,17 @@ public final class CandidateViews {
         return (bytes + MIB - 1) >> MIB_SHIFT;
     }
 
-    /** Returns the chunk's allocated space plus {@code more} MiB, divided by its weight. */
-    public double filledShare(final int position, final int tier, final long more) {
-        return blocks.filledShare(blocks.lane(position, tier), more);
+    /** Returns the chunk's allocated space plus {@code addedMib} MiB, divided by its weight. */
+    public double filledShare(final int position, final int tier, final long addedMib) {
+        return blocks.filledShare(blocks.lane(position, tier), addedMib);
     }
 
     /**
      * Returns 1 if the chunk at {@code position} has a smaller {@link #filledShare} than the one at {@code other}, or
      * else 0.
      */
-    public int lessFilled(final int position, final int other, final int tier, final long more) {
-        return blocks.lessFilled(blocks.lane(position, tier), blocks.lane(other, tier), more);
+    public int lessFilled(final int position, final int other, final int tier, final long addedMib) {
+        return blocks.lessFilled(blocks.lane(position, tier), blocks.lane(other, tier), addedMib);
     }
 
     long totalWeight(final int view) {

@@ -39,18 +39,18 @@ final class ChunkEligibility {
             return 0;
         }
         final int high = limits.staysBelowHighWater(chunk, tier, extentBytes) ? 3 : 1;
-        final int first = CandidateView.firstRoom(tier);
+        final int first = CandidateView.firstLimitSet(tier);
         int bits = 0;
-        for (int room = first; room < first + CandidateView.rooms(tier); room++) {
-            if (roomOf(chunk, tier, room) >= extentBytes) {
+        for (int room = first; room < first + CandidateView.limitSets(tier); room++) {
+            if (freeBytes(chunk, tier, room) >= extentBytes) {
                 bits |= high << (2 * room);
             }
         }
         return bits;
     }
 
-    long roomOf(final int chunk, final int tier, final int room) {
-        return limits.room(chunk, CandidateView.spaceClassOf(tier, room), CandidateView.protects(room));
+    long freeBytes(final int chunk, final int tier, final int room) {
+        return limits.freeBytes(chunk, CandidateView.spaceClassOf(tier, room), CandidateView.protects(room));
     }
 
     boolean takesSegments(final int chunk, final int tier) {
@@ -58,12 +58,12 @@ final class ChunkEligibility {
     }
 
     /** Returns the size of the largest segment that the chunk can take under a view's limits, or 0 if none. */
-    long roomIn(final int view, final int chunk) {
+    long freeBytesInView(final int view, final int chunk) {
         final int tier = CandidateView.tier(view);
         if (!takesSegments(chunk, tier)) {
             return 0;
         }
-        final long room = roomOf(chunk, tier, view >> 1);
+        final long room = freeBytes(chunk, tier, view >> 1);
         final long most = CandidateView.isBelowHighWater(view)
                 ? limits.highWater(chunk, tier) - space.allocated(chunk, tier)
                 : room;
@@ -72,16 +72,16 @@ final class ChunkEligibility {
 
     /** Returns the chunk's capacity scaled by its health score, in MiB and at least 1. */
     int weightOf(final int chunk, final int tier) {
-        final long bytes = disks.weighed(chunk, space.capacity(chunk, tier));
-        return CandidateBlocks.atMostInt(Math.max(1, bytes >> CandidateBlocks.MIB_SHIFT));
+        final long bytes = disks.weightedCapacity(chunk, space.capacity(chunk, tier));
+        return CandidateBlocks.clampToInt(Math.max(1, bytes >> CandidateBlocks.MIB_SHIFT));
     }
 
     int filledOf(final int chunk, final int tier) {
-        return CandidateBlocks.atMostInt(space.allocated(chunk, tier) >> CandidateBlocks.MIB_SHIFT);
+        return CandidateBlocks.clampToInt(space.allocated(chunk, tier) >> CandidateBlocks.MIB_SHIFT);
     }
 
     /** Returns the bytes that a chunk in all views can take before it leaves one. */
-    long mostSlack(final int chunk, final int tier) {
+    long maxSlack(final int chunk, final int tier) {
         return limits.slack(chunk, tier) - extentBytes;
     }
 }

@@ -57,7 +57,7 @@ public enum ChunkFilter {
     }
 
     /** Returns whether {@link #byState} applies this filter. */
-    public boolean isOfState() {
+    public boolean isStateFilter() {
         return compareTo(POOL) > 0 && compareTo(TIER) < 0;
     }
 

@@ -15,12 +15,12 @@ import io.stowage.engine.table.Invariant;
  * slot.
  *
  * <p>To keep allocations fast, the index is built when a move needs it, and is not updated when a chunk fills up. A
- * value may therefore be too high, but never too low. Callers pass the maximum to {@link #corrects} and search again
+ * value may therefore be too high, but never too low. Callers pass the maximum to {@link #refresh} and search again
  * until it is accurate. The result is then independent of how stale the other values are, which replay requires.
  */
 public final class EmptiestChunks {
     private static final int PLANES = 4;
-    private static final int GAINS = 2;
+    private static final int BELOW_TARGET = 2;
     private static final int HAS_SLOT = 1;
     private static final double STEPS = 1L << 40;
 
@@ -46,8 +46,8 @@ public final class EmptiestChunks {
         tree = new MaxTree(tables.memory, SpaceClass.TIERS * PLANES, tables.chunks.capacity());
     }
 
-    public static int plane(final int tier, final boolean gains, final boolean hasSlot) {
-        return tier * PLANES + (gains ? GAINS : 0) + (hasSlot ? HAS_SLOT : 0);
+    public static int plane(final int tier, final boolean isBelowTarget, final boolean hasSlot) {
+        return tier * PLANES + (isBelowTarget ? BELOW_TARGET : 0) + (hasSlot ? HAS_SLOT : 0);
     }
 
     /** Returns the tree of values by position, building it if necessary. The candidate index must be prepared. */
@@ -59,7 +59,7 @@ public final class EmptiestChunks {
                 collect(order.inRowOrder(i));
             }
             for (int plane = 0; plane < SpaceClass.TIERS * PLANES; plane++) {
-                tree.raise(plane, order.count());
+                tree.buildMaxima(plane, order.count());
             }
         }
         return tree;
@@ -71,23 +71,23 @@ public final class EmptiestChunks {
             if (space.capacity(chunk, tier) > 0) {
                 final long load = loads.of(chunk, tier);
                 final long value = valueOf(plane(tier, false, false), chunk, load);
-                final boolean gains = gains(chunk, tier, load);
+                final boolean isBelowTarget = isBelowTarget(chunk, tier, load);
                 final boolean hasSlot = slots.forMoves(chunk) > 0;
                 tree.collect(plane(tier, false, false), position, value);
                 tree.collect(plane(tier, false, true), position, hasSlot ? value : 0);
-                tree.collect(plane(tier, true, false), position, gains ? value : 0);
-                tree.collect(plane(tier, true, true), position, gains && hasSlot ? value : 0);
+                tree.collect(plane(tier, true, false), position, isBelowTarget ? value : 0);
+                tree.collect(plane(tier, true, true), position, isBelowTarget && hasSlot ? value : 0);
             }
         }
     }
 
     /** Discards the values. Call it when the topology order, the targets or the sparseness figures change. */
-    public void close() {
+    public void invalidate() {
         isOpen = false;
     }
 
     /** Updates a chunk that may have become emptier, or whose state or slots have changed. */
-    public void follow(final int chunk) {
+    public void chunkChanged(final int chunk) {
         if (isOpen) {
             for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
                 update(chunk, tier);
@@ -96,7 +96,7 @@ public final class EmptiestChunks {
     }
 
     /** Recomputes a position's value, and returns true if it was too high. */
-    public boolean corrects(final int plane, final int position) {
+    public boolean refresh(final int plane, final int position) {
         final long before = tree.value(plane, position);
         update(order.chunk(position), plane / PLANES);
         return tree.value(plane, position) != before;
@@ -115,13 +115,13 @@ public final class EmptiestChunks {
         final long capacity = space.capacity(chunk, tier);
         final boolean isIn = load < capacity
                 && eligibility.takesSegments(chunk, tier)
-                && !disks.isAiling(chunk)
-                && ((plane & GAINS) == 0 || gains(chunk, tier, load))
+                && !disks.isDegraded(chunk)
+                && ((plane & BELOW_TARGET) == 0 || isBelowTarget(chunk, tier, load))
                 && ((plane & HAS_SLOT) == 0 || slots.forMoves(chunk) > 0);
         return isIn ? 1 + (long) ((capacity - load) * STEPS / capacity) : 0;
     }
 
-    private boolean gains(final int chunk, final int tier, final long load) {
+    private boolean isBelowTarget(final int chunk, final int tier, final long load) {
         return load < plan.get(chunk, tier, OfTier.TARGET);
     }
 

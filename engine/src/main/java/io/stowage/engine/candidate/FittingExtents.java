@@ -14,24 +14,24 @@ public final class FittingExtents {
      * Returns the number of extents that fit on the first {@code count} hosts, by lowering an upper bound until it is
      * feasible.
      *
-     * @param rooms the number of segments that each host can take.
+     * @param freeSegments the number of segments that each host can take.
      * @param width the segments per extent, at least 1.
      */
-    public static long count(final long[] rooms, final int count, final int width) {
-        long most = Long.MAX_VALUE;
+    public static long count(final long[] freeSegments, final int count, final int width) {
+        long upperBound = Long.MAX_VALUE;
         while (true) {
             long below = 0;
             int cut = 0;
-            for (int place = 0; place < count; place++) {
-                final boolean isCut = rooms[place] >= most;
+            for (int host = 0; host < count; host++) {
+                final boolean isCut = freeSegments[host] >= upperBound;
                 cut += isCut ? 1 : 0;
-                below += isCut ? 0 : rooms[place];
+                below += isCut ? 0 : freeSegments[host];
             }
-            if (cut >= width || below / (width - cut) >= most) {
-                return most;
+            if (cut >= width || below / (width - cut) >= upperBound) {
+                return upperBound;
             }
-            most = below / (width - cut);
-            if (most == 0) {
+            upperBound = below / (width - cut);
+            if (upperBound == 0) {
                 return 0;
             }
         }

@@ -38,11 +38,11 @@ public final class FreeSlots {
      * are busy rebuilding.
      */
     public int forMoves(final int chunk) {
-        return Math.max(0, moveShare(config) - chunks.slots(chunk));
+        return Math.max(0, moveLimit(config) - chunks.slots(chunk));
     }
 
     /** Returns the maximum number of slots that moves may hold on one chunk. */
-    public static int moveShare(final ConfigTable config) {
+    public static int moveLimit(final ConfigTable config) {
         return (int)
                 Math.min(config.value(Setting.MOVE_SLOTS_PER_CHUNK), config.value(Setting.REPOSITION_LIMIT_PER_CHUNK));
     }
@@ -53,25 +53,25 @@ public final class FreeSlots {
     }
 
     void collect(final int chunk, final int position) {
-        free.collect(PLANE, position, slotsThere(chunk));
+        free.collect(PLANE, position, indexedSlots(chunk));
     }
 
-    void close(final int positions) {
-        free.raise(PLANE, positions);
+    void finishBuild(final int positions) {
+        free.buildMaxima(PLANE, positions);
     }
 
-    void follow(final int chunk, final int position) {
-        free.set(PLANE, position, slotsThere(chunk));
+    void update(final int chunk, final int position) {
+        free.set(PLANE, position, indexedSlots(chunk));
     }
 
-    private int slotsThere(final int chunk) {
+    private int indexedSlots(final int chunk) {
         return eligibility.isEligible(chunk) ? of(chunk) : 0;
     }
 
     void verify(final TopologyOrder order) {
         for (int position = 0; position < order.count(); position++) {
             final int chunk = order.chunk(position);
-            Invariant.checkEquals(slotsThere(chunk), free.value(PLANE, position), "free slots of a chunk", chunk);
+            Invariant.checkEquals(indexedSlots(chunk), free.value(PLANE, position), "free slots of a chunk", chunk);
         }
     }
 }

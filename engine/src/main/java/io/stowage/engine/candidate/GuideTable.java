@@ -30,7 +30,7 @@ final class GuideTable {
         guides = memory.allocate((long) positions * SLICES * Integer.BYTES);
     }
 
-    /** Empties the table. Add the positions in order afterwards, then call {@link #close}. */
+    /** Empties the table. Add the positions in order afterwards, then call {@link #finishBuild}. */
     void clear() {
         count = 0;
         total = 0;
@@ -44,7 +44,7 @@ final class GuideTable {
     }
 
     /** Builds the guides after all positions have been added. At least one must have a weight. */
-    void close() {
+    void finishBuild() {
         sliceShift = Long.SIZE - Long.numberOfLeadingZeros((total - 1) / ((long) count * SLICES));
         int member = 0;
         for (int slice = 0; (long) slice << sliceShift < total; slice++) {

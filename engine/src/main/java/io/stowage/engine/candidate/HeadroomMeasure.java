@@ -7,7 +7,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.PoolTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
@@ -28,7 +28,7 @@ public final class HeadroomMeasure {
     public static final int LEVELS = TopologyOrder.ZONE + 2;
 
     /** The width assumed for a pool that has no extents yet. */
-    private static final int USUAL_WIDTH = 3;
+    private static final int DEFAULT_WIDTH = 3;
 
     private final ClusterTable cluster;
     private final ChunkTable chunks;
@@ -37,27 +37,27 @@ public final class HeadroomMeasure {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final RebuildHeadroom headroom;
-    private final FormerLimit former;
+    private final LegacyLimit legacy;
     private final ConfigTable config;
     private final PoolTable pools;
     private final ExtentWidthTable widths;
-    private final UsableCapacity usableRoom;
-    private final UsableCapacity wholeRoom;
-    private final UsableRoom room;
+    private final UsableCapacity usableFreeSpace;
+    private final UsableCapacity wholeExtentSpace;
+    private final UsableFreeSpace freeSpace;
     private final long[] sizes;
     private final long[] sorted;
     private final boolean[] isLost;
-    private final int[] takers = new int[LEVELS];
+    private final int[] eligibleDomains = new int[LEVELS];
     private final int[] losable = new int[LEVELS];
     private final WorstDomain worst = new WorstDomain();
-    private IntPredicate isTakenAway = chunk -> false;
+    private IntPredicate isAssumedRemoved = chunk -> false;
     private int widest;
-    private boolean isFormer;
+    private boolean isLegacy;
     private long capacityBytes;
     private long allocatedBytes;
     private long heldBytes;
-    private long roomBytes;
-    private long newRoomBytes;
+    private long freeBytes;
+    private long freeForNewBytes;
     private long newBytes;
     private long keptBytes;
     private long fillableBytes;
@@ -104,14 +104,14 @@ public final class HeadroomMeasure {
         config = tables.config;
         this.index = index;
         headroom = index.headroom();
-        former = index.former();
+        legacy = index.legacy();
         order = index.order();
         sizes = new long[chunks.capacity()];
         sorted = new long[chunks.capacity()];
         isLost = new boolean[chunks.capacity()];
-        usableRoom = new UsableCapacity(order, this::newRoomAt);
-        wholeRoom = new UsableCapacity(order, this::wholeRoomAt);
-        room = new UsableRoom(order, this::newRoomAt, chunks.capacity());
+        usableFreeSpace = new UsableCapacity(order, this::freeForNewAt);
+        wholeExtentSpace = new UsableCapacity(order, this::wholeExtentBytesAt);
+        freeSpace = new UsableFreeSpace(order, this::freeForNewAt, chunks.capacity());
     }
 
     /** Measures a tier of a pool. */
@@ -120,15 +120,15 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Measures a pool's tier as if the chunk rows selected by {@code takenAway} had been drained and removed. The space
+     * Measures a pool's tier as if the chunk rows selected by {@code assumedRemoved} had been drained and removed. The space
      * for new data is then approximate.
      */
-    public void measure(final int pool, final int tier, final IntPredicate takenAway) {
-        isTakenAway = takenAway;
+    public void measure(final int pool, final int tier, final IntPredicate assumedRemoved) {
+        isAssumedRemoved = assumedRemoved;
         index.prepare();
-        isFormer = cluster.level() < RulesLevel.V0_3;
-        fillableBytes = cluster.level() == RulesLevel.V0_2 ? former.fillable(pool, tier) : 0;
-        widest = isFormer ? pools.width(pool, tier) : widths.widest(pool, tier);
+        isLegacy = cluster.level() < FeatureLevel.V0_3;
+        fillableBytes = cluster.level() == FeatureLevel.V0_2 ? legacy.fillable(pool, tier) : 0;
+        widest = isLegacy ? pools.width(pool, tier) : widths.widest(pool, tier);
         sum(pool, tier);
         Arrays.fill(isLost, order.poolStart(pool), order.poolEnd(pool), false);
         for (int at = 0; at < LEVELS; at++) {
@@ -137,24 +137,24 @@ public final class HeadroomMeasure {
         missingBytes = Math.max(0, heldBytes - fitting(pool, tier));
         findWorst(pool, tier);
         final int width = placeableWidth(pool, tier);
-        final long paired = width == 0 ? 0 : pairedBytes(pool, tier, width);
-        final long left = width == 0 ? 0 : Math.clamp(left(pool, tier, width), 0, paired);
-        newBytes = isFormer || left >= Math.min(width, USUAL_WIDTH) * config.value(Setting.EXTENT_BYTES) ? left : 0;
-        keptBytes = paired - newBytes;
-        if (!isFormer && newBytes > 0) {
-            leaveOutPieces(pool, tier, width);
+        final long unstranded = width == 0 ? 0 : unstrandedBytes(pool, tier, width);
+        final long left = width == 0 ? 0 : Math.clamp(left(pool, tier, width), 0, unstranded);
+        newBytes = isLegacy || left >= Math.min(width, DEFAULT_WIDTH) * config.value(Setting.EXTENT_BYTES) ? left : 0;
+        keptBytes = unstranded - newBytes;
+        if (!isLegacy && newBytes > 0) {
+            excludeFragments(pool, tier, width);
         }
-        room.measure(pool, tier, RebuildHeadroom.nodesApart(config), config.value(Setting.EXTENT_BYTES));
-        room.findStranded(Math.max(2, widest));
+        freeSpace.measure(pool, tier, RebuildHeadroom.nodesApart(config), config.value(Setting.EXTENT_BYTES));
+        freeSpace.findStranded(Math.max(2, widest));
     }
 
     /**
      * Excludes each chunk's remainder that is too small for an extent from the space for new data. If that is the
      * tighter limit, no space counts as kept for rebuilds.
      */
-    private void leaveOutPieces(final int pool, final int tier, final int width) {
+    private void excludeFragments(final int pool, final int tier, final int width) {
         final long whole =
-                wholeRoom.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
+                wholeExtentSpace.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
         if (whole < newBytes) {
             newBytes = whole;
             keptBytes = 0;
@@ -163,29 +163,29 @@ public final class HeadroomMeasure {
 
     /** Returns the largest width in use that can be placed now, or 0 if there is none. */
     private int placeableWidth(final int pool, final int tier) {
-        final int places = takers[RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE + 1 : 0];
-        if (isFormer) {
+        final int hosts = eligibleDomains[RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE + 1 : 0];
+        if (isLegacy) {
             // With fewer hosts than the recorded width, only narrower extents can be placed.
-            return widest <= places ? Math.max(1, widest) : 1;
+            return widest <= hosts ? Math.max(1, widest) : 1;
         }
         if (widest == 0) {
-            return Math.min(USUAL_WIDTH, places);
+            return Math.min(DEFAULT_WIDTH, hosts);
         }
-        return widths.widestWithin(pool, tier, places);
+        return widths.widestWithin(pool, tier, hosts);
     }
 
     private long left(final int pool, final int tier, final int width) {
-        return isFormer ? Math.max(former.left(pool, tier, width), fillableBytes) : headroom.left(pool, tier, width);
+        return isLegacy ? Math.max(legacy.left(pool, tier, width), fillableBytes) : headroom.left(pool, tier, width);
     }
 
     private void sum(final int pool, final int tier) {
-        capacityBytes = allocatedBytes = roomBytes = newRoomBytes = 0;
+        capacityBytes = allocatedBytes = freeBytes = freeForNewBytes = 0;
         for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {
             final int chunk = order.chunk(position);
             capacityBytes += space.capacity(chunk, tier);
             allocatedBytes += space.allocated(chunk, tier);
-            roomBytes += room(chunk, tier, true);
-            newRoomBytes += room(chunk, tier, false);
+            freeBytes += freeSpace(chunk, tier, true);
+            freeForNewBytes += freeSpace(chunk, tier, false);
         }
         heldBytes = headroom.held(pool, tier);
     }
@@ -194,18 +194,18 @@ public final class HeadroomMeasure {
      * Returns the free bytes that new extents of this width can use. Space on one node that the others cannot match is
      * stranded; if that leaves less than one extent, returns 0.
      */
-    private long pairedBytes(final int pool, final int tier, final int width) {
+    private long unstrandedBytes(final int pool, final int tier, final int width) {
         final long bytes =
-                usableRoom.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
-        return bytes < newRoomBytes && bytes < width * config.value(Setting.EXTENT_BYTES) ? 0 : bytes;
+                usableFreeSpace.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
+        return bytes < freeForNewBytes && bytes < width * config.value(Setting.EXTENT_BYTES) ? 0 : bytes;
     }
 
-    private long newRoomAt(final int position, final int tier) {
-        return room(order.chunk(position), tier, false);
+    private long freeForNewAt(final int position, final int tier) {
+        return freeSpace(order.chunk(position), tier, false);
     }
 
-    private long wholeRoomAt(final int position, final int tier) {
-        final long bytes = newRoomAt(position, tier);
+    private long wholeExtentBytesAt(final int position, final int tier) {
+        final long bytes = freeForNewAt(position, tier);
         return bytes - bytes % config.value(Setting.EXTENT_BYTES);
     }
 
@@ -216,7 +216,7 @@ public final class HeadroomMeasure {
     private long sizeAt(final int position, final int tier) {
         final int chunk = order.chunk(position);
         if (takes(chunk, tier)) {
-            return headroom.heldOn(chunk, tier) + room(chunk, tier, true);
+            return headroom.heldOn(chunk, tier) + freeSpace(chunk, tier, true);
         }
         return isGone(chunk) ? 0 : headroom.heldOn(chunk, tier);
     }
@@ -225,21 +225,21 @@ public final class HeadroomMeasure {
     private void measureLevel(final int pool, final int tier, final int at) {
         int domains = 0;
         int end = 0;
-        takers[at] = 0;
-        boolean areAsBelow = at > 0;
+        eligibleDomains[at] = 0;
+        boolean matchesLevelBelow = at > 0;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = endOf(start, at);
-            areAsBelow &= at == 0 || end == endOf(start, at - 1);
+            matchesLevelBelow &= at == 0 || end == endOf(start, at - 1);
             long size = 0;
             boolean takes = false;
             for (int position = start; position < end; position++) {
                 size += sizeAt(position, tier);
                 takes |= takes(order.chunk(position), tier);
             }
-            takers[at] += takes ? 1 : 0;
+            eligibleDomains[at] += takes ? 1 : 0;
             sizes[domains++] = size;
         }
-        losable[at] = areAsBelow ? losable[at - 1] : countLosable(pool, tier, at, domains);
+        losable[at] = matchesLevelBelow ? losable[at - 1] : countLosable(pool, tier, at, domains);
     }
 
     private int endOf(final int start, final int at) {
@@ -247,7 +247,7 @@ public final class HeadroomMeasure {
     }
 
     private boolean isGone(final int chunk) {
-        return chunks.health(chunk) >= Health.DISCONNECTED.value() || isTakenAway.test(chunk);
+        return chunks.health(chunk) >= Health.DISCONNECTED.value() || isAssumedRemoved.test(chunk);
     }
 
     /** Returns how many of the largest domains can be lost and rebuilt, using binary search. */
@@ -289,7 +289,7 @@ public final class HeadroomMeasure {
     private boolean canBeRebuilt(final int pool, final int tier) {
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
         long fitting = 0;
-        int places = 0;
+        int hosts = 0;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
@@ -299,14 +299,14 @@ public final class HeadroomMeasure {
                 size += isLost[position] ? 0 : sizeAt(position, tier);
                 takes |= !isLost[position] && takes(order.chunk(position), tier);
             }
-            fitting += Math.min(size, segmentsOfAll());
-            places += takes ? 1 : 0;
+            fitting += Math.min(size, maxBytesPerHost());
+            hosts += takes ? 1 : 0;
         }
-        return fitting >= heldBytes && places >= Math.max(1, widest);
+        return fitting >= heldBytes && hosts >= Math.max(1, widest);
     }
 
     /** Returns the total size of one segment of every extent, which is the most that one host can hold. */
-    private long segmentsOfAll() {
+    private long maxBytesPerHost() {
         final int width = Math.max(1, widest);
         return (heldBytes + width - 1) / width;
     }
@@ -316,7 +316,7 @@ public final class HeadroomMeasure {
         worst.clear(RebuildHeadroom.Level.of(config.value(Setting.REBUILD_HEADROOM)));
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
         final long fitting = fitting(pool, tier);
-        final boolean isOnEveryPlace = cluster.level() >= RulesLevel.V0_4 && places(pool, tier, nodesApart) <= widest;
+        final boolean isOnEveryHost = cluster.level() >= FeatureLevel.V0_4 && hosts(pool, tier, nodesApart) <= widest;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = endOf(start, worst.level.ordinal() - 1);
@@ -324,20 +324,20 @@ public final class HeadroomMeasure {
             final long beyond = heldBytes - fitting + fittingOn(start, end, tier, nodesApart);
             // Thin segments of one extent can differ in measured size, which the totals would mistake for space to
             // rebuild in.
-            final boolean hasNoPlace = isOnEveryPlace && (!nodesApart || coversItsNodes(start, end, tier));
-            worst.consider(start, held, hasNoPlace ? Math.max(held, beyond) : beyond);
+            final boolean hasNoHost = isOnEveryHost && (!nodesApart || coversItsNodes(start, end, tier));
+            worst.consider(start, held, hasNoHost ? Math.max(held, beyond) : beyond);
         }
     }
 
     /** Returns the number of hosts (nodes or chunks) that hold or can take segments. */
-    private int places(final int pool, final int tier, final boolean nodesApart) {
-        int places = 0;
+    private int hosts(final int pool, final int tier, final boolean nodesApart) {
+        int hosts = 0;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
-            places += size(start, end, tier) > 0 ? 1 : 0;
+            hosts += size(start, end, tier) > 0 ? 1 : 0;
         }
-        return places;
+        return hosts;
     }
 
     private boolean coversItsNodes(final int from, final int to, final int tier) {
@@ -351,7 +351,7 @@ public final class HeadroomMeasure {
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
-            fitting += Math.min(size(start, end, tier), segmentsOfAll());
+            fitting += Math.min(size(start, end, tier), maxBytesPerHost());
         }
         return fitting;
     }
@@ -364,7 +364,7 @@ public final class HeadroomMeasure {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
             final long size = size(start, end, tier);
             final long lost = size(Math.max(start, from), Math.min(end, to), tier);
-            fitting += Math.min(size, segmentsOfAll()) - Math.min(size - lost, segmentsOfAll());
+            fitting += Math.min(size, maxBytesPerHost()) - Math.min(size - lost, maxBytesPerHost());
         }
         return fitting;
     }
@@ -387,12 +387,12 @@ public final class HeadroomMeasure {
         return held;
     }
 
-    private long room(final int chunk, final int tier, final boolean protects) {
+    private long freeSpace(final int chunk, final int tier, final boolean protects) {
         return takes(chunk, tier) ? Math.max(0, limits.limit(chunk, tier, protects) - space.allocated(chunk, tier)) : 0;
     }
 
     private boolean takes(final int chunk, final int tier) {
-        return index.isEligible(chunk) && chunks.offers(chunk, tier) && !isTakenAway.test(chunk);
+        return index.isEligible(chunk) && chunks.offers(chunk, tier) && !isAssumedRemoved.test(chunk);
     }
 
     /** {@return the configured kind of domain whose loss is measured, or CHUNK if the setting is NONE} */
@@ -453,17 +453,17 @@ public final class HeadroomMeasure {
     /** Returns how many more replicated extents of the configured size fit without using the rebuild headroom. */
     public long extents(final int pool, final int tier, final int replicas) {
         final long left = Math.max(0, left(pool, tier, replicas));
-        return Math.min(room.extents(replicas), left / (replicas * config.value(Setting.EXTENT_BYTES)));
+        return Math.min(freeSpace.extents(replicas), left / (replicas * config.value(Setting.EXTENT_BYTES)));
     }
 
     /** {@return the usable and stranded free space of the last measured tier} */
-    public UsableRoom room() {
-        return room;
+    public UsableFreeSpace freeSpace() {
+        return freeSpace;
     }
 
     /** {@return the free bytes available to rebuilds and temporary replicas} */
-    public long roomBytes() {
-        return roomBytes;
+    public long freeBytes() {
+        return freeBytes;
     }
 
     /** {@return the total valid capacity of the last measured tier} */
@@ -480,8 +480,8 @@ public final class HeadroomMeasure {
      *
      * @param at 0 for chunks, or a {@link TopologyOrder} level plus one.
      */
-    public int takers(final int at) {
-        return takers[at];
+    public int eligibleDomains(final int at) {
+        return eligibleDomains[at];
     }
 
     /**

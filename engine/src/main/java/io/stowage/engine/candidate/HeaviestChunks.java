@@ -19,15 +19,15 @@ final class HeaviestChunks {
         weights.clear();
     }
 
-    /** Stores a weight during a rebuild, or 0 for an ineligible chunk. Call {@link #raise} after the last one. */
+    /** Stores a weight during a rebuild, or 0 for an ineligible chunk. Call {@link #finishBuild} after the last one. */
     void collect(final int tier, final int position, final int weight) {
         weights.collect(tier, position, weight);
     }
 
     /** Computes each pool's maximum from the collected weights. */
-    void raise() {
+    void finishBuild() {
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
-            weights.raise(tier, order.count());
+            weights.buildMaxima(tier, order.count());
             for (int pool = 0; pool < order.pools(); pool++) {
                 largest[pool * SpaceClass.TIERS + tier] = search(pool, tier);
             }

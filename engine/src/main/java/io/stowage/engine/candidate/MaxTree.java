@@ -81,13 +81,13 @@ public final class MaxTree {
         }
     }
 
-    /** Sets a value without updating the maxima, for bulk loading. Call {@link #raise} after the last one. */
+    /** Sets a value without updating the maxima, for bulk loading. Call {@link #buildMaxima} after the last one. */
     void collect(final int plane, final int position, final long value) {
         buffer.putLong(at(plane, 0, position), value);
     }
 
     /** Computes the maxima over the first {@code positions} values after bulk loading. */
-    void raise(final int plane, final int positions) {
+    void buildMaxima(final int plane, final int positions) {
         int entries = positions;
         for (int level = 1; level < height; level++) {
             entries = (entries + FAN_OUT - 1) >> SHIFT;
@@ -119,31 +119,31 @@ public final class MaxTree {
         return entry;
     }
 
-    /** Returns how many values in a position range are at least {@code least}, which must be positive. */
-    int countAtLeast(final int plane, final int from, final int to, final long least) {
-        return from < to ? countBelow(plane, height - 1, 0, entryAt(height - 1, to - 1) + 1, from, to, least) : 0;
+    /** Returns how many values in a position range are at least {@code minimum}, which must be positive. */
+    int countAtLeast(final int plane, final int from, final int to, final long minimum) {
+        return from < to ? countInSubtrees(plane, height - 1, 0, entryAt(height - 1, to - 1) + 1, from, to, minimum) : 0;
     }
 
     /**
      * Counts the matching values in the subtrees of a level's entries {@code first} to {@code end}, skipping those
      * whose maximum is too small.
      */
-    private int countBelow(
+    private int countInSubtrees(
             final int plane,
             final int level,
             final int first,
             final int end,
             final int from,
             final int to,
-            final long least) {
+            final long minimum) {
         int found = 0;
         final int low = Math.max(first, entryAt(level, from));
         final int high = Math.min(end, entryAt(level, to - 1) + 1);
         for (int entry = low; entry < high; entry++) {
-            if (buffer.getLong(at(plane, level, entry)) >= least) {
+            if (buffer.getLong(at(plane, level, entry)) >= minimum) {
                 found += level == 0
                         ? 1
-                        : countBelow(plane, level - 1, entry << SHIFT, (entry + 1) << SHIFT, from, to, least);
+                        : countInSubtrees(plane, level - 1, entry << SHIFT, (entry + 1) << SHIFT, from, to, minimum);
             }
         }
         return found;

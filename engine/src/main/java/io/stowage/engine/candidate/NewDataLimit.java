@@ -6,7 +6,7 @@ public interface NewDataLimit {
      * Returns a lower bound on {@link #left} from the candidate index alone, so pending grants need not be in the
      * tables.
      */
-    long known(int pool, int tier, int width);
+    long lowerBound(int pool, int tier, int width);
 
     /**
      * Returns the bytes that new data can still use. All grants must be in the tables.

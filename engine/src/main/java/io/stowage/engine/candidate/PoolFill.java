@@ -11,7 +11,7 @@ import java.util.Arrays;
 public final class PoolFill {
     private final long[] capacity;
     private final long[] allocated;
-    private final long[] moved;
+    private final long[] churnBytes;
     private long extentBytes;
     private long stateChanges;
 
@@ -19,7 +19,7 @@ public final class PoolFill {
     public PoolFill(final int pools) {
         capacity = new long[pools * SpaceClass.TIERS];
         allocated = new long[pools * SpaceClass.TIERS];
-        moved = new long[pools * SpaceClass.TIERS];
+        churnBytes = new long[pools * SpaceClass.TIERS];
     }
 
     /** Returns a new instance for the same number of pools, with all totals zero. */
@@ -41,9 +41,9 @@ public final class PoolFill {
         allocated[pool * SpaceClass.TIERS + tier] += delta;
     }
 
-    /** Adds to {@link #moved} after the allocated space of {@code count} chunks has changed by {@code bytes} each. */
-    void addMoves(final int pool, final int tier, final int count, final long bytes) {
-        moved[pool * SpaceClass.TIERS + tier] += count * (Math.abs(bytes) + extentBytes);
+    /** Adds to {@link #churnBytes} after the allocated space of {@code count} chunks has changed by {@code bytes} each. */
+    void addChurn(final int pool, final int tier, final int count, final long bytes) {
+        churnBytes[pool * SpaceClass.TIERS + tier] += count * (Math.abs(bytes) + extentBytes);
     }
 
     /** Records that a chunk's state or capacity has changed, or that the index was rebuilt. */
@@ -55,13 +55,13 @@ public final class PoolFill {
      * Returns an increasing byte counter that bounds changes in free space. Between two readings, no total of free
      * space, counted in whole extents, has changed by more than their difference.
      *
-     * @param sum the pool's row times {@link SpaceClass#TIERS}, plus the tier.
+     * @param poolTier the pool's row times {@link SpaceClass#TIERS}, plus the tier.
      */
-    public long moved(final int sum) {
-        return moved[sum];
+    public long churnBytes(final int poolTier) {
+        return churnBytes[poolTier];
     }
 
-    /** {@return the extent size that {@link #moved} assumes} */
+    /** {@return the extent size that {@link #churnBytes} assumes} */
     public long extentBytes() {
         return extentBytes;
     }

@@ -32,9 +32,9 @@ public final class PrefetchAllowance {
     private final SpaceLimits limits;
     private final CandidateIndex index;
     private final TopologyOrder order;
-    private final UsableRoom room;
+    private final UsableFreeSpace usableSpace;
     private final long[] recalledUntilMs;
-    private int askedClass;
+    private int requestedClass;
 
     PrefetchAllowance(final Tables tables, final CandidateIndex index, final TopologyOrder order) {
         config = tables.config;
@@ -43,7 +43,7 @@ public final class PrefetchAllowance {
         limits = tables.limits;
         this.index = index;
         this.order = order;
-        room = new UsableRoom(order, this::freeBytesAt, chunks.capacity());
+        usableSpace = new UsableFreeSpace(order, this::freeBytesAt, chunks.capacity());
         recalledUntilMs = new long[tables.pools.capacity() * SpaceClass.TIERS];
     }
 
@@ -55,10 +55,10 @@ public final class PrefetchAllowance {
             return 0;
         }
         index.prepare();
-        askedClass = spaceClass;
-        room.measure(pool, tier, RebuildHeadroom.nodesApart(config), segmentBytes);
+        requestedClass = spaceClass;
+        usableSpace.measure(pool, tier, RebuildHeadroom.nodesApart(config), segmentBytes);
         final long extentBytes = segmentBytes * width;
-        final long fitting = Math.min(room.extents(width), index.headroom().left(pool, tier, width) / extentBytes);
+        final long fitting = Math.min(usableSpace.extents(width), index.headroom().left(pool, tier, width) / extentBytes);
         final long reserve = ConfigTable.share(index.fill().capacity(pool, tier), RESERVE_PPM) / extentBytes;
         return Math.max(0, fitting - reserve) / SHARE;
     }
@@ -87,7 +87,7 @@ public final class PrefetchAllowance {
     private long freeBytesAt(final int position, final int tier) {
         final int chunk = order.chunk(position);
         return index.isEligible(chunk) && chunks.offers(chunk, tier)
-                ? Math.max(0, limits.room(chunk, askedClass, false))
+                ? Math.max(0, limits.freeBytes(chunk, requestedClass, false))
                 : 0;
     }
 }

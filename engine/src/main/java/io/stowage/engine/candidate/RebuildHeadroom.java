@@ -56,7 +56,7 @@ public final class RebuildHeadroom implements NewDataLimit {
     private static final long MILLION = 1_000_000;
 
     /** The default cap on the headroom at level CHUNK. Larger domains have no cap by default. */
-    private static final long PRICE_OF_CHUNK_PPM = 100_000;
+    private static final long DEFAULT_CHUNK_CAP_PPM = 100_000;
 
     private static final long UNKNOWN = -1;
     private static final int WIDTHS = Limits.MAX_SEGMENTS_PER_EXTENT + 1;
@@ -79,7 +79,7 @@ public final class RebuildHeadroom implements NewDataLimit {
 
     private final long[] limitedWidths;
     private final long[] limitOfWidth;
-    private final long[] rooms;
+    private final long[] hostSizes;
     private Level level = Level.NONE;
 
     RebuildHeadroom(final Tables tables, final TopologyOrder order, final PoolFill fill) {
@@ -96,7 +96,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         limits = new long[pools * SpaceClass.TIERS];
         limitedWidths = new long[pools * SpaceClass.TIERS];
         limitOfWidth = new long[pools * SpaceClass.TIERS * WIDTHS];
-        rooms = new long[chunks.capacity() + WIDTHS];
+        hostSizes = new long[chunks.capacity() + WIDTHS];
     }
 
     /** Resets all totals and cached limits, before each chunk is added again with {@link #changed}. */
@@ -110,7 +110,7 @@ public final class RebuildHeadroom implements NewDataLimit {
 
     /** Discards the cached limits of a pool's tier after a chunk's capacity has changed. */
     void capacityChanged(final int pool, final int tier) {
-        final int sum = sumAt(pool, tier);
+        final int sum = poolTierIndex(pool, tier);
         limitedWidths[sum] = 0;
         Arrays.fill(limitOfWidth, sum * WIDTHS, (sum + 1) * WIDTHS, UNKNOWN);
     }
@@ -121,7 +121,7 @@ public final class RebuildHeadroom implements NewDataLimit {
     void changed(final int chunk, final int tier) {
         final int at = chunk * SpaceClass.TIERS + tier;
         final long now = uncountedOf(chunk, tier);
-        uncountedInPool[sumAt(chunks.pool(chunk), tier)] += now - uncounted[at];
+        uncountedInPool[poolTierIndex(chunks.pool(chunk), tier)] += now - uncounted[at];
         uncounted[at] = now;
     }
 
@@ -132,7 +132,7 @@ public final class RebuildHeadroom implements NewDataLimit {
 
     /** Returns the bytes in a pool's tier that count against the limit. */
     public long held(final int pool, final int tier) {
-        return fill.allocated(pool, tier) - uncountedInPool[sumAt(pool, tier)];
+        return fill.allocated(pool, tier) - uncountedInPool[poolTierIndex(pool, tier)];
     }
 
     /** Returns the bytes on one chunk that count against the limit. */
@@ -141,7 +141,7 @@ public final class RebuildHeadroom implements NewDataLimit {
     }
 
     @Override
-    public long known(final int pool, final int tier, final int width) {
+    public long lowerBound(final int pool, final int tier, final int width) {
         return left(pool, tier, width);
     }
 
@@ -150,7 +150,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         if (level == Level.NONE) {
             return Long.MAX_VALUE;
         }
-        final int sum = sumAt(pool, tier);
+        final int sum = poolTierIndex(pool, tier);
         final long inUse = widths.inUse(pool, tier) | 1L << width;
         if (limitedWidths[sum] != inUse) {
             limits[sum] = largestLimit(pool, tier, inUse);
@@ -166,7 +166,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         }
         // The limit was rounded down.
         final long limit = largestLimit(pool, tier, widths.inUse(pool, tier) | 1L << width) + width;
-        return limit + Math.ceilDiv(limit, MILLION / PRICE_OF_CHUNK_PPM - 1);
+        return limit + Math.ceilDiv(limit, MILLION / DEFAULT_CHUNK_CAP_PPM - 1);
     }
 
     /**
@@ -177,7 +177,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         long most = 0;
         for (long left = inUse; left != 0; left &= left - 1) {
             final int width = Long.numberOfTrailingZeros(left);
-            final int at = sumAt(pool, tier) * WIDTHS + width;
+            final int at = poolTierIndex(pool, tier) * WIDTHS + width;
             if (limitOfWidth[at] == UNKNOWN) {
                 limitOfWidth[at] = find(pool, tier, width);
             }
@@ -190,16 +190,16 @@ public final class RebuildHeadroom implements NewDataLimit {
         final boolean nodesApart = nodesApart(config);
         final long withoutWorst = usable.find(pool, tier, level, nodesApart, width);
         final long all = usable.find(pool, tier, Level.NONE, nodesApart, width);
-        final long beyondRebuild = beyondRebuild(pool, tier, nodesApart, width, withoutWorst);
+        final long minimalPoolLimit = minimalPoolLimit(pool, tier, nodesApart, width, withoutWorst);
         return Math.max(
                 ConfigTable.share(
-                        Math.max(withoutWorst, beyondRebuild), MILLION - config.value(Setting.HEADROOM_PROTECT_PPM)),
-                ConfigTable.share(all, MILLION - pricePpm()));
+                        Math.max(withoutWorst, minimalPoolLimit), MILLION - config.value(Setting.HEADROOM_PROTECT_PPM)),
+                ConfigTable.share(all, MILLION - capPpm()));
     }
 
-    private long pricePpm() {
-        final long told = config.value(Setting.REBUILD_HEADROOM_MAX_PPM);
-        return told != 0 ? told : level == Level.CHUNK ? PRICE_OF_CHUNK_PPM : MILLION;
+    private long capPpm() {
+        final long configured = config.value(Setting.REBUILD_HEADROOM_MAX_PPM);
+        return configured != 0 ? configured : level == Level.CHUNK ? DEFAULT_CHUNK_CAP_PPM : MILLION;
     }
 
     /**
@@ -207,7 +207,7 @@ public final class RebuildHeadroom implements NewDataLimit {
      * Such a pool could not rebuild the domain and would keep no headroom, and adding nodes must not lower the limit.
      * Only domains that could exceed {@code found} are examined; a large pool has none.
      */
-    private long beyondRebuild(
+    private long minimalPoolLimit(
             final int pool, final int tier, final boolean nodesApart, final int width, final long found) {
         final long others = sumOfLargest(pool, tier, nodesApart, width - 1, RowTable.NONE, RowTable.NONE);
         long most = found;
@@ -217,39 +217,39 @@ public final class RebuildHeadroom implements NewDataLimit {
             if (size(start, end, tier) + others > most) {
                 sumOfLargest(pool, tier, nodesApart, width - 1, start, end);
                 int count = width - 1;
-                int endOfUnit;
-                for (int unit = start; unit < end; unit = endOfUnit) {
-                    endOfUnit = Math.min(end, endOfUnit(unit, nodesApart));
-                    rooms[count++] = size(unit, endOfUnit, tier);
+                int endOfHost;
+                for (int host = start; host < end; host = endOfHost) {
+                    endOfHost = Math.min(end, endOfHost(host, nodesApart));
+                    hostSizes[count++] = size(host, endOfHost, tier);
                 }
-                most = Math.max(most, width * FittingExtents.count(rooms, count, width));
+                most = Math.max(most, width * FittingExtents.count(hostSizes, count, width));
             }
         }
         return most;
     }
 
     /**
-     * Stores the capacities of the {@code count} largest hosts in {@link #rooms} and returns their sum. Skips hosts
+     * Stores the capacities of the {@code count} largest hosts in {@link #hostSizes} and returns their sum. Skips hosts
      * with a chunk in the given position range.
      */
     private long sumOfLargest(
             final int pool, final int tier, final boolean nodesApart, final int count, final int from, final int to) {
-        Arrays.fill(rooms, 0, count, 0);
+        Arrays.fill(hostSizes, 0, count, 0);
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
-            end = endOfUnit(start, nodesApart);
+            end = endOfHost(start, nodesApart);
             if (end <= from || start >= to) {
                 insert(size(start, end, tier), count);
             }
         }
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            sum += rooms[i];
+            sum += hostSizes[i];
         }
         return sum;
     }
 
-    private int endOfUnit(final int start, final boolean nodesApart) {
+    private int endOfHost(final int start, final boolean nodesApart) {
         return nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
     }
 
@@ -264,12 +264,12 @@ public final class RebuildHeadroom implements NewDataLimit {
     /** Inserts a size into the descending list of the {@code count} largest sizes. */
     private void insert(final long size, final int count) {
         int at = count;
-        while (at > 0 && rooms[at - 1] < size) {
+        while (at > 0 && hostSizes[at - 1] < size) {
             at--;
         }
         if (at < count) {
-            System.arraycopy(rooms, at, rooms, at + 1, count - at - 1);
-            rooms[at] = size;
+            System.arraycopy(hostSizes, at, hostSizes, at + 1, count - at - 1);
+            hostSizes[at] = size;
         }
     }
 
@@ -278,7 +278,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         return config.value(Setting.MIN_SPREAD) != 0;
     }
 
-    private static int sumAt(final int pool, final int tier) {
+    private static int poolTierIndex(final int pool, final int tier) {
         return pool * SpaceClass.TIERS + tier;
     }
 
@@ -288,7 +288,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         for (int position = 0; position < order.count(); position++) {
             final int chunk = order.chunk(position);
             for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
-                expected[sumAt(chunks.pool(chunk), tier)] += uncountedOf(chunk, tier);
+                expected[poolTierIndex(chunks.pool(chunk), tier)] += uncountedOf(chunk, tier);
             }
         }
         for (int sum = 0; sum < expected.length; sum++) {

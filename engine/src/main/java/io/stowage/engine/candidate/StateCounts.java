@@ -25,7 +25,7 @@ public final class StateCounts {
         countedAt = new long[left.length];
     }
 
-    /** Selects the pool and tier for {@link #leftBy}, and recounts if necessary. */
+    /** Selects the pool and tier for {@link #passing}, and recounts if necessary. */
     public void count(final int pool, final int tier) {
         counted = pool * SpaceClass.TIERS + tier;
         if (countedAt[counted] != index.stateChanges()) {
@@ -41,7 +41,7 @@ public final class StateCounts {
     /**
      * Returns how many chunks pass this filter and all earlier ones. The filter must precede {@link ChunkFilter#SPACE}.
      */
-    public int leftBy(final ChunkFilter filter) {
+    public int passing(final ChunkFilter filter) {
         return left[counted][filter.ordinal()];
     }
 }

@@ -50,7 +50,7 @@ public final class TopologyOrder {
      * Only every eighth position has a pointer to its domain, so that the pointers stay in cache. Their latency
      * matters, because each segment's choice depends on the previous segment's domain.
      */
-    private static final int SIGNPOST_SHIFT = 3;
+    private static final int POINTER_SHIFT = 3;
 
     private final ChunkTable chunks;
     private final NodeTable nodes;
@@ -58,7 +58,7 @@ public final class TopologyOrder {
     private final TableBuffer buffer;
     private final TableBuffer nodeBounds;
     private final TableBuffer[] intervals = new TableBuffer[LEVELS];
-    private final TableBuffer[] signposts = new TableBuffer[LEVELS];
+    private final TableBuffer[] domainPointers = new TableBuffer[LEVELS];
     private final TableBuffer positions;
     private final int[] inRowOrder;
     private final int[] poolStarts;
@@ -88,7 +88,7 @@ public final class TopologyOrder {
         nodeBounds = memory.allocate((long) INTERVAL_STRIDE * chunks.capacity());
         for (int level = BRICK; level < LEVELS; level++) {
             intervals[level] = memory.allocate((long) INTERVAL_STRIDE * chunks.capacity());
-            signposts[level] = memory.allocate(signpost(chunks.capacity()) + (long) Integer.BYTES);
+            domainPointers[level] = memory.allocate(pointerOffset(chunks.capacity()) + (long) Integer.BYTES);
         }
         positions = memory.allocate((long) Integer.BYTES * chunks.capacity());
         inRowOrder = new int[chunks.capacity()];
@@ -209,16 +209,16 @@ public final class TopologyOrder {
             intervals[level].putInt(at + START, start);
             intervals[level].putInt(at + END, end);
             domainCounts[chunks.pool(rows[start]) * LEVELS + level]++;
-            for (int post = signpost(start - 1) + Integer.BYTES; post <= signpost(end - 1); post += Integer.BYTES) {
-                signposts[level].putInt(post, at);
+            for (int pointer = pointerOffset(start - 1) + Integer.BYTES; pointer <= pointerOffset(end - 1); pointer += Integer.BYTES) {
+                domainPointers[level].putInt(pointer, at);
             }
             start = end;
         }
     }
 
     /** Returns the byte offset of the last domain pointer at or before a position. */
-    private static int signpost(final int position) {
-        return (position >> SIGNPOST_SHIFT) * Integer.BYTES;
+    private static int pointerOffset(final int position) {
+        return (position >> POINTER_SHIFT) * Integer.BYTES;
     }
 
     private int endOfInterval(final int level, final int start) {
@@ -322,7 +322,7 @@ public final class TopologyOrder {
     }
 
     private int intervalAt(final int position, final int level) {
-        int at = signposts[level].getInt(signpost(position));
+        int at = domainPointers[level].getInt(pointerOffset(position));
         while (position >= intervals[level].getInt(at + END)) {
             at += INTERVAL_STRIDE;
         }

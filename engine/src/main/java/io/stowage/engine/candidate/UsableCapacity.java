@@ -24,12 +24,12 @@ public final class UsableCapacity {
     private Level lost = Level.NONE;
     private boolean nodesApart;
     private long below;
-    private int cut;
-    private long largestUnit;
+    private int capped;
+    private long largestHost;
     private long worst;
     private long worstBelow;
-    private int worstCut;
-    private long rest;
+    private int worstCapped;
+    private long remainingBytes;
 
     /** Supplies the capacity of the chunk at a topology position. */
     @FunctionalInterface
@@ -46,27 +46,27 @@ public final class UsableCapacity {
     /**
      * Returns the usable bytes without the worst domain of {@code level}, or 0 if too few hosts remain.
      *
-     * @param separates whether an extent's segments must be on different nodes.
+     * @param needsDistinctNodes whether an extent's segments must be on different nodes.
      * @param width the segments per extent, at least 1.
      */
-    public long find(final int pool, final int tierCode, final Level level, final boolean separates, final int width) {
+    public long find(final int pool, final int tierCode, final Level level, final boolean needsDistinctNodes, final int width) {
         tier = tierCode;
         lost = level;
-        nodesApart = separates;
-        largestUnit = 0;
+        nodesApart = needsDistinctNodes;
+        largestHost = 0;
         scan(pool, Long.MAX_VALUE);
-        rest = below - worstBelow;
-        long most = largestUnit;
-        boolean isCut = false;
-        while (most > 0) {
-            scan(pool, most);
+        remainingBytes = below - worstBelow;
+        long cap = largestHost;
+        boolean isCapped = false;
+        while (cap > 0) {
+            scan(pool, cap);
             final long belowLeft = below - worstBelow;
-            final int cutLeft = cut - worstCut;
-            if (cutLeft >= width || belowLeft / (width - cutLeft) >= most) {
-                return isCut ? width * most : rest;
+            final int cappedLeft = capped - worstCapped;
+            if (cappedLeft >= width || belowLeft / (width - cappedLeft) >= cap) {
+                return isCapped ? width * cap : remainingBytes;
             }
-            most = belowLeft / (width - cutLeft);
-            isCut = true;
+            cap = belowLeft / (width - cappedLeft);
+            isCapped = true;
         }
         return 0;
     }
@@ -74,62 +74,62 @@ public final class UsableCapacity {
     /**
      * Returns the capacity in bytes, usable or not, that remained without the largest domain in the last {@link #find}.
      */
-    public long rest() {
-        return rest;
+    public long remainingBytes() {
+        return remainingBytes;
     }
 
-    /** Sums the hosts' sizes, each capped at {@code most}, and finds the domain that contributes most to the sum. */
-    private void scan(final int pool, final long most) {
+    /** Sums the hosts' sizes, each capped at {@code cap}, and finds the domain that contributes most to the sum. */
+    private void scan(final int pool, final long cap) {
         below = 0;
-        cut = 0;
+        capped = 0;
         worst = 0;
         worstBelow = 0;
-        worstCut = 0;
+        worstCapped = 0;
         long domainBelow = 0;
-        int domainCut = 0;
+        int domainCapped = 0;
         int end = 0;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
-            long unit = 0;
+            long hostBytes = 0;
             long largestChunk = 0;
             for (int position = start; position < end; position++) {
                 final long bytes = capacity.at(position, tier);
-                unit += bytes;
+                hostBytes += bytes;
                 largestChunk = Math.max(largestChunk, bytes);
             }
-            largestUnit = Math.max(largestUnit, unit);
-            final int isCut = unit >= most ? 1 : 0;
-            below += isCut == 1 ? 0 : unit;
-            cut += isCut;
+            largestHost = Math.max(largestHost, hostBytes);
+            final int isCapped = hostBytes >= cap ? 1 : 0;
+            below += isCapped == 1 ? 0 : hostBytes;
+            capped += isCapped;
             if (lost == Level.CHUNK) {
-                considerChunk(unit, largestChunk, most);
+                considerChunk(hostBytes, largestChunk, cap);
             } else if (lost != Level.NONE) {
                 if (order.start(start, lost.ordinal() - 2) == start) {
                     domainBelow = 0;
-                    domainCut = 0;
+                    domainCapped = 0;
                 }
-                domainBelow += isCut == 1 ? 0 : unit;
-                domainCut += isCut;
-                consider(domainBelow, domainCut, most);
+                domainBelow += isCapped == 1 ? 0 : hostBytes;
+                domainCapped += isCapped;
+                consider(domainBelow, domainCapped, cap);
             }
         }
     }
 
-    private void considerChunk(final long unit, final long chunk, final long most) {
-        final long left = unit - chunk;
-        if (unit < most) {
-            consider(chunk, 0, most);
-        } else if (left < most) {
-            consider(-left, 1, most);
+    private void considerChunk(final long hostBytes, final long chunk, final long cap) {
+        final long left = hostBytes - chunk;
+        if (hostBytes < cap) {
+            consider(chunk, 0, cap);
+        } else if (left < cap) {
+            consider(-left, 1, cap);
         }
     }
 
-    private void consider(final long bytesBelow, final int unitsCut, final long most) {
-        final long part = bytesBelow + (unitsCut == 0 ? 0 : unitsCut * most);
+    private void consider(final long bytesBelow, final int cappedHosts, final long cap) {
+        final long part = bytesBelow + (cappedHosts == 0 ? 0 : cappedHosts * cap);
         if (part > worst) {
             worst = part;
             worstBelow = bytesBelow;
-            worstCut = unitsCut;
+            worstCapped = cappedHosts;
         }
     }
 }

@@ -27,7 +27,7 @@ public final class UsableTierSize {
     private final boolean[] isCounted;
 
     /** Free bytes of each host: a node, or a chunk if segments may share a node. */
-    private final long[] freeByPlace;
+    private final long[] freeByHost;
 
     public UsableTierSize(final Tables tables, final CandidateIndex index) {
         chunks = tables.chunks;
@@ -38,7 +38,7 @@ public final class UsableTierSize {
         order = index.order();
         freeBytes = new long[chunks.capacity()];
         isCounted = new boolean[chunks.capacity()];
-        freeByPlace = new long[chunks.capacity()];
+        freeByHost = new long[chunks.capacity()];
     }
 
     /**
@@ -46,18 +46,18 @@ public final class UsableTierSize {
      * tier has no extents that could be placed on the remaining nodes, the whole size is usable.
      */
     public long bytes(final int pool, final int tier, final long sizeBytes, final long allocatedBytes) {
-        final int places = widths.inUse(pool, tier) == 0 ? 0 : measure(pool, tier);
-        final int width = widths.widestWithin(pool, tier, places);
+        final int hosts = widths.inUse(pool, tier) == 0 ? 0 : measure(pool, tier);
+        final int width = widths.widestWithin(pool, tier, hosts);
         if (width == 0) {
             return sizeBytes;
         }
-        final long matchedBytes = allocatedBytes + width * FittingExtents.count(freeByPlace, places, width);
+        final long matchedBytes = allocatedBytes + width * FittingExtents.count(freeByHost, hosts, width);
         // A difference of fewer bytes than the width is a rounding error.
         final long usableBytes = sizeBytes - matchedBytes < width ? sizeBytes : matchedBytes;
         return Math.min(usableBytes, index.headroom().effectiveSize(pool, tier, width));
     }
 
-    /** Sums the free space of each host into {@code freeByPlace}, and returns the number of hosts. */
+    /** Sums the free space of each host into {@code freeByHost}, and returns the number of hosts. */
     private int measure(final int pool, final int tier) {
         index.prepare();
         for (int i = order.poolStart(pool); i < order.poolEnd(pool); i++) {
@@ -70,17 +70,17 @@ public final class UsableTierSize {
                     isCounted[position] ? Math.max(0, capacity - space.withoutPrefetched(chunk, tier)) : 0;
         }
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
-        int places = 0;
+        int hosts = 0;
         for (int start = order.poolStart(pool), end; start < order.poolEnd(pool); start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
             boolean isAnyCounted = false;
-            freeByPlace[places] = 0;
+            freeByHost[hosts] = 0;
             for (int position = start; position < end; position++) {
-                freeByPlace[places] += freeBytes[position];
+                freeByHost[hosts] += freeBytes[position];
                 isAnyCounted |= isCounted[position];
             }
-            places += isAnyCounted ? 1 : 0;
+            hosts += isAnyCounted ? 1 : 0;
         }
-        return places;
+        return hosts;
     }
 }

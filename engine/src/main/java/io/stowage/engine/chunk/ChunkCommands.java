@@ -45,7 +45,7 @@ public final class ChunkCommands {
     private final Slots slots;
     private final Quotas quotas;
     private final MoveAccounting moves;
-    private final ChunkPlaces places;
+    private final ChunkLocations locations;
     private final Replies replies;
     private final RemoveChunkDecoder removeChunk = new RemoveChunkDecoder();
     private final RemoveChunksDecoder removeChunks = new RemoveChunksDecoder();
@@ -64,7 +64,7 @@ public final class ChunkCommands {
             final Slots slots,
             final Quotas quotas,
             final MoveAccounting moves,
-            final ChunkPlaces places,
+            final ChunkLocations locations,
             final Replies replies) {
         cluster = tables.cluster;
         nodes = tables.nodes;
@@ -81,7 +81,7 @@ public final class ChunkCommands {
         this.slots = slots;
         this.quotas = quotas;
         this.moves = moves;
-        this.places = places;
+        this.locations = locations;
         this.replies = replies;
     }
 
@@ -196,16 +196,16 @@ public final class ChunkCommands {
     }
 
     private void remove(final CommandContext command, final int chunk) {
-        states.forget(chunk);
+        states.removeFromCounts(chunk);
         pools.addChunks(chunks.pool(chunk), -1);
-        places.leave(chunk);
+        locations.leave(chunk);
         cluster.addUsedRawBytes(-chunks.rawCapacityBytes(chunk));
         accounting.close(chunk);
         slots.chunkRemoved(chunk);
         moves.chunkRemoved(chunk);
         quotas.chunkRemoved(command, chunk);
         cluster.chunkRemoved(chunks.id(chunk));
-        disks.forget(chunk);
+        disks.clearRow(chunk);
         chunks.remove(chunk);
     }
 

@@ -15,7 +15,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
@@ -40,14 +40,14 @@ public final class ChunkStates {
     private final ChunkTable chunks;
     private final NodeTable nodes;
     private final CandidateIndex candidates;
-    private final Troubles troubles;
+    private final Troubles faults;
     private final SafetyVersion safety;
     private final Replies replies;
     private final ChunkStateChangedEncoder stateChanged = new ChunkStateChangedEncoder();
     private final LeaseOwnerHintEncoder leaseHint = new LeaseOwnerHintEncoder();
 
     public ChunkStates(final Tables tables, final CandidateIndex candidates, final Replies replies) {
-        troubles = tables.troubles;
+        faults = tables.faults;
         safety = tables.safety;
         cluster = tables.cluster;
         chunks = tables.chunks;
@@ -64,17 +64,17 @@ public final class ChunkStates {
         final boolean wasEligible = candidates.isEligible(chunk);
         count(old, -1);
         count(health.value(), 1);
-        final int silence = (isSilent(health.value()) ? 1 : 0) - (isSilent(old) ? 1 : 0);
-        if (silence != 0) {
-            nodes.addSilentChunks(chunks.node(chunk), silence);
+        final int unresponsiveDelta = (isUnresponsive(health.value()) ? 1 : 0) - (isUnresponsive(old) ? 1 : 0);
+        if (unresponsiveDelta != 0) {
+            nodes.addUnresponsiveChunks(chunks.node(chunk), unresponsiveDelta);
         }
         if (isAlive(health.value())) {
-            troubles.settle(TroubleKind.DISK_GONE, chunks.id(chunk));
+            faults.settle(TroubleKind.DISK_GONE, chunks.id(chunk));
         }
         if (isAlive(old) != isAlive(health.value())) {
             safety.outdateAll();
         }
-        if (silence < 0) {
+        if (unresponsiveDelta < 0) {
             safety.awaitHeartbeats();
         }
         chunks.health(chunk, health.value());
@@ -119,10 +119,10 @@ public final class ChunkStates {
     }
 
     /** Removes a chunk from all counts before it is deleted. */
-    void forget(final int chunk) {
+    void removeFromCounts(final int chunk) {
         count(chunks.health(chunk), -1);
-        if (isSilent(chunks.health(chunk))) {
-            nodes.addSilentChunks(chunks.node(chunk), -1);
+        if (isUnresponsive(chunks.health(chunk))) {
+            nodes.addUnresponsiveChunks(chunks.node(chunk), -1);
         }
         if (chunks.adminState(chunk) == AdminState.REMOVING.value()) {
             cluster.add(Count.REMOVING, -1);
@@ -183,7 +183,7 @@ public final class ChunkStates {
                         replies.buffer(),
                         0,
                         MessageHeaderEncoder.ENCODED_LENGTH + stateChanged.encodedLength());
-        if (isEligible != wasEligible && cluster.level() >= RulesLevel.V0_2) {
+        if (isEligible != wasEligible && cluster.level() >= FeatureLevel.V0_2) {
             hintLeases(command, chunk, isEligible);
         }
     }
@@ -221,7 +221,7 @@ public final class ChunkStates {
         return health == Health.HEALTHY.value() || health == Health.WARNING.value();
     }
 
-    private static boolean isSilent(final int health) {
+    private static boolean isUnresponsive(final int health) {
         return health == Health.DISCONNECTED.value() || health == Health.LOST.value();
     }
 }

@@ -19,14 +19,14 @@ public final class DiskGoneCommand {
     private final NodeTable nodes;
     private final ChunkTable chunks;
     private final ChunkStates states;
-    private final Troubles troubles;
+    private final Troubles faults;
     private final Replies replies;
     private final DiskGoneDecoder diskGone = new DiskGoneDecoder();
 
     public DiskGoneCommand(final Tables tables, final ChunkStates states, final Replies replies) {
         nodes = tables.nodes;
         chunks = tables.chunks;
-        troubles = tables.troubles;
+        faults = tables.faults;
         this.states = states;
         this.replies = replies;
     }
@@ -40,7 +40,7 @@ public final class DiskGoneCommand {
             return;
         }
         states.diskGone(command, chunk);
-        diskGone.getText(troubles.note(TroubleKind.DISK_GONE, chunks.id(chunk), command.timestampMs()).text, 0);
+        diskGone.getText(faults.note(TroubleKind.DISK_GONE, chunks.id(chunk), command.timestampMs()).text, 0);
         replies.send(command, ResultCode.OK);
     }
 }

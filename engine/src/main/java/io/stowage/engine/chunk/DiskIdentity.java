@@ -6,7 +6,7 @@ import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -66,25 +66,25 @@ final class DiskIdentity {
     /**
      * Identifies the registering disk, without changing any table.
      *
-     * @param there the row of the chunk at the disk's address, or {@link RowTable#NONE}.
-     * @param wouldKeep whether the sender states that it stores the ID on its disk.
+     * @param occupant the row of the chunk at the disk's address, or {@link RowTable#NONE}.
+     * @param storesId whether the sender states that it stores the ID on its disk.
      */
-    Verdict identify(final CommandContext command, final int there, final boolean wouldKeep) {
-        final boolean idsCount = cluster.level() >= RulesLevel.V0_3;
-        keepsId = idsCount && wouldKeep && command.header().role() == Role.CHUNK;
-        final int had = idsCount ? (int) command.header().sender() : NO_ID;
-        final int of = had == NO_ID ? RowTable.NONE : chunks.findById(had);
-        known = of == RowTable.NONE && isTheOneThere(command, had, there) ? there : of;
+    Verdict identify(final CommandContext command, final int occupant, final boolean storesId) {
+        final boolean idsCount = cluster.level() >= FeatureLevel.V0_3;
+        keepsId = idsCount && storesId && command.header().role() == Role.CHUNK;
+        final int sentId = idsCount ? (int) command.header().sender() : NO_ID;
+        final int byId = sentId == NO_ID ? RowTable.NONE : chunks.findById(sentId);
+        known = byId == RowTable.NONE && isOccupant(command, sentId, occupant) ? occupant : byId;
         if (known == RowTable.NONE) {
-            return had != NO_ID && cluster.isRemovedChunkId(had) ? Verdict.REMOVED : Verdict.NEW;
+            return sentId != NO_ID && cluster.isRemovedChunkId(sentId) ? Verdict.REMOVED : Verdict.NEW;
         }
-        if (known == there) {
+        if (known == occupant) {
             return Verdict.KNOWN;
         }
         if (keepsId && hasClaimed(command, known)) {
             return Verdict.SAME_INCARNATION;
         }
-        return isHeld(known) ? Verdict.SECOND_DISK : Verdict.KNOWN;
+        return isBoundToAddress(known) ? Verdict.SECOND_DISK : Verdict.KNOWN;
     }
 
     /** Returns the chunk row of a {@link Verdict#KNOWN} disk. */
@@ -109,10 +109,10 @@ final class DiskIdentity {
      * extent managers refer to it by that ID.
      */
     int newId(final CommandContext command) {
-        final int had = (int) command.header().sender();
-        final boolean isHeeded = cluster.isFromBefore(had) || (had != NO_ID && cluster.level() >= RulesLevel.V0_3);
-        if (isHeeded && chunks.findById(had) == RowTable.NONE) {
-            return had;
+        final int sentId = (int) command.header().sender();
+        final boolean isHonoured = cluster.isInheritedChunkId(sentId) || (sentId != NO_ID && cluster.level() >= FeatureLevel.V0_3);
+        if (isHonoured && chunks.findById(sentId) == RowTable.NONE) {
+            return sentId;
         }
         int next = cluster.nextChunkId();
         while (chunks.findById(next) != RowTable.NONE) {
@@ -122,16 +122,16 @@ final class DiskIdentity {
     }
 
     /** Returns whether a disk that sends no ID, or an unknown one, is the chunk registered at its address. */
-    private boolean isTheOneThere(final CommandContext command, final int had, final int there) {
-        if (there == RowTable.NONE) {
+    private boolean isOccupant(final CommandContext command, final int sentId, final int occupant) {
+        if (occupant == RowTable.NONE) {
             return false;
         }
-        if (had != NO_ID) {
-            return cluster.isRemovedChunkId(had) && (isVacant(there) || isRepeated(command, there));
+        if (sentId != NO_ID) {
+            return cluster.isRemovedChunkId(sentId) && (isVacant(occupant) || isRepeated(command, occupant));
         }
         // If a daemon only now starts storing its ID, its disk is indistinguishable from a new one.
-        final boolean isKnownByAddress = chunks.claim(there) == Claim.ANYBODY && !isNeverHeard(there);
-        return !keepsId || isKnownByAddress || isVacant(there) || isRepeated(command, there);
+        final boolean isKnownByAddress = chunks.claim(occupant) == Claim.ANYBODY && !hasNoKeepAlive(occupant);
+        return !keepsId || isKnownByAddress || isVacant(occupant) || isRepeated(command, occupant);
     }
 
     /**
@@ -140,9 +140,9 @@ final class DiskIdentity {
      */
     private boolean isVacant(final int chunk) {
         return chunks.claim(chunk) == Claim.ANYBODY
-                && isNeverHeard(chunk)
+                && hasNoKeepAlive(chunk)
                 && chunks.spaceRows(chunk) == 0
-                && cluster.hasGivenChunkId(chunks.id(chunk));
+                && cluster.hasAssignedChunkId(chunks.id(chunk));
     }
 
     /**
@@ -151,22 +151,22 @@ final class DiskIdentity {
      */
     private boolean isRepeated(final CommandContext command, final int chunk) {
         return hasClaimed(command, chunk)
-                && (isNeverHeard(chunk) || command.sessionId() < accounting.measuredOver(chunk));
+                && (hasNoKeepAlive(chunk) || command.sessionId() < accounting.measurementSession(chunk));
     }
 
     /**
      * Returns whether the chunk may not move to another address. One that never sent a keepalive may move to a claiming
      * daemon, because the claim fences the earlier registrant.
      */
-    private boolean isHeld(final int chunk) {
-        return chunks.isPresent(chunk) && !(isNeverHeard(chunk) && keepsId);
+    private boolean isBoundToAddress(final int chunk) {
+        return chunks.isPresent(chunk) && !(hasNoKeepAlive(chunk) && keepsId);
     }
 
     private boolean hasClaimed(final CommandContext command, final int chunk) {
         return chunks.claim(chunk) == Claim.of(command.header().incarnation());
     }
 
-    private boolean isNeverHeard(final int chunk) {
+    private boolean hasNoKeepAlive(final int chunk) {
         return chunks.incarnation(chunk) == 0;
     }
 }

@@ -2,13 +2,13 @@ package io.stowage.engine.chunk;
 
 import static io.stowage.engine.chunk.DiskFailures.TEMPERATURE_WARNING;
 import static io.stowage.engine.chunk.DiskFailures.WORN_PERCENT;
-import static io.stowage.engine.state.DiskTable.SOUND;
+import static io.stowage.engine.state.DiskTable.FULL_SCORE;
 
 import io.stowage.codecs.Ailment;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DiskTable.Field;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 
 /**
@@ -29,12 +29,12 @@ import io.stowage.engine.state.Tables;
  * of a milder fault, requires measurements that support it.
  */
 final class DiskVerdict {
-    static final int DOUBTFUL = 50;
+    static final int SUSPECT_SCORE = 50;
 
     private static final int BAD_PERIODS = 3;
     private static final int GOOD_PERIODS = 6;
     private static final int SEVERE_PERIODS = 60;
-    private static final int MOST_DOUBLINGS = 6;
+    private static final int MAX_DOUBLINGS = 6;
     private static final int GOOD_FACTOR = 2;
     private static final int BAD_FACTOR = 4;
     private static final int SEVERE_FACTOR = 16;
@@ -42,7 +42,7 @@ final class DiskVerdict {
     private final ClusterTable cluster;
     private final DiskTable disks;
     private final DiskFailures failures;
-    private Ailment ailment = Ailment.NONE;
+    private Ailment fault = Ailment.NONE;
     private int score;
 
     DiskVerdict(final Tables tables) {
@@ -55,48 +55,48 @@ final class DiskVerdict {
      * Updates a chunk's score at the end of a period. {@code peersMicros} is the latency of comparable disks, or 0 if
      * unknown.
      */
-    void judge(final int chunk, final int peersMicros) {
+    void evaluate(final int chunk, final int peersMicros) {
         final long micros = disks.get(chunk, Field.LATENCY_MICROS);
         final long factor = peersMicros == 0 ? 0 : micros / peersMicros;
         disks.set(chunk, Field.PEERS_LATENCY_MICROS, peersMicros);
         disks.set(chunk, Field.HAS_CHANGED, 0);
-        final boolean needsEvidence = cluster.level() >= RulesLevel.V0_4;
+        final boolean needsEvidence = cluster.level() >= FeatureLevel.V0_4;
         if (needsEvidence && peersMicros != 0) {
             disks.set(chunk, Field.LAST_PEERS_MICROS, peersMicros);
         }
         final boolean isSevere = (peersMicros != 0 || !needsEvidence)
                 && count(chunk, Field.SEVERE_PERIODS, factor >= SEVERE_FACTOR) >= SEVERE_PERIODS;
-        final boolean isBeingEmptied = disks.get(chunk, Field.DESERVED_PENALTY) == SOUND
-                && disks.get(chunk, Field.AILMENT) == Ailment.SLOW.value();
+        final boolean isBeingEmptied = disks.get(chunk, Field.COMPUTED_PENALTY) == FULL_SCORE
+                && disks.get(chunk, Field.FAULT) == Ailment.SLOW.value();
         final int failed =
                 needsEvidence ? failures.endPeriod(chunk) : disks.get(chunk, Field.WARNINGS) & ~TEMPERATURE_WARNING;
         examine(chunk, failed != 0, factor, isSevere || isBeingEmptied);
         disks.set(chunk, Field.ERROR_PERIODS, Math.max(0, disks.get(chunk, Field.ERROR_PERIODS) - 1));
-        final boolean isLasting = count(chunk, Field.BAD_PERIODS, ailment != Ailment.NONE) >= BAD_PERIODS;
+        final boolean isLasting = count(chunk, Field.BAD_PERIODS, fault != Ailment.NONE) >= BAD_PERIODS;
         if (needsEvidence && isMilder(chunk)) {
-            relent(chunk, factor);
+            raiseScoreIfRecovered(chunk, factor);
             return;
         }
         if (isLasting || (needsEvidence && (failed & DiskTable.IO_ERRORS) != 0)) {
-            deserves(chunk, ailment, score);
+            setScore(chunk, fault, score);
         }
-        if (ailment != Ailment.NONE || factor < GOOD_FACTOR) {
-            recover(chunk, ailment == Ailment.NONE);
+        if (fault != Ailment.NONE || factor < GOOD_FACTOR) {
+            recover(chunk, fault == Ailment.NONE);
         }
     }
 
     /** Returns whether this period showed neither the fault that set the score, nor one as severe. */
     private boolean isMilder(final int chunk) {
-        return ailment.value() != disks.get(chunk, Field.AILMENT)
-                && SOUND - score < disks.get(chunk, Field.DESERVED_PENALTY);
+        return fault.value() != disks.get(chunk, Field.FAULT)
+                && FULL_SCORE - score < disks.get(chunk, Field.COMPUTED_PENALTY);
     }
 
-    private void relent(final int chunk, final long factor) {
-        final int former = disks.get(chunk, Field.AILMENT);
-        if (former == Ailment.MEDIA_ERRORS.value()) {
+    private void raiseScoreIfRecovered(final int chunk, final long factor) {
+        final int previousFault = disks.get(chunk, Field.FAULT);
+        if (previousFault == Ailment.MEDIA_ERRORS.value()) {
             // The media errors are a day old, or the disk has retracted the error.
-            acquit(chunk);
-        } else if (ailment == Ailment.SLOW || (factor < GOOD_FACTOR && !mayBeSlow(chunk, former))) {
+            reset(chunk);
+        } else if (fault == Ailment.SLOW || (factor < GOOD_FACTOR && !mayBeSlow(chunk, previousFault))) {
             recover(chunk, true);
         }
     }
@@ -105,64 +105,64 @@ final class DiskVerdict {
      * Returns whether the disk may still be slow. It uses the peers' last known latency, because there may be no
      * equally busy peers, for example while the disk is being emptied.
      */
-    private boolean mayBeSlow(final int chunk, final int former) {
+    private boolean mayBeSlow(final int chunk, final int previousFault) {
         final long micros = disks.get(chunk, Field.LATENCY_MICROS);
         final long peersMicros = disks.get(chunk, Field.LAST_PEERS_MICROS);
         if (micros == 0 || peersMicros == 0) {
-            return former == Ailment.SLOW.value();
+            return previousFault == Ailment.SLOW.value();
         }
-        return micros >= GOOD_FACTOR * peersMicros && disks.get(chunk, Field.DESERVED_PENALTY) > SOUND - DOUBTFUL;
+        return micros >= GOOD_FACTOR * peersMicros && disks.get(chunk, Field.COMPUTED_PENALTY) > FULL_SCORE - SUSPECT_SCORE;
     }
 
     /** Resets the chunk to a full score with no fault. */
-    void acquit(final int chunk) {
+    void reset(final int chunk) {
         disks.set(chunk, Field.BAD_PERIODS, 0);
         disks.set(chunk, Field.SEVERE_PERIODS, 0);
         disks.set(chunk, Field.GOOD_PERIODS, 0);
-        deserves(chunk, Ailment.NONE, SOUND);
+        setScore(chunk, Ailment.NONE, FULL_SCORE);
     }
 
-    private void examine(final int chunk, final boolean isFailing, final long factor, final boolean isHopeless) {
-        ailment = Ailment.NONE;
-        score = SOUND;
+    private void examine(final int chunk, final boolean isFailing, final long factor, final boolean isSeverelySlow) {
+        fault = Ailment.NONE;
+        score = FULL_SCORE;
         final int warnings = disks.get(chunk, Field.WARNINGS);
         final long link = disks.get(chunk, Field.LINK_MEGABITS);
         final long best = disks.get(chunk, Field.LINK_BEST_MEGABITS);
-        note(isFailing, Ailment.FAILING, 0);
+        consider(isFailing, Ailment.FAILING, 0);
         if (factor >= BAD_FACTOR) {
-            note(true, Ailment.SLOW, isHopeless ? 0 : Math.max(1, SOUND / factor));
+            consider(true, Ailment.SLOW, isSeverelySlow ? 0 : Math.max(1, FULL_SCORE / factor));
         }
         if (link > 0 && 2 * link < best) {
-            note(true, Ailment.LINK, Math.max(1, SOUND * link / best));
+            consider(true, Ailment.LINK, Math.max(1, FULL_SCORE * link / best));
         }
-        note(disks.get(chunk, Field.ERROR_PERIODS) > 0, Ailment.MEDIA_ERRORS, DOUBTFUL);
-        note((warnings & TEMPERATURE_WARNING) != 0, Ailment.TEMPERATURE, DOUBTFUL);
-        note(disks.get(chunk, Field.WEAR_PERCENT) >= WORN_PERCENT, Ailment.WORN, DOUBTFUL);
+        consider(disks.get(chunk, Field.ERROR_PERIODS) > 0, Ailment.MEDIA_ERRORS, SUSPECT_SCORE);
+        consider((warnings & TEMPERATURE_WARNING) != 0, Ailment.TEMPERATURE, SUSPECT_SCORE);
+        consider(disks.get(chunk, Field.WEAR_PERCENT) >= WORN_PERCENT, Ailment.WORN, SUSPECT_SCORE);
     }
 
-    private void note(final boolean isFound, final Ailment found, final long itsScore) {
-        if (isFound && itsScore < score) {
-            ailment = found;
-            score = (int) itsScore;
+    private void consider(final boolean isFound, final Ailment found, final long newScore) {
+        if (isFound && newScore < score) {
+            fault = found;
+            score = (int) newScore;
         }
     }
 
     private void recover(final int chunk, final boolean isGood) {
-        final boolean isAiling = disks.get(chunk, Field.DESERVED_PENALTY) != 0;
+        final boolean isDegraded = disks.get(chunk, Field.COMPUTED_PENALTY) != 0;
         final int recoveries = disks.get(chunk, Field.RECOVERIES);
-        final int good = count(chunk, Field.GOOD_PERIODS, isGood && (isAiling || recoveries > 0));
-        if (isAiling && good >= GOOD_PERIODS << recoveries) {
-            acquit(chunk);
-            deserves(chunk, ailment, score);
-            disks.set(chunk, Field.RECOVERIES, Math.min(MOST_DOUBLINGS, recoveries + 1));
+        final int good = count(chunk, Field.GOOD_PERIODS, isGood && (isDegraded || recoveries > 0));
+        if (isDegraded && good >= GOOD_PERIODS << recoveries) {
+            reset(chunk);
+            setScore(chunk, fault, score);
+            disks.set(chunk, Field.RECOVERIES, Math.min(MAX_DOUBLINGS, recoveries + 1));
         } else if (good >= DiskWatch.PERIODS_PER_DAY) {
             disks.set(chunk, Field.RECOVERIES, 0);
         }
     }
 
-    private void deserves(final int chunk, final Ailment cause, final int itsScore) {
-        disks.set(chunk, Field.AILMENT, cause.value());
-        disks.set(chunk, Field.DESERVED_PENALTY, SOUND - itsScore);
+    private void setScore(final int chunk, final Ailment cause, final int newScore) {
+        disks.set(chunk, Field.FAULT, cause.value());
+        disks.set(chunk, Field.COMPUTED_PENALTY, FULL_SCORE - newScore);
     }
 
     /** Increments a counter of consecutive periods if the condition holds, or else resets it. Returns the new count. */

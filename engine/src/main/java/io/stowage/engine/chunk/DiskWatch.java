@@ -1,6 +1,6 @@
 package io.stowage.engine.chunk;
 
-import static io.stowage.engine.state.DiskTable.SOUND;
+import static io.stowage.engine.state.DiskTable.FULL_SCORE;
 
 import io.stowage.codecs.Ailment;
 import io.stowage.codecs.Health;
@@ -10,7 +10,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DiskTable.Field;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 import java.util.Arrays;
@@ -39,11 +39,11 @@ public final class DiskWatch {
     private final DiskTable disks;
     private final SteeringTable steering;
     private final CandidateIndex candidates;
-    private final LikeDisks like;
+    private final PeerLatencyBaseline baseline;
     private final DiskVerdict verdict;
 
     /** Indexed by rank: first the number of chunks with a fault, then how many of them the budget still covers. */
-    private final int[] places = new int[RANKS];
+    private final int[] countByRank = new int[RANKS];
 
     public DiskWatch(final Tables tables, final CandidateIndex candidates) {
         cluster = tables.cluster;
@@ -52,46 +52,46 @@ public final class DiskWatch {
         disks = tables.disks;
         steering = tables.steering;
         this.candidates = candidates;
-        like = new LikeDisks(tables);
+        baseline = new PeerLatencyBaseline(tables);
         verdict = new DiskVerdict(tables);
     }
 
     /** Evaluates all disks when a period ends. Called on each tick from feature level 3 on. */
     public void onTick(final long nowMs, final long lastMs) {
         if (disks.highWater() > 0 && nowMs / PERIOD_MS != lastMs / PERIOD_MS) {
-            compare();
-            judge();
-            if (shareBudget() || disks.isAnyAiling()) {
+            buildBaseline();
+            evaluate();
+            if (shareBudget() || disks.isAnyDegraded()) {
                 enforce();
             }
         }
     }
 
-    private void compare() {
-        like.clear();
+    private void buildBaseline() {
+        baseline.clear();
         for (int chunk = 0; chunk < disks.highWater(); chunk++) {
-            if (speaks(chunk)) {
-                like.add(chunk);
+            if (isResponsive(chunk)) {
+                baseline.add(chunk);
             }
         }
-        like.close();
+        baseline.finishBuild();
     }
 
     /**
      * Computes the scores of responsive chunks. A disconnected chunk keeps its score; a lost one is reset, so that it
      * does not use the budget.
      */
-    private void judge() {
-        Arrays.fill(places, 0);
+    private void evaluate() {
+        Arrays.fill(countByRank, 0);
         for (int chunk = 0; chunk < disks.highWater(); chunk++) {
-            if (speaks(chunk)) {
-                verdict.judge(chunk, like.peersMicros(chunk));
+            if (isResponsive(chunk)) {
+                verdict.evaluate(chunk, baseline.peersMicros(chunk));
             } else if (chunks.health(chunk) == Health.LOST.value()) {
-                verdict.acquit(chunk);
+                verdict.reset(chunk);
                 disks.set(chunk, Field.UNREFUTED_WARNINGS, 0);
             }
-            if (disks.get(chunk, Field.DESERVED_PENALTY) != 0) {
-                places[rankOf(chunk)]++;
+            if (disks.get(chunk, Field.COMPUTED_PENALTY) != 0) {
+                countByRank[rankOf(chunk)]++;
             }
         }
     }
@@ -99,24 +99,24 @@ public final class DiskWatch {
     /** Divides the budget among the ranks, worst first. Returns whether any score may be lowered. */
     private boolean shareBudget() {
         final long budget = DiskTable.budget(config, chunks.count());
-        final int exemptRanks = budget > 0 && cluster.level() >= RulesLevel.V0_4 ? COMMON_CAUSE_RANK : 0;
+        final int exemptRanks = budget > 0 && cluster.level() >= FeatureLevel.V0_4 ? COMMON_CAUSE_RANK : 0;
         long left = budget;
         for (int rank = 0; rank < RANKS; rank++) {
-            places[rank] = rank < exemptRanks ? places[rank] : Math.clamp(left, 0, places[rank]);
-            left -= places[rank];
+            countByRank[rank] = rank < exemptRanks ? countByRank[rank] : Math.clamp(left, 0, countByRank[rank]);
+            left -= countByRank[rank];
         }
         return left < budget;
     }
 
     private void enforce() {
         for (int chunk = 0; chunk < disks.highWater(); chunk++) {
-            final int deserved = disks.get(chunk, Field.DESERVED_PENALTY);
-            final int penalty = deserved != 0 && places[rankOf(chunk)]-- > 0 ? deserved : 0;
+            final int deserved = disks.get(chunk, Field.COMPUTED_PENALTY);
+            final int penalty = deserved != 0 && countByRank[rankOf(chunk)]-- > 0 ? deserved : 0;
             final int before = disks.get(chunk, Field.PENALTY);
             if (penalty != before) {
                 disks.set(chunk, Field.PENALTY, penalty);
                 candidates.chunkChanged(chunk);
-                if (penalty == SOUND || before == SOUND) {
+                if (penalty == FULL_SCORE || before == FULL_SCORE) {
                     steering.set(SteeringTable.Field.IS_DUE, true);
                 }
             }
@@ -124,16 +124,16 @@ public final class DiskWatch {
     }
 
     private int rankOf(final int chunk) {
-        final int score = SOUND - disks.get(chunk, Field.DESERVED_PENALTY);
-        final int gravity = score == 0 ? 0 : score < DiskVerdict.DOUBTFUL || hasNewErrors(chunk) ? 1 : 2;
-        return 2 * gravity + (disks.isAiling(chunk) ? 0 : 1);
+        final int score = FULL_SCORE - disks.get(chunk, Field.COMPUTED_PENALTY);
+        final int severity = score == 0 ? 0 : score < DiskVerdict.SUSPECT_SCORE || hasNewErrors(chunk) ? 1 : 2;
+        return 2 * severity + (disks.isDegraded(chunk) ? 0 : 1);
     }
 
     private boolean hasNewErrors(final int chunk) {
-        return cluster.level() >= RulesLevel.V0_4 && disks.get(chunk, Field.AILMENT) == Ailment.MEDIA_ERRORS.value();
+        return cluster.level() >= FeatureLevel.V0_4 && disks.get(chunk, Field.FAULT) == Ailment.MEDIA_ERRORS.value();
     }
 
-    private boolean speaks(final int chunk) {
+    private boolean isResponsive(final int chunk) {
         return chunks.isHealthy(chunk) || chunks.health(chunk) == Health.WARNING.value();
     }
 }

@@ -14,7 +14,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -63,7 +63,7 @@ public final class IsolationCommands {
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
             isolate(command, chunk, ChunkTable.MAINTENANCE_BIT, on);
         }
-        if (isChange && cluster.level() >= RulesLevel.V0_4) {
+        if (isChange && cluster.level() >= FeatureLevel.V0_4) {
             changed.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                     .position(command.position())
                     .until(nodes.maintenanceUntilMs(node))

@@ -14,13 +14,13 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
-import io.stowage.engine.command.ToldCapabilities;
+import io.stowage.engine.command.ReportedCapabilities;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeHealthTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
@@ -33,7 +33,7 @@ import io.stowage.engine.table.RowTable;
  */
 public final class KeepAliveCommand {
     /** The packet loss at or above which a network path counts as degraded. */
-    private static final int POOR_PER_MILLE = 100;
+    private static final int DEGRADED_LOSS_PER_MILLE = 100;
 
     private static final long UNREACHABLE = KeepAliveDecoder.PeersDecoder.roundTripMicrosMaxValue();
 
@@ -44,8 +44,8 @@ public final class KeepAliveCommand {
     private final SpaceAccounting accounting;
     private final CandidateIndex candidates;
     private final NodeHealthTable paths;
-    private final DiskFacts disk;
-    private final Troubles troubles;
+    private final DiskTelemetry disk;
+    private final Troubles faults;
     private final Replies replies;
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final KeepAliveReplyEncoder reply = new KeepAliveReplyEncoder();
@@ -60,8 +60,8 @@ public final class KeepAliveCommand {
         chunks = tables.chunks;
         safety = tables.safety;
         paths = tables.nodeHealth;
-        troubles = tables.troubles;
-        disk = new DiskFacts(tables);
+        faults = tables.faults;
+        disk = new DiskTelemetry(tables);
         this.states = states;
         this.accounting = accounting;
         this.candidates = candidates;
@@ -80,7 +80,7 @@ public final class KeepAliveCommand {
         } else if (incarnation < chunks.incarnation(chunk)) {
             replies.send(
                     command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, chunks.incarnation(chunk), incarnation);
-        } else if (chunks.port(chunk) == ChunkPlaces.NOWHERE || !Claim.admits(chunks.claim(chunk), incarnation)) {
+        } else if (chunks.port(chunk) == ChunkLocations.NO_PORT || !Claim.admits(chunks.claim(chunk), incarnation)) {
             // The disk's location is unconfirmed. This reply makes every client register again, which confirms it.
             replies.send(command, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, keepAlive.chunk());
         } else if (isSuperseded(command, chunk)) {
@@ -89,7 +89,7 @@ public final class KeepAliveCommand {
                     command,
                     ResultCode.FENCED,
                     Reason.SESSION_SUPERSEDED,
-                    accounting.measuredOver(chunk),
+                    accounting.measurementSession(chunk),
                     command.sessionId());
         } else if (keepAlive.fence() > chunks.ackedPosition(chunk)) {
             replies.send(
@@ -104,12 +104,12 @@ public final class KeepAliveCommand {
     }
 
     private boolean isSuperseded(final CommandContext command, final int chunk) {
-        return speaksForItself(command)
+        return isFromChunkSession(command)
                 && command.header().incarnation() == chunks.incarnation(chunk)
-                && command.sessionId() < accounting.measuredOver(chunk);
+                && command.sessionId() < accounting.measurementSession(chunk);
     }
 
-    private static boolean speaksForItself(final CommandContext command) {
+    private static boolean isFromChunkSession(final CommandContext command) {
         return command.sessionId() != 0 && command.header().role() == Role.CHUNK;
     }
 
@@ -135,15 +135,15 @@ public final class KeepAliveCommand {
                 return false;
             }
             seen |= 1 << tier.value();
-            if (isBeyond(total, Limits.MAX_BYTES)) {
+            if (isOutOfRange(total, Limits.MAX_BYTES)) {
                 replies.send(command, ResultCode.MALFORMED, Reason.BAD_SIZE, Limits.MAX_BYTES, total);
                 return false;
             }
-            if (isBeyond(failed, total)) {
+            if (isOutOfRange(failed, total)) {
                 replies.send(command, ResultCode.MALFORMED, Reason.BAD_SIZE, total, failed);
                 return false;
             }
-            if (isBeyond(normal, total) || isBeyond(prioritized, total - normal)) {
+            if (isOutOfRange(normal, total) || isOutOfRange(prioritized, total - normal)) {
                 replies.send(command, ResultCode.MALFORMED, Reason.BAD_SIZE, total, normal + prioritized);
                 return false;
             }
@@ -158,27 +158,27 @@ public final class KeepAliveCommand {
     private long apply(final CommandContext command, final int chunk) {
         final long unlicensed = growRawCapacity(command, chunk);
         if (unlicensed == 0) {
-            troubles.settle(TroubleKind.CAPACITY_UNLICENSED, chunks.id(chunk));
+            faults.settle(TroubleKind.CAPACITY_UNLICENSED, chunks.id(chunk));
         }
         wrap(command);
         int offered = 0;
         boolean capacityChanged = false;
         for (final KeepAliveDecoder.TiersDecoder tiers = keepAlive.tiers(); tiers.hasNext(); ) {
             tiers.next();
-            final long toldTotal = tiers.total();
-            final long toldFailed = tiers.failed();
+            final long reportedTotal = tiers.total();
+            final long reportedFailed = tiers.failed();
             final long normal = tiers.thinUsedNormal();
             final long prioritized = tiers.thinUsedPrioritized();
             final int tier = tiers.tier().value();
-            final long total = unlicensed == 0 ? toldTotal : Math.min(toldTotal, accounting.total(chunk, tier));
-            final long failed = Math.min(toldFailed, total);
+            final long total = unlicensed == 0 ? reportedTotal : Math.min(reportedTotal, accounting.total(chunk, tier));
+            final long failed = Math.min(reportedFailed, total);
             offered |= 1 << tier;
-            capacityChanged |= accounting.measured(
+            capacityChanged |= accounting.applyMeasurement(
                     chunk, tier, total, failed, normal, prioritized, keepAlive.fence(), command.position());
         }
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             if ((offered & 1 << tier) == 0) {
-                leftOut(chunk, tier);
+                withdrawTier(chunk, tier);
             }
         }
         if (capacityChanged || offered != chunks.tiers(chunk)) {
@@ -186,12 +186,12 @@ public final class KeepAliveCommand {
             candidates.chunkChanged(chunk);
         }
         final long incarnation = command.header().incarnation();
-        if (cluster.level() >= RulesLevel.V0_3 && incarnation != chunks.incarnation(chunk)) {
+        if (cluster.level() >= FeatureLevel.V0_3 && incarnation != chunks.incarnation(chunk)) {
             paths.restarted(chunks.node(chunk), chunk, incarnation);
             safety.outdateChecks();
         }
         chunks.incarnation(chunk, incarnation);
-        chunks.capabilities(chunk, ToldCapabilities.counting(command, cluster, keepAlive.capabilities()));
+        chunks.capabilities(chunk, ReportedCapabilities.effective(command, cluster, keepAlive.capabilities()));
         chunks.traffic(
                 chunk,
                 keepAlive.readIops(),
@@ -205,47 +205,47 @@ public final class KeepAliveCommand {
                 keepAlive.runningMigrates(),
                 keepAlive.runningSinks(),
                 keepAlive.runningElevates());
-        disk.take(keepAlive, chunk);
+        disk.apply(keepAlive, chunk);
         chunks.alive(chunk, command.timestampMs(), command.timestampMs() - cluster.pausedMs(), command.position());
-        if (speaksForItself(command)) {
-            accounting.measuredOver(chunk, command.sessionId());
+        if (isFromChunkSession(command)) {
+            accounting.measurementSession(chunk, command.sessionId());
         }
-        if (cluster.level() >= RulesLevel.V0_2) {
-            listen(command, chunk);
+        if (cluster.level() >= FeatureLevel.V0_2) {
+            updatePaths(command, chunk);
         }
         states.health(command, chunk, keepAlive.warning() == BooleanType.TRUE ? Health.WARNING : Health.HEALTHY);
         return unlicensed;
     }
 
     boolean isLoadMeasured(final KeepAliveDecoder message) {
-        return cluster.level() >= RulesLevel.V0_4 && message.loadMeasured() == BooleanType.TRUE;
+        return cluster.level() >= FeatureLevel.V0_4 && message.loadMeasured() == BooleanType.TRUE;
     }
 
     /** Replaces the node's list of degraded paths with the one in the keepalive, if this chunk is the node's prober. */
-    private void listen(final CommandContext command, final int chunk) {
+    private void updatePaths(final CommandContext command, final int chunk) {
         final int node = chunks.node(chunk);
-        if (paths.speaker(node) != chunk) {
+        if (paths.prober(node) != chunk) {
             return;
         }
-        if (paths.complaints(node) > 0 || paths.complainsOfItself(node)) {
+        if (paths.complaints(node) > 0 || paths.reportsBadLink(node)) {
             paths.clearComplaints(node);
         }
         final KeepAliveDecoder.PeersDecoder peers = keepAlive.peers();
         while (peers.hasNext()) {
             peers.next();
             final int peer = chunks.findById((int) peers.chunk());
-            final boolean isPoor = peers.lossPerMille() >= POOR_PER_MILLE || peers.roundTripMicros() == UNREACHABLE;
-            if (isPoor && peer != RowTable.NONE) {
-                paths.complain(node, chunks.node(peer), command.timestampMs() - cluster.pausedMs());
+            final boolean isDegraded = peers.lossPerMille() >= DEGRADED_LOSS_PER_MILLE || peers.roundTripMicros() == UNREACHABLE;
+            if (isDegraded && peer != RowTable.NONE) {
+                paths.addComplaint(node, chunks.node(peer), command.timestampMs() - cluster.pausedMs());
             }
         }
     }
 
-    private void leftOut(final int chunk, final int tier) {
+    private void withdrawTier(final int chunk, final int tier) {
         if (chunks.offers(chunk, tier)) {
-            accounting.withdrawn(chunk, tier);
+            accounting.withdrawTier(chunk, tier);
         }
-        if (cluster.level() >= RulesLevel.V0_2) {
+        if (cluster.level() >= FeatureLevel.V0_2) {
             accounting.cutToReported(chunk, tier);
         }
     }
@@ -256,20 +256,20 @@ public final class KeepAliveCommand {
      */
     private long growRawCapacity(final CommandContext command, final int chunk) {
         wrap(command);
-        long told = 0;
+        long reportedBytes = 0;
         for (final KeepAliveDecoder.TiersDecoder tiers = keepAlive.tiers(); tiers.hasNext(); ) {
-            told += tiers.next().total();
+            reportedBytes += tiers.next().total();
         }
-        final long growth = told - chunks.rawCapacityBytes(chunk);
+        final long growth = reportedBytes - chunks.rawCapacityBytes(chunk);
         if (growth <= 0) {
             return 0;
         }
         final long licensed = cluster.licensedRawBytes();
         if (licensed != 0 && cluster.usedRawBytes() + growth > licensed) {
-            troubles.note(TroubleKind.CAPACITY_UNLICENSED, chunks.id(chunk), command.timestampMs()).found = growth;
+            faults.note(TroubleKind.CAPACITY_UNLICENSED, chunks.id(chunk), command.timestampMs()).found = growth;
             return cluster.usedRawBytes() + growth - licensed;
         }
-        chunks.rawCapacityBytes(chunk, told);
+        chunks.rawCapacityBytes(chunk, reportedBytes);
         cluster.addUsedRawBytes(growth);
         return 0;
     }
@@ -280,16 +280,16 @@ public final class KeepAliveCommand {
     }
 
     private void reply(final CommandContext command, final int chunk, final long unlicensed, final long fence) {
-        final boolean whole = unlicensed == 0;
+        final boolean isLicensed = unlicensed == 0;
         final long licensed = cluster.licensedRawBytes();
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(
                 reply.header(),
                 command,
-                whole ? ResultCode.OK : ResultCode.PARTIAL,
-                whole ? Reason.NONE : Reason.LICENCE_CAPACITY);
-        reply.expected(whole ? 0 : licensed)
-                .found(whole ? 0 : licensed + unlicensed)
+                isLicensed ? ResultCode.OK : ResultCode.PARTIAL,
+                isLicensed ? Reason.NONE : Reason.LICENCE_CAPACITY);
+        reply.expected(isLicensed ? 0 : licensed)
+                .found(isLicensed ? 0 : licensed + unlicensed)
                 .fence(fence)
                 .topologyVersion(cluster.topologyVersion())
                 .nodeMapVersion(cluster.nodeMapVersion())
@@ -308,7 +308,7 @@ public final class KeepAliveCommand {
         return value == BooleanType.TRUE || value == BooleanType.FALSE;
     }
 
-    private static boolean isBeyond(final long value, final long limit) {
+    private static boolean isOutOfRange(final long value, final long limit) {
         return value < 0 || value > limit;
     }
 }

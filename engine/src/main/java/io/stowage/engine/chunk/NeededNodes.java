@@ -16,7 +16,7 @@ import io.stowage.engine.table.RowTable;
  */
 final class NeededNodes {
     /** The width assumed for a pool that has no extents yet. */
-    private static final int USUAL_WIDTH = 3;
+    private static final int DEFAULT_WIDTH = 3;
 
     private static final int TIERS = 2;
     private static final int NODE = 0;
@@ -27,7 +27,7 @@ final class NeededNodes {
     private final ChunkTable chunks;
     private final NodeTable nodes;
     private final ExtentWidthTable widths;
-    private final int[] places = new int[Limits.MAX_SEGMENTS_PER_EXTENT];
+    private final int[] domains = new int[Limits.MAX_SEGMENTS_PER_EXTENT];
 
     NeededNodes(final Tables tables) {
         chunks = tables.chunks;
@@ -49,7 +49,7 @@ final class NeededNodes {
 
     private boolean isNeeded(final int node, final int pool, final int tier) {
         final long inUse = widths.inUse(pool, tier);
-        final int widest = inUse == 0 ? USUAL_WIDTH : Long.SIZE - 1 - Long.numberOfLeadingZeros(inUse);
+        final int widest = inUse == 0 ? DEFAULT_WIDTH : Long.SIZE - 1 - Long.numberOfLeadingZeros(inUse);
         for (int level = NODE; level <= ZONE; level++) {
             if (!hasSubstitute(node, pool, tier, level, widest)) {
                 return true;
@@ -63,11 +63,11 @@ final class NeededNodes {
         int count = 0;
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             if (takesSegments(chunk, tier, 0) && chunks.pool(chunk) == pool && chunks.node(chunk) != node) {
-                final int place = placeOf(chunks.node(chunk), level);
-                if (!isAmong(place, count)) {
-                    places[count++] = place;
+                final int domain = domainOf(chunks.node(chunk), level);
+                if (!isAmong(domain, count)) {
+                    domains[count++] = domain;
                 }
-                if (place == placeOf(node, level) || count >= widest) {
+                if (domain == domainOf(node, level) || count >= widest) {
                     return true;
                 }
             }
@@ -75,16 +75,16 @@ final class NeededNodes {
         return false;
     }
 
-    private boolean isAmong(final int place, final int count) {
+    private boolean isAmong(final int domain, final int count) {
         for (int i = 0; i < count; i++) {
-            if (places[i] == place) {
+            if (domains[i] == domain) {
                 return true;
             }
         }
         return false;
     }
 
-    private int placeOf(final int node, final int level) {
+    private int domainOf(final int node, final int level) {
         return switch (level) {
             case NODE -> node;
             // A node without a brick counts as its own brick.

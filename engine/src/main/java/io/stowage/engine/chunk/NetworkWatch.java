@@ -8,7 +8,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.ProbeRings;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
@@ -31,7 +31,7 @@ public final class NetworkWatch {
     private static final long PERIOD_MS = 10_000;
     private static final int BAD_PERIODS = 3;
     private static final int GOOD_PERIODS = 12;
-    private static final int MOST_DOUBLINGS = 5;
+    private static final int MAX_DOUBLINGS = 5;
     private static final double BAD_SHARE = 0.5;
     private static final double GOOD_SHARE = 0.2;
 
@@ -48,13 +48,13 @@ public final class NetworkWatch {
     private final ProbeRings rings;
     private final IsolationCommands isolation;
     private final NeededNodes needed;
-    private final Troubles troubles;
-    private final int[] watchers;
-    private final double[] heard;
-    private final double[] complaining;
+    private final Troubles faults;
+    private final int[] probers;
+    private final double[] proberWeight;
+    private final double[] complaintWeight;
     private final int[] candidates;
     private final int[] badInRack;
-    private final int[] knownInRack;
+    private final int[] responsiveInRack;
 
     public NetworkWatch(final Tables tables, final IsolationCommands isolation) {
         cluster = tables.cluster;
@@ -65,43 +65,43 @@ public final class NetworkWatch {
         rings = tables.rings;
         this.isolation = isolation;
         needed = new NeededNodes(tables);
-        troubles = tables.troubles;
-        watchers = new int[nodes.capacity()];
-        heard = new double[nodes.capacity()];
-        complaining = new double[nodes.capacity()];
+        faults = tables.faults;
+        probers = new int[nodes.capacity()];
+        proberWeight = new double[nodes.capacity()];
+        complaintWeight = new double[nodes.capacity()];
         candidates = new int[nodes.capacity()];
         badInRack = new int[tables.domains.capacity()];
-        knownInRack = new int[tables.domains.capacity()];
+        responsiveInRack = new int[tables.domains.capacity()];
     }
 
     /** Evaluates all nodes if a period has ended since the previous tick. */
     void onTick(final CommandContext command, final long lastMs) {
         if (health.highWater() > 0 && command.timestampMs() / PERIOD_MS != lastMs / PERIOD_MS) {
-            judge(command);
+            evaluate(command);
         }
     }
 
-    private void judge(final CommandContext command) {
-        listen(command.timestampMs() - cluster.pausedMs());
+    private void evaluate(final CommandContext command) {
+        tallyReports(command.timestampMs() - cluster.pausedMs());
         int measured = 0;
         int isolated = 0;
         int found = 0;
         for (int node = 0; node < nodes.highWater(); node++) {
             badInRack[Math.max(0, nodes.rack(node))] = 0;
-            knownInRack[Math.max(0, nodes.rack(node))] = 0;
+            responsiveInRack[Math.max(0, nodes.rack(node))] = 0;
         }
         for (int node = 0; node < nodes.highWater(); node++) {
-            if (!isKnown(node)) {
+            if (!isResponsive(node)) {
                 continue;
             }
             measured++;
-            final double share = heard[node] > 0 && heard[node] >= CREDIBLE_SHARE * watchers[node]
-                    ? complaining[node] / heard[node]
+            final double share = proberWeight[node] > 0 && proberWeight[node] >= CREDIBLE_SHARE * probers[node]
+                    ? complaintWeight[node] / proberWeight[node]
                     : 0;
-            final boolean isBad = share > BAD_SHARE || health.complainsOfItself(node);
-            final boolean isGood = share < GOOD_SHARE && !health.complainsOfItself(node);
+            final boolean isBad = share > BAD_SHARE || health.reportsBadLink(node);
+            final boolean isGood = share < GOOD_SHARE && !health.reportsBadLink(node);
             health.periods(node, isBad ? health.badPeriods(node) + 1 : 0, isGood ? health.goodPeriods(node) + 1 : 0);
-            knownInRack[nodes.rack(node)]++;
+            responsiveInRack[nodes.rack(node)]++;
             if (health.isIsolated(node)) {
                 isolated += mayReturn(node) || isNeeded(node) ? isolate(command, node, false) : 1;
             } else if (health.badPeriods(node) >= BAD_PERIODS) {
@@ -109,27 +109,27 @@ public final class NetworkWatch {
                 badInRack[nodes.rack(node)]++;
             }
         }
-        final int left = leaveUplinksOut(found);
+        final int left = excludeUplinkFaults(found);
         final long share = config.value(Setting.SUBHEALTH_SHARE_PPM);
-        final long most = share == 0 ? 0 : Math.max(1, measured * share / MILLION);
-        final boolean isNetwork = isolated + left > most;
-        for (int i = 0; i < left && !isNetwork; i++) {
+        final long maxIsolated = share == 0 ? 0 : Math.max(1, measured * share / MILLION);
+        final boolean isNetworkWide = isolated + left > maxIsolated;
+        for (int i = 0; i < left && !isNetworkWide; i++) {
             isolateIfSpare(command, candidates[i]);
         }
-        cluster.poorNetwork(isNetwork ? left : 0, found - left);
+        cluster.degradedNetwork(isNetworkWide ? left : 0, found - left);
     }
 
     private void isolateIfSpare(final CommandContext command, final int node) {
         if (isNeeded(node) || isRackAtItsLimit(nodes.rack(node))) {
-            troubles.note(TroubleKind.NODE_NEEDED, nodes.id(node), command.timestampMs());
+            faults.note(TroubleKind.NODE_NEEDED, nodes.id(node), command.timestampMs());
         } else {
-            troubles.settle(TroubleKind.NODE_NEEDED, nodes.id(node));
+            faults.settle(TroubleKind.NODE_NEEDED, nodes.id(node));
             isolate(command, node, true);
         }
     }
 
     private boolean isNeeded(final int node) {
-        return cluster.level() >= RulesLevel.V0_3 && needed.isNeeded(node);
+        return cluster.level() >= FeatureLevel.V0_3 && needed.isNeeded(node);
     }
 
     /**
@@ -139,22 +139,22 @@ public final class NetworkWatch {
     private boolean isRackAtItsLimit(final int rack) {
         int isolated = 0;
         for (int node = 0; node < nodes.highWater(); node++) {
-            isolated += isKnown(node) && nodes.rack(node) == rack && health.isIsolated(node) ? 1 : 0;
+            isolated += isResponsive(node) && nodes.rack(node) == rack && health.isIsolated(node) ? 1 : 0;
         }
-        return cluster.level() >= RulesLevel.V0_3 && isolated >= Math.max(1, knownInRack[rack] / 2);
+        return cluster.level() >= FeatureLevel.V0_3 && isolated >= Math.max(1, responsiveInRack[rack] / 2);
     }
 
     /** Sums, for each node, the weights of its probers and of those that report a degraded path to it. */
-    private void listen(final long activeMs) {
+    private void tallyReports(final long activeMs) {
         rings.prepare();
         for (int node = 0; node < nodes.highWater(); node++) {
-            watchers[node] = 0;
-            heard[node] = 0;
-            complaining[node] = 0;
+            probers[node] = 0;
+            proberWeight[node] = 0;
+            complaintWeight[node] = 0;
         }
         final long staleMs = config.value(Setting.CHUNK_SESSION_TIMEOUT_MS);
         for (int node = 0; node < nodes.highWater(); node++) {
-            if (!isKnown(node) || health.speaker(node) == RowTable.NONE || health.isIsolated(node)) {
+            if (!isResponsive(node) || health.prober(node) == RowTable.NONE || health.isIsolated(node)) {
                 continue;
             }
             if (health.complainedAtMs(node) != 0 && activeMs - health.complainedAtMs(node) > staleMs) {
@@ -164,35 +164,35 @@ public final class NetworkWatch {
             int bad = 0;
             for (int i = 0; i < NodeHealthTable.PEERS; i++) {
                 final int peer = rings.peer(node, i);
-                peers += answers(peer) ? 1 : 0;
-                bad += answers(peer) && health.complainsOf(node, peer) ? 1 : 0;
+                peers += hasProber(peer) ? 1 : 0;
+                bad += hasProber(peer) && health.reportsBadPathTo(node, peer) ? 1 : 0;
             }
             // A prober that reports only one bad path keeps its full weight, however few peers it has.
             final double weight = bad <= 1 ? 1 : Math.max(0, 1 - 2.0 * bad / peers);
             for (int i = 0; i < NodeHealthTable.PEERS; i++) {
                 final int peer = rings.peer(node, i);
-                if (answers(peer)) {
-                    watchers[peer]++;
-                    heard[peer] += weight;
-                    complaining[peer] += health.complainsOf(node, peer) ? weight : 0;
+                if (hasProber(peer)) {
+                    probers[peer]++;
+                    proberWeight[peer] += weight;
+                    complaintWeight[peer] += health.reportsBadPathTo(node, peer) ? weight : 0;
                 }
             }
         }
     }
 
-    private boolean answers(final int peer) {
-        return peer != RowTable.NONE && health.speaker(peer) != RowTable.NONE;
+    private boolean hasProber(final int peer) {
+        return peer != RowTable.NONE && health.prober(peer) != RowTable.NONE;
     }
 
     /**
      * Returns whether the node has a responsive chunk. Completely unresponsive nodes are not treated as network faults.
      */
-    private boolean isKnown(final int node) {
-        return nodes.isUsed(node) && nodes.chunks(node) > nodes.silentChunks(node);
+    private boolean isResponsive(final int node) {
+        return nodes.isUsed(node) && nodes.chunks(node) > nodes.unresponsiveChunks(node);
     }
 
     private boolean mayReturn(final int node) {
-        final int doublings = Math.min(MOST_DOUBLINGS, health.isolations(node) - 1);
+        final int doublings = Math.min(MAX_DOUBLINGS, health.isolations(node) - 1);
         return health.goodPeriods(node) >= GOOD_PERIODS << doublings;
     }
 
@@ -200,11 +200,11 @@ public final class NetworkWatch {
      * Marks racks in which most nodes are bad as having a faulty uplink, and drops their nodes from the candidates.
      * Returns the number of candidates left.
      */
-    private int leaveUplinksOut(final int found) {
+    private int excludeUplinkFaults(final int found) {
         for (int node = 0; node < nodes.highWater(); node++) {
-            final boolean isUplink = isKnown(node)
+            final boolean isUplink = isResponsive(node)
                     && badInRack[nodes.rack(node)] > 1
-                    && 2 * badInRack[nodes.rack(node)] > knownInRack[nodes.rack(node)];
+                    && 2 * badInRack[nodes.rack(node)] > responsiveInRack[nodes.rack(node)];
             health.behindUplink(node, isUplink);
         }
         int left = 0;

@@ -13,7 +13,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.ProbeRings;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -51,9 +51,9 @@ public final class PeerCommands {
         }
         final int node = chunks.node(chunk);
         if (command.header().role() == Role.CHUNK) {
-            paths.speaker(node, chunk);
-            if (cluster.level() >= RulesLevel.V0_3) {
-                paths.asked(node, command.header().incarnation());
+            paths.prober(node, chunk);
+            if (cluster.level() >= FeatureLevel.V0_3) {
+                paths.proberIncarnation(node, command.header().incarnation());
             }
         }
         rings.prepare();
@@ -62,13 +62,13 @@ public final class PeerCommands {
         final FindPeersReplyEncoder.PeersEncoder peers = reply.peersCount(NodeHealthTable.PEERS);
         for (int i = 0; i < NodeHealthTable.PEERS; i++) {
             final int peer = rings.peer(node, i);
-            final int speaker = peer == RowTable.NONE ? RowTable.NONE : paths.speaker(peer);
-            if (speaker != RowTable.NONE) {
+            final int prober = peer == RowTable.NONE ? RowTable.NONE : paths.prober(peer);
+            if (prober != RowTable.NONE) {
                 peers.next().ip().high(nodes.ipHigh(peer)).low(nodes.ipLow(peer));
-                peers.chunk(chunks.id(speaker))
-                        .port(chunks.port(speaker))
-                        .complained(bool(paths.complainsOf(node, peer)))
-                        .complains(bool(paths.complainsOf(peer, node)));
+                peers.chunk(chunks.id(prober))
+                        .port(chunks.port(prober))
+                        .complained(bool(paths.reportsBadPathTo(node, peer)))
+                        .complains(bool(paths.reportsBadPathTo(peer, node)));
             }
         }
         peers.resetCountToIndex();

@@ -10,13 +10,13 @@ import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
-import io.stowage.engine.command.ToldCapabilities;
+import io.stowage.engine.command.ReportedCapabilities;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
@@ -34,10 +34,10 @@ public final class RegisterChunkCommand {
     private final NodeTable nodes;
     private final PoolTable pools;
     private final ChunkTable chunks;
-    private final ChunkPlaces places;
+    private final ChunkLocations locations;
     private final SpaceAccounting accounting;
     private final DiskIdentity identity;
-    private final Troubles troubles;
+    private final Troubles faults;
     private final Replies replies;
     private final RegisterChunkDecoder registerChunk = new RegisterChunkDecoder();
     private final RegisterChunkReplyEncoder reply = new RegisterChunkReplyEncoder();
@@ -45,16 +45,16 @@ public final class RegisterChunkCommand {
     public RegisterChunkCommand(
             final Tables tables,
             final Topology topology,
-            final ChunkPlaces places,
+            final ChunkLocations locations,
             final SpaceAccounting accounting,
             final Replies replies) {
         cluster = tables.cluster;
         nodes = tables.nodes;
         pools = tables.pools;
         chunks = tables.chunks;
-        troubles = tables.troubles;
+        faults = tables.faults;
         this.topology = topology;
-        this.places = places;
+        this.locations = locations;
         this.accounting = accounting;
         identity = new DiskIdentity(tables, accounting);
         this.replies = replies;
@@ -69,15 +69,15 @@ public final class RegisterChunkCommand {
         final int poolName = command.messageOffset() + RegisterChunkDecoder.poolEncodingOffset();
         final boolean namesPool = command.buffer().getByte(poolName) != 0;
         final int pool = namesPool
-                ? pools.findByName(command.buffer(), poolName, cluster.level() >= RulesLevel.V0_2)
+                ? pools.findByName(command.buffer(), poolName, cluster.level() >= FeatureLevel.V0_2)
                 : DEFAULT_POOL_ROW;
         final long rawCapacityBytes = registerChunk.rawCapacityBytes();
         final long capabilities = registerChunk.capabilities();
-        final boolean areUnknown = ToldCapabilities.areUnknown(command, cluster, capabilities);
+        final boolean areUnknown = ReportedCapabilities.areUnknown(command, cluster, capabilities);
         final long missing = areUnknown ? 0 : cluster.enabledCapabilities() & ~capabilities;
         if ((ipHigh | ipLow) == 0
                 || port == 0
-                || (cluster.level() >= RulesLevel.V0_2 && !IpAddresses.isHost(ipHigh, ipLow))) {
+                || (cluster.level() >= FeatureLevel.V0_2 && !IpAddresses.isHost(ipHigh, ipLow))) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_ADDRESS, 0, port);
         } else if (pool == RowTable.NONE) {
             replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_POOL, 0, 0);
@@ -87,28 +87,28 @@ public final class RegisterChunkCommand {
             replies.send(command, ResultCode.CAPABILITY_MISSING, Reason.MISSING_CAPABILITIES, 0, missing);
         } else {
             final int node = nodes.findByIp(ipHigh, ipLow);
-            final int there = node == RowTable.NONE ? RowTable.NONE : chunks.findByEndpoint(node, port);
-            final int had = (int) command.header().sender();
+            final int occupant = node == RowTable.NONE ? RowTable.NONE : chunks.findByEndpoint(node, port);
+            final int sentId = (int) command.header().sender();
             final long incarnation = command.header().incarnation();
-            switch (identity.identify(command, there, registerChunk.keepsId() == BooleanType.TRUE)) {
-                case NEW -> create(command, node, there, pool);
-                case KNOWN -> update(command, node, there, namesPool ? pool : chunks.pool(identity.chunk()));
+            switch (identity.identify(command, occupant, registerChunk.keepsId() == BooleanType.TRUE)) {
+                case NEW -> create(command, node, occupant, pool);
+                case KNOWN -> update(command, node, occupant, namesPool ? pool : chunks.pool(identity.chunk()));
                 case REMOVED ->
-                    replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_REMOVED, 0, Integer.toUnsignedLong(had));
+                    replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_REMOVED, 0, Integer.toUnsignedLong(sentId));
                 case SAME_INCARNATION ->
                     replies.send(command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, incarnation, incarnation);
                 case SECOND_DISK -> {
                     if (command.header().role() == Role.CHUNK) {
-                        troubles.noteSecondDisk(had, command.timestampMs(), ipHigh, ipLow, port);
+                        faults.noteSecondDisk(sentId, command.timestampMs(), ipHigh, ipLow, port);
                     }
-                    replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, Integer.toUnsignedLong(had));
+                    replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, Integer.toUnsignedLong(sentId));
                 }
             }
         }
     }
 
     /** Registers a known chunk again. It may have moved or grown, but cannot change its pool. */
-    private void update(final CommandContext command, final int knownNode, final int there, final int pool) {
+    private void update(final CommandContext command, final int knownNode, final int occupant, final int pool) {
         final int chunk = identity.chunk();
         final long growth = registerChunk.rawCapacityBytes() - chunks.rawCapacityBytes(chunk);
         if (chunks.pool(chunk) != pool) {
@@ -119,29 +119,29 @@ public final class RegisterChunkCommand {
         if (!isGrowthLicensed(command, growth)) {
             return;
         }
-        if (chunk != there) {
+        if (chunk != occupant) {
             final int node = nodeOf(command, knownNode);
             if (node == RowTable.NONE) {
                 return;
             }
-            displace(command, there);
-            final int left = chunks.node(chunk);
-            places.move(command, chunk, node, registerChunk.port());
-            topology.removeIfEmpty(left);
+            displace(command, occupant);
+            final int previousNode = chunks.node(chunk);
+            locations.move(command, chunk, node, registerChunk.port());
+            topology.removeIfEmpty(previousNode);
             topology.changed(command);
         }
-        identity.claim(command, chunk, chunk != there);
+        identity.claim(command, chunk, chunk != occupant);
         grow(chunk, growth);
         final long capabilities = registerChunk.capabilities();
-        if (!ToldCapabilities.areUnknown(command, cluster, capabilities)) {
-            chunks.capabilities(chunk, ToldCapabilities.counting(command, cluster, capabilities));
+        if (!ReportedCapabilities.areUnknown(command, cluster, capabilities)) {
+            chunks.capabilities(chunk, ReportedCapabilities.effective(command, cluster, capabilities));
         }
         reply(command, chunk);
     }
 
     private void displace(final CommandContext command, final int chunk) {
         if (chunk != RowTable.NONE) {
-            places.displace(command, chunk);
+            locations.displace(command, chunk);
         }
     }
 
@@ -162,7 +162,7 @@ public final class RegisterChunkCommand {
         return true;
     }
 
-    private void create(final CommandContext command, final int knownNode, final int there, final int pool) {
+    private void create(final CommandContext command, final int knownNode, final int occupant, final int pool) {
         final long rawCapacityBytes = registerChunk.rawCapacityBytes();
         if (!isLicensed(command, knownNode == RowTable.NONE, rawCapacityBytes)) {
             return;
@@ -175,15 +175,15 @@ public final class RegisterChunkCommand {
         if (node == RowTable.NONE) {
             return;
         }
-        displace(command, there);
+        displace(command, occupant);
         final int chunk = chunks.create(identity.newId(command), node, registerChunk.port(), pool);
         identity.claim(command, chunk, false);
         accounting.open(chunk);
-        chunks.capabilities(chunk, ToldCapabilities.counting(command, cluster, registerChunk.capabilities()));
+        chunks.capabilities(chunk, ReportedCapabilities.effective(command, cluster, registerChunk.capabilities()));
         chunks.rawCapacityBytes(chunk, rawCapacityBytes);
         cluster.addUsedRawBytes(rawCapacityBytes);
         pools.addChunks(pool, 1);
-        places.join(command, chunk);
+        locations.join(command, chunk);
         topology.changed(command);
         reply(command, chunk);
     }

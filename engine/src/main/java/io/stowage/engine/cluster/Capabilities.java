@@ -12,7 +12,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 
 /**
@@ -79,7 +79,7 @@ public final class Capabilities {
      * Clears the capabilities reported at feature level 1, where they had no effect. Running clients will report them
      * again.
      */
-    public void forget() {
+    public void clearReported() {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             if (chunks.isUsed(chunk)) {
                 chunks.capabilities(chunk, 0);
@@ -100,7 +100,7 @@ public final class Capabilities {
                     .position(command.position())
                     .capabilities(now);
             replies.announce(command, ofManagers ? Role.EXTENT_MANAGER : Role.CHUNK, enabled.encodedLength());
-            if (!ofManagers && cluster.level() >= RulesLevel.V0_4) {
+            if (!ofManagers && cluster.level() >= FeatureLevel.V0_4) {
                 chunksEnabled
                         .wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                         .position(command.position())

@@ -13,7 +13,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
@@ -61,7 +61,7 @@ public final class ClusterCommands {
     public void raiseLevel(final CommandContext command) {
         raiseLevel.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int level = raiseLevel.level();
-        if (level > RulesLevel.NEWEST) {
+        if (level > FeatureLevel.NEWEST) {
             throw new UnknownLevelException(level, (int) raiseLevel.release());
         }
         if (level > cluster.level()) {

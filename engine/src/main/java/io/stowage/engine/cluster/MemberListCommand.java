@@ -41,14 +41,14 @@ public final class MemberListCommand {
         } else {
             final Reason fault = entries.fill(sent);
             if (fault == Reason.NONE) {
-                judge(command, generation);
+                validateAndApply(command, generation);
             } else {
-                replies.send(command, ResultCode.MALFORMED, fault, 0, entries.found());
+                replies.send(command, ResultCode.MALFORMED, fault, 0, entries.invalidMember());
             }
         }
     }
 
-    private void judge(final CommandContext command, final long generation) {
+    private void validateAndApply(final CommandContext command, final long generation) {
         final long known = members.generation();
         final int moves = moves();
         final int limit = (entries.count() - 1) / 2;
@@ -56,8 +56,8 @@ public final class MemberListCommand {
             replies.send(command, ResultCode.CONFLICT, Reason.LIST_TOO_OLD, known, generation);
         } else if (known > 0 && entries.count() != members.count()) {
             replies.send(command, ResultCode.CONFLICT, Reason.MEMBER_COUNT, members.count(), entries.count());
-        } else if (known > 0 && stranger() >= 0) {
-            replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_MEMBER, 0, stranger());
+        } else if (known > 0 && firstUnknownMember() >= 0) {
+            replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_MEMBER, 0, firstUnknownMember());
         } else if (generation == known && moves > 0) {
             replies.send(command, ResultCode.CONFLICT, Reason.LIST_TOO_OLD, known, generation);
         } else if (moves > limit) {
@@ -69,7 +69,7 @@ public final class MemberListCommand {
     }
 
     /** Returns the first member of the new list that differs from the current list, or -1 if all match. */
-    private int stranger() {
+    private int firstUnknownMember() {
         for (int i = 0; i < entries.count(); i++) {
             if (entries.member(i) != members.member(i)) {
                 return entries.member(i);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandShape {
     private static final int GROUP_HEADER_LENGTH = GroupSizeEncodingEncoder.ENCODED_LENGTH;
-    private static final int LIES = -1;
+    private static final int BAD_LENGTH = -1;
     private static final int TOO_MANY = -2;
     private static final @Nullable CommandShape[] BY_TEMPLATE = byTemplate();
 
@@ -71,7 +71,7 @@ public final class CommandShape {
         int limit = start;
         for (final CommandShape group : shape.groups) {
             if (limit + GROUP_HEADER_LENGTH > end) {
-                return LIES;
+                return BAD_LENGTH;
             }
             final int entryLength = Frame.unsignedShort(buffer, limit);
             final int count = Frame.unsignedShort(buffer, limit + Short.BYTES);
@@ -80,12 +80,12 @@ public final class CommandShape {
                 return TOO_MANY;
             }
             if (entryLength < group.blockLengths[version]) {
-                return LIES;
+                return BAD_LENGTH;
             }
             for (int i = 0; i < count; i++) {
                 limit += entryLength;
                 if (limit > end) {
-                    return LIES;
+                    return BAD_LENGTH;
                 }
                 if (group.groups.length > 0) {
                     limit = walk(group, version, buffer, limit, end);

@@ -5,7 +5,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -56,7 +56,7 @@ public final class ExtentManagers {
         final long connected = ems.session(em);
         final boolean isAnother =
                 command.header().incarnation() > ems.incarnation(em) || command.sessionId() > connected;
-        final boolean unconnected = speaksForItself(command) && connected != 0 && isAnother;
+        final boolean unconnected = isFromOwnSession(command) && connected != 0 && isAnother;
         if (unconnected) {
             replies.send(command, ResultCode.UNKNOWN_EM, Reason.NONE, connected, command.sessionId());
         }
@@ -64,7 +64,7 @@ public final class ExtentManagers {
     }
 
     public boolean isSuperseded(final CommandContext command, final int em) {
-        final boolean superseded = speaksForItself(command)
+        final boolean superseded = isFromOwnSession(command)
                 && command.header().incarnation() == ems.incarnation(em)
                 && command.sessionId() < ems.session(em);
         if (superseded) {
@@ -77,24 +77,24 @@ public final class ExtentManagers {
      * Returns whether the extent manager itself sent the command. An operator may act on its behalf without fencing its
      * session.
      */
-    private static boolean speaksForItself(final CommandContext command) {
+    private static boolean isFromOwnSession(final CommandContext command) {
         return command.sessionId() != 0 && command.header().role() == Role.EXTENT_MANAGER;
     }
 
     /** Updates the extent manager's incarnation, session and last-seen time after one of its commands took effect. */
-    public void seen(final CommandContext command, final int em) {
+    public void markSeen(final CommandContext command, final int em) {
         ems.incarnation(em, command.header().incarnation());
         ems.lastSeenMs(em, command.timestampMs());
-        if (cluster.level() >= RulesLevel.V0_3) {
+        if (cluster.level() >= FeatureLevel.V0_3) {
             ems.aliveAtMs(em, command.timestampMs() - cluster.pausedMs());
         }
-        if (speaksForItself(command)) {
+        if (isFromOwnSession(command)) {
             ems.session(em, command.sessionId());
         }
     }
 
     /** Clears all recorded sessions after a server restart, because session IDs may be reused. */
-    public void forgetSessions() {
+    public void clearSessions() {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
                 ems.session(em, 0);

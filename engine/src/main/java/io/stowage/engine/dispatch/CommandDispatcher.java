@@ -58,7 +58,7 @@ import io.stowage.engine.balance.MoveAccounting;
 import io.stowage.engine.balance.PoolModes;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.chunk.ChunkCommands;
-import io.stowage.engine.chunk.ChunkPlaces;
+import io.stowage.engine.chunk.ChunkLocations;
 import io.stowage.engine.chunk.ChunkStates;
 import io.stowage.engine.chunk.DiskGoneCommand;
 import io.stowage.engine.chunk.DiskWatch;
@@ -66,9 +66,9 @@ import io.stowage.engine.chunk.IsolationCommands;
 import io.stowage.engine.chunk.KeepAliveCommand;
 import io.stowage.engine.chunk.NetworkWatch;
 import io.stowage.engine.chunk.PeerCommands;
-import io.stowage.engine.chunk.QuietKeepAlive;
+import io.stowage.engine.chunk.UnloggedKeepAlive;
 import io.stowage.engine.chunk.RegisterChunkCommand;
-import io.stowage.engine.chunk.SilenceWatch;
+import io.stowage.engine.chunk.LivenessWatch;
 import io.stowage.engine.cluster.Capabilities;
 import io.stowage.engine.cluster.ClusterCommands;
 import io.stowage.engine.cluster.MemberListCommand;
@@ -93,7 +93,7 @@ import io.stowage.engine.space.FreeCommands;
 import io.stowage.engine.space.Grant;
 import io.stowage.engine.space.NominalSize;
 import io.stowage.engine.space.Readiness;
-import io.stowage.engine.space.Repeats;
+import io.stowage.engine.space.DuplicateFilter;
 import io.stowage.engine.space.ReportCommands;
 import io.stowage.engine.space.Reports;
 import io.stowage.engine.space.RepositionCommands;
@@ -103,7 +103,7 @@ import io.stowage.engine.space.Reservations;
 import io.stowage.engine.space.Settlement;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.spread.SpreadCommands;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.stop.StopCommands;
 import io.stowage.engine.table.RowTable;
@@ -128,15 +128,15 @@ public final class CommandDispatcher {
     private final Topology topology;
     private final NodeCommands nodeCommands;
     private final PoolCommands poolCommands;
-    private final ChunkPlaces places;
+    private final ChunkLocations locations;
     private final RegisterChunkCommand registerChunk;
     private final ChunkCommands chunkCommands;
     private final IsolationCommands isolationCommands;
     private final KeepAliveCommand keepAlive;
     private final DiskGoneCommand diskGone;
-    private final QuietKeepAlive quietKeepAlive;
+    private final UnloggedKeepAlive unloggedKeepAlive;
     private final PeerCommands peerCommands;
-    private final SilenceWatch silenceWatch;
+    private final LivenessWatch livenessWatch;
     private final DiskWatch diskWatch;
     private final ExtentManagerCommands extentManagerCommands;
     private final AllocationCommands allocationCommands;
@@ -191,11 +191,11 @@ public final class CommandDispatcher {
         capabilities = new Capabilities(tables, replies);
         memberList = new MemberListCommand(tables.members, replies);
         isolationCommands = new IsolationCommands(tables, chunkStates, replies);
-        places = new ChunkPlaces(tables, chunkStates, isolationCommands);
-        final Renumbering renumbering = new Renumbering(tables, topology, places::voidClaims);
+        locations = new ChunkLocations(tables, chunkStates, isolationCommands);
+        final Renumbering renumbering = new Renumbering(tables, topology, locations::revokeClaims);
         nodeCommands = new NodeCommands(tables, topology, renumbering, replies);
         poolCommands = new PoolCommands(tables, replies);
-        registerChunk = new RegisterChunkCommand(tables, topology, places, accounting, replies);
+        registerChunk = new RegisterChunkCommand(tables, topology, locations, accounting, replies);
         chunkCommands = new ChunkCommands(
                 tables,
                 topology,
@@ -207,13 +207,13 @@ public final class CommandDispatcher {
                 slots,
                 quotas,
                 moves,
-                places,
+                locations,
                 replies);
         keepAlive = new KeepAliveCommand(tables, chunkStates, accounting, candidates, replies);
-        quietKeepAlive = new QuietKeepAlive(tables, accounting, keepAlive);
+        unloggedKeepAlive = new UnloggedKeepAlive(tables, accounting, keepAlive);
         peerCommands = new PeerCommands(tables, replies);
         final NetworkWatch network = new NetworkWatch(tables, isolationCommands);
-        silenceWatch = new SilenceWatch(tables, chunkStates, isolationCommands, network);
+        livenessWatch = new LivenessWatch(tables, chunkStates, isolationCommands, network);
         diskWatch = new DiskWatch(tables, candidates);
         senders = new ExtentManagers(tables.cluster, tables.ems, replies);
         spreadCommands = new SpreadCommands(tables, senders, replies);
@@ -237,9 +237,9 @@ public final class CommandDispatcher {
                 steps,
                 new RepositionItem(tables, nominalSize, slots, moves, candidates, grant, placement, funnel),
                 replies);
-        final Repeats repeats = new Repeats(tables);
-        freeCommands = new FreeCommands(tables, senders, reservations, repeats, replies);
-        deltaCommands = new DeltaCommands(tables, senders, new Deltas(tables, settlement), repeats, replies);
+        final DuplicateFilter duplicates = new DuplicateFilter(tables);
+        freeCommands = new FreeCommands(tables, senders, reservations, duplicates, replies);
+        deltaCommands = new DeltaCommands(tables, senders, new Deltas(tables, settlement), duplicates, replies);
         reportCommands = new ReportCommands(tables, senders, reports, readiness, replies);
         poolCommands.createDefault();
     }
@@ -252,11 +252,11 @@ public final class CommandDispatcher {
      * Answers a keepalive that needs no log entry, and returns its chunk's row. Returns {@link RowTable#NONE} if the
      * frame was not answered and must be logged.
      */
-    public int answerQuietly(final CommandContext command) {
-        return tables.cluster.level() >= RulesLevel.V0_2
+    public int answerUnlogged(final CommandContext command) {
+        return tables.cluster.level() >= FeatureLevel.V0_2
                         && Frame.templateId(command.buffer(), 0) == KeepAliveDecoder.TEMPLATE_ID
                         && CommandShape.check(command.buffer(), 0, command.length()) == Reason.NONE
-                ? quietKeepAlive.answer(command)
+                ? unloggedKeepAlive.answer(command)
                 : RowTable.NONE;
     }
 
@@ -269,7 +269,7 @@ public final class CommandDispatcher {
         if (tables.safety.takeRise()) {
             spreadCommands.announce(command);
         }
-        speculation.forget();
+        speculation.discard();
     }
 
     private void apply(final CommandContext command) {
@@ -288,7 +288,7 @@ public final class CommandDispatcher {
 
     /** Records the log time that has passed since the previous entry. Called before every entry except the first. */
     public void timePassed(final long passedMs) {
-        silenceWatch.onEntry(passedMs);
+        livenessWatch.onEntry(passedMs);
     }
 
     private void onHostEntry(final CommandContext command, final int templateId) {
@@ -296,22 +296,22 @@ public final class CommandDispatcher {
             case ClusterStartDecoder.TEMPLATE_ID -> clusterCommands.start(command);
             case StartAfreshDecoder.TEMPLATE_ID -> readiness.startAfresh(command);
             case RaiseLevelDecoder.TEMPLATE_ID -> raiseLevel(command);
-            case ChunksHeardDecoder.TEMPLATE_ID -> quietKeepAlive.heard(command);
+            case ChunksHeardDecoder.TEMPLATE_ID -> unloggedKeepAlive.onChunksHeard(command);
             case TickDecoder.TEMPLATE_ID -> {
                 tick.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
                 final long lastTickMs = tables.cluster.lastTickAtMs();
                 stopCommands.onTick(command);
-                silenceWatch.onTick(command);
-                if (tables.cluster.level() >= RulesLevel.V0_2) {
+                livenessWatch.onTick(command);
+                if (tables.cluster.level() >= FeatureLevel.V0_2) {
                     capabilities.onTick(command);
                 }
-                if (tables.cluster.level() >= RulesLevel.V0_3) {
+                if (tables.cluster.level() >= FeatureLevel.V0_3) {
                     slotExpiry.onTick(command);
                     diskWatch.onTick(command.timestampMs(), lastTickMs);
                     planner.onTick(command);
                     modes.onTick(command, poolModes);
                 }
-                if (tables.cluster.level() >= RulesLevel.V0_4) {
+                if (tables.cluster.level() >= FeatureLevel.V0_4) {
                     quotas.enforceElevateLimit(command);
                     topology.onTick(command);
                 }
@@ -321,9 +321,9 @@ public final class CommandDispatcher {
                 onSessionClosed(sessionClosed.sessionId());
             }
             case RaiseChunkIdsDecoder.TEMPLATE_ID -> {
-                if (tables.cluster.level() >= RulesLevel.V0_3) {
+                if (tables.cluster.level() >= FeatureLevel.V0_3) {
                     clusterCommands.raiseChunkIds(command);
-                    places.doubtAll(command);
+                    locations.revokeAllClaims(command);
                     readiness.onRestore(command);
                     tables.safety.outdateAll();
                 }
@@ -335,17 +335,17 @@ public final class CommandDispatcher {
     private void raiseLevel(final CommandContext command) {
         final int before = tables.cluster.level();
         clusterCommands.raiseLevel(command);
-        if (before < RulesLevel.V0_3 && tables.cluster.level() >= RulesLevel.V0_3) {
+        if (before < FeatureLevel.V0_3 && tables.cluster.level() >= FeatureLevel.V0_3) {
             widths.begin(tables.chunks, tables.spaceRows, tables.reservations);
             candidates.invalidate();
             slotExpiry.begin(command);
             moves.begin(command.timestampMs());
             quotas.enforceLimits(command);
-            if (before < RulesLevel.V0_2) {
-                capabilities.forget();
+            if (before < FeatureLevel.V0_2) {
+                capabilities.clearReported();
             }
         }
-        if (before < RulesLevel.V0_4) {
+        if (before < FeatureLevel.V0_4) {
             tables.safety.outdateAll();
         }
     }
@@ -354,8 +354,8 @@ public final class CommandDispatcher {
         reports.discardOfSession(sessionId);
         if (sessionId == ALL_SESSIONS) {
             spreadCommands.onRestart();
-            senders.forgetSessions();
-            accounting.forgetSessions();
+            senders.clearSessions();
+            accounting.clearSessions();
         }
     }
 
@@ -421,7 +421,7 @@ public final class CommandDispatcher {
 
     private void setConfig(final CommandContext command) {
         clusterCommands.setConfig(command);
-        if (tables.cluster.level() >= RulesLevel.V0_3) {
+        if (tables.cluster.level() >= FeatureLevel.V0_3) {
             quotas.enforceLimits(command);
         }
     }
@@ -430,7 +430,7 @@ public final class CommandDispatcher {
      * Dispatches the commands added after feature level 1, and refuses those that the current level does not support.
      */
     private void onNewCommand(final CommandContext command, final int templateId) {
-        if (tables.cluster.level() < Math.max(RulesLevel.V0_2, RulesLevel.ofCommand(templateId))) {
+        if (tables.cluster.level() < Math.max(FeatureLevel.V0_2, FeatureLevel.ofCommand(templateId))) {
             refuseTemplate(command, templateId);
             return;
         }
@@ -452,7 +452,7 @@ public final class CommandDispatcher {
      * {@code PauseRebalance} and {@code RebalanceWindow} and refuse them.
      */
     private void onBalanceCommand(final CommandContext command, final int templateId) {
-        switch (tables.cluster.level() >= RulesLevel.V0_3 ? templateId : 0) {
+        switch (tables.cluster.level() >= FeatureLevel.V0_3 ? templateId : 0) {
             case PauseRebalanceDecoder.TEMPLATE_ID -> balanceCommands.pause(command);
             case RebalanceWindowDecoder.TEMPLATE_ID -> balanceCommands.window(command);
             case LeaveOutOfBalanceDecoder.TEMPLATE_ID -> balanceCommands.leaveOut(command);
@@ -473,7 +473,7 @@ public final class CommandDispatcher {
         slots.verify();
         quotas.verify();
         chunkStates.verify();
-        places.verify();
+        locations.verify();
         candidates.verify();
     }
 }

@@ -46,15 +46,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Explainer implements PlacementTrace, ReplySink {
     private static final int RUNNERS_UP = 4;
-    private static final AskedItems NOTHING = new AskedItems(0, 0, null, false, List.of());
+    private static final RequestedItems NOTHING = new RequestedItems(0, 0, null, false, List.of());
 
     private final ConfigTable config;
     private final ChunkTable chunks;
     private final SpaceLimits limits;
     private final CandidateIndex index;
     private final Placement placement;
-    private final Atlas atlas;
-    private final Survey survey;
+    private final TopologyNames names;
+    private final CandidateScan scan;
     private final long detailedExtent;
     private final List<Item> items = new ArrayList<>();
     private final List<Extent> extents = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
     private final List<Long> grantedOf = new ArrayList<>();
     private final List<Long> bytesOf = new ArrayList<>();
     private final List<List<Integer>> sourcesOf = new ArrayList<>();
-    private AskedItems asked = NOTHING;
+    private RequestedItems requested = NOTHING;
     private int pool;
     private int spaceClass;
     private boolean protects;
@@ -91,8 +91,8 @@ public final class Explainer implements PlacementTrace, ReplySink {
         limits = tables.limits;
         this.index = index;
         this.placement = placement;
-        atlas = new Atlas(tables);
-        survey = new Survey(tables, placement, new HeadroomMeasure(tables, index), atlas);
+        names = new TopologyNames(tables);
+        scan = new CandidateScan(tables, placement, new HeadroomMeasure(tables, index), names);
         this.detailedExtent = detailedExtent;
     }
 
@@ -108,9 +108,9 @@ public final class Explainer implements PlacementTrace, ReplySink {
             throw new IllegalArgumentException("the entry is not a reservation; give the position of one");
         }
         if (CommandShape.check(buffer, offset, length) == Reason.NONE) {
-            asked = templateId == ReserveForAllocationDecoder.TEMPLATE_ID
-                    ? AskedItems.allocation(atlas, buffer, offset)
-                    : AskedItems.reposition(atlas, buffer, offset);
+            requested = templateId == ReserveForAllocationDecoder.TEMPLATE_ID
+                    ? RequestedItems.allocation(names, buffer, offset)
+                    : RequestedItems.reposition(names, buffer, offset);
         }
     }
 
@@ -118,17 +118,17 @@ public final class Explainer implements PlacementTrace, ReplySink {
     public void onExtent(final PlacementRequest request) {
         endExtent();
         if (extents.isEmpty() && segments.isEmpty()) {
-            final Asked item = asked.items().get(items.size());
+            final Asked item = requested.items().get(items.size());
             // The limits on thin data do not apply to repositions.
             spaceClass = SpaceClass.of(
                     item.tier().value(),
-                    asked.reposition() == null ? item.provision().value() : Provision.THICK.value(),
+                    requested.reposition() == null ? item.provision().value() : Provision.THICK.value(),
                     item.priority().value());
             protects = request.protects();
             segmentBytes = request.bytes();
             pool = request.pool();
-            funnel = survey.funnel(request.pool(), spaceClass, request.bytes(), protects);
-            headroom = asked.reposition() == null && !protects ? survey.headroom(request.pool(), spaceClass) : null;
+            funnel = scan.funnel(request.pool(), spaceClass, request.bytes(), protects);
+            headroom = requested.reposition() == null && !protects ? scan.headroom(request.pool(), spaceClass) : null;
         }
     }
 
@@ -153,9 +153,9 @@ public final class Explainer implements PlacementTrace, ReplySink {
     private Candidate candidate(final int position, final double load) {
         final int chunk = index.order().chunk(position);
         return new Candidate(
-                atlas.place(chunk, SpaceClass.tier(spaceClass)),
+                names.place(chunk, SpaceClass.tier(spaceClass)),
                 load,
-                limits.room(chunk, spaceClass, protects),
+                limits.freeBytes(chunk, spaceClass, protects),
                 chunks.runningCommands(chunk),
                 prioritizedShare(chunk));
     }
@@ -166,7 +166,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
             return 0;
         }
         final long limit = limits.prioritizedLimit(chunk);
-        return (double) (limit - limits.prioritizedRoom(chunk) + segmentBytes) / limit;
+        return (double) (limit - limits.prioritizedFreeBytes(chunk) + segmentBytes) / limit;
     }
 
     @Override
@@ -207,13 +207,13 @@ public final class Explainer implements PlacementTrace, ReplySink {
         }
 
         @Override
-        public void onChunk(final int position, final double loadThere) {
+        public void onChunk(final int position, final double chunkLoad) {
             size++;
             if (index.order().chunk(position) == chosenChunk) {
-                chosen = candidate(position, loadThere);
+                chosen = candidate(position, chunkLoad);
             } else if (!drawnPositions.contains(position)) {
                 positions.add(position);
-                loads.add(loadThere);
+                loads.add(chunkLoad);
             }
         }
 
@@ -245,13 +245,13 @@ public final class Explainer implements PlacementTrace, ReplySink {
 
         private boolean isBetter(final int group, final int i, final int other) {
             if (group == GROUP_TIGHT) {
-                return room(positions.get(i)) > room(positions.get(other));
+                return freeBytes(positions.get(i)) > freeBytes(positions.get(other));
             }
             return placement.choice().isBetter(positions.get(i), loads.get(i), positions.get(other), loads.get(other));
         }
 
-        private long room(final int position) {
-            return limits.room(index.order().chunk(position), spaceClass, protects);
+        private long freeBytes(final int position) {
+            return limits.freeBytes(index.order().chunk(position), spaceClass, protects);
         }
     }
 
@@ -260,7 +260,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
             final ResultCode itemResult, final Reason itemReason, final long itemExpected, final long itemFound) {
         endExtent();
         items.add(new Item(
-                asked.items().get(items.size()),
+                requested.items().get(items.size()),
                 itemResult,
                 itemReason,
                 itemExpected,
@@ -281,15 +281,15 @@ public final class Explainer implements PlacementTrace, ReplySink {
      * current values still apply.
      */
     private Explanation.@Nullable Slots slots() {
-        if (!asked.takesSlots()) {
+        if (!requested.takesSlots()) {
             return null;
         }
-        final Asked item = asked.items().get(items.size());
+        final Asked item = requested.items().get(items.size());
         final List<Integer> sources = new ArrayList<>(item.existing());
-        if (asked.reposition() == RepositionKind.MIGRATE) {
+        if (requested.reposition() == RepositionKind.MIGRATE) {
             sources.addFirst(item.replace());
         }
-        return funnel == null ? survey.slots(sources) : survey.slots(sources, pool, spaceClass, segmentBytes, protects);
+        return funnel == null ? scan.slots(sources) : scan.slots(sources, pool, spaceClass, segmentBytes, protects);
     }
 
     @Override
@@ -297,9 +297,9 @@ public final class Explainer implements PlacementTrace, ReplySink {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         switch (Frame.templateId(buffer, offset)) {
             case ReserveForAllocationReplyDecoder.TEMPLATE_ID ->
-                told(new ReserveForAllocationReplyDecoder().wrapAndApplyHeader(buffer, offset, header));
+                readReply(new ReserveForAllocationReplyDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ReserveForRepositionReplyDecoder.TEMPLATE_ID ->
-                told(new ReserveForRepositionReplyDecoder().wrapAndApplyHeader(buffer, offset, header));
+                readReply(new ReserveForRepositionReplyDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> {
                 final CommandReplyDecoder reply = new CommandReplyDecoder().wrapAndApplyHeader(buffer, offset, header);
                 result = reply.header().result();
@@ -310,7 +310,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
         }
     }
 
-    private void told(final ReserveForAllocationReplyDecoder reply) {
+    private void readReply(final ReserveForAllocationReplyDecoder reply) {
         result = reply.header().result();
         reason = reply.header().reason();
         expected = reply.expected();
@@ -323,7 +323,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
         }
     }
 
-    private void told(final ReserveForRepositionReplyDecoder reply) {
+    private void readReply(final ReserveForRepositionReplyDecoder reply) {
         result = reply.header().result();
         reason = reply.header().reason();
         expected = reply.expected();
@@ -344,24 +344,24 @@ public final class Explainer implements PlacementTrace, ReplySink {
 
     /** Returns the recorded explanation. Call it after the reservation has been applied. */
     public Explanation explanation(final long position, final long timestampMs) {
-        final List<Item> told = new ArrayList<>();
+        final List<Item> answered = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
-            told.add(withReply(items.get(i), i));
+            answered.add(withReply(items.get(i), i));
         }
         return new Explanation(
                 position,
                 timestampMs,
-                asked.em(),
-                asked.version(),
-                asked.reposition(),
+                requested.em(),
+                requested.version(),
+                requested.reposition(),
                 result,
                 reason,
                 expected,
                 found,
                 rules(),
-                atlas.pools(),
-                atlas.zones(),
-                List.copyOf(told));
+                names.pools(),
+                names.zones(),
+                List.copyOf(answered));
     }
 
     private Item withReply(final Item item, final int i) {

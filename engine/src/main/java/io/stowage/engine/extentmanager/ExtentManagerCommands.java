@@ -15,8 +15,8 @@ import io.stowage.engine.balance.MoveShares;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.ExtentManagers;
 import io.stowage.engine.command.Replies;
-import io.stowage.engine.command.ToldCapabilities;
-import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.command.ReportedCapabilities;
+import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.slots.Quotas;
 import io.stowage.engine.slots.Slots;
 import io.stowage.engine.space.Readiness;
@@ -26,7 +26,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
@@ -44,11 +44,11 @@ public final class ExtentManagerCommands {
     private final Reports reports;
     private final Slots slots;
     private final Quotas quotas;
-    private final ExtentManagerSilence silence;
+    private final ExtentManagerLiveness liveness;
     private final MoveShares shares;
     private final Modes modes;
     private final SpreadCommands spread;
-    private final Troubles troubles;
+    private final Troubles faults;
     private final SafetyVersion safety;
     private final Replies replies;
     private final ConnectEmDecoder connect = new ConnectEmDecoder();
@@ -70,10 +70,10 @@ public final class ExtentManagerCommands {
         cluster = tables.cluster;
         config = tables.config;
         ems = tables.ems;
-        silence = new ExtentManagerSilence(tables);
+        liveness = new ExtentManagerLiveness(tables);
         shares = new MoveShares(tables);
         modes = new Modes(tables, replies);
-        troubles = tables.troubles;
+        faults = tables.faults;
         safety = tables.safety;
         this.senders = senders;
         this.readiness = readiness;
@@ -90,7 +90,7 @@ public final class ExtentManagerCommands {
         final long incarnation = command.header().incarnation();
         int em = ems.findById(id);
         final long capabilities = connect.capabilities();
-        final boolean areUnknown = ToldCapabilities.areUnknown(command, cluster, capabilities);
+        final boolean areUnknown = ReportedCapabilities.areUnknown(command, cluster, capabilities);
         final long lacking = areUnknown ? 0 : cluster.enabledEmCapabilities() & ~capabilities;
         if (id == 0 || incarnation < 1) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, 1, id == 0 ? 0 : incarnation);
@@ -114,16 +114,16 @@ public final class ExtentManagerCommands {
             return;
         } else if (incarnation > ems.incarnation(em)) {
             reports.discard(em);
-            spread.forget(em);
-            if (cluster.level() >= RulesLevel.V0_2) {
-                ems.leaveVersions(em);
+            spread.discard(em);
+            if (cluster.level() >= FeatureLevel.V0_2) {
+                ems.orphanVersions(em);
                 quotas.restarted(em);
             }
         }
         if (!areUnknown) {
-            ems.capabilities(em, ToldCapabilities.counting(command, cluster, capabilities));
+            ems.capabilities(em, ReportedCapabilities.effective(command, cluster, capabilities));
         }
-        senders.seen(command, em);
+        senders.markSeen(command, em);
         readiness.onConnect(command.timestampMs());
         replyConnected(command, em);
     }
@@ -140,13 +140,13 @@ public final class ExtentManagerCommands {
                 .extentBytes(config.value(Setting.EXTENT_BYTES))
                 .thinBlockBytes(config.value(Setting.THIN_BLOCK_BYTES))
                 .enabledCapabilities(
-                        cluster.level() >= RulesLevel.V0_2
+                        cluster.level() >= FeatureLevel.V0_2
                                 ? cluster.enabledEmCapabilities()
                                 : cluster.enabledCapabilities())
                 .enabledChunkCapabilities(cluster.enabledCapabilities())
                 .reportWanted(isReportWanted(em))
                 .repositions(slots.held(em))
-                .sessionTimeoutMs(silence.sessionTimeoutMs())
+                .sessionTimeoutMs(liveness.sessionTimeoutMs())
                 .expiredReposition(ems.expiredReposition(em));
         replies.send(command, connectReply.encodedLength());
     }
@@ -160,20 +160,20 @@ public final class ExtentManagerCommands {
         if (em == RowTable.NONE) {
             return;
         }
-        senders.seen(command, em);
-        final boolean hasQuotas = cluster.level() >= RulesLevel.V0_2;
+        senders.markSeen(command, em);
+        final boolean hasQuotas = cluster.level() >= FeatureLevel.V0_2;
         if (hasQuotas) {
-            quotas.report(command, em, toldBy(command));
-            missing(em);
+            quotas.report(command, em, reportedQuotas(command));
+            storeMissing(em);
         }
-        toldBy(command);
-        if (cluster.level() >= RulesLevel.V0_4) {
+        reportedQuotas(command);
+        if (cluster.level() >= FeatureLevel.V0_4) {
             spread.onHeartbeat(em, heartbeat);
         }
-        note(command, em, TroubleKind.SEGMENTS_STALE, heartbeat.staleSegments(), heartbeat.staleChunk());
-        note(command, em, TroubleKind.SEGMENTS_GONE, heartbeat.goneSegments(), heartbeat.goneChunk());
-        note(command, em, TroubleKind.SEGMENTS_UNKNOWN, heartbeat.unknownSegments(), heartbeat.unknownChunk());
-        note(command, em, TroubleKind.COPIES_FAILING, heartbeat.failingSegments(), heartbeat.failingChunk());
+        recordFault(command, em, TroubleKind.SEGMENTS_STALE, heartbeat.staleSegments(), heartbeat.staleChunk());
+        recordFault(command, em, TroubleKind.SEGMENTS_GONE, heartbeat.goneSegments(), heartbeat.goneChunk());
+        recordFault(command, em, TroubleKind.SEGMENTS_UNKNOWN, heartbeat.unknownSegments(), heartbeat.unknownChunk());
+        recordFault(command, em, TroubleKind.COPIES_FAILING, heartbeat.failingSegments(), heartbeat.failingChunk());
         noteCause(command, em, TroubleKind.CALLS_FAILING, heartbeat.failingCallRaw(), heartbeat.failingCallSubject());
         noteCause(
                 command, em, TroubleKind.POLICY_NOT_APPLIED, heartbeat.policyObstacleRaw(), heartbeat.policyExtents());
@@ -194,15 +194,15 @@ public final class ExtentManagerCommands {
                 .performanceLoadPpm(modes.loadPpm(SpaceClass.PERFORMANCE))
                 .reportWanted(isReportWanted(em))
                 .repositions(slots.held(em))
-                .sessionTimeoutMs(silence.sessionTimeoutMs())
+                .sessionTimeoutMs(liveness.sessionTimeoutMs())
                 .expiredReposition(ems.expiredReposition(em));
         if (hasQuotas) {
-            quotas.answer(em, toldBy(command), heartbeatReply);
+            quotas.appendAllowances(em, reportedQuotas(command), heartbeatReply);
         } else {
             heartbeatReply.quotasCount(0);
         }
-        if (cluster.level() >= RulesLevel.V0_3) {
-            shares.answer(em, heartbeat.takesMoves() == BooleanType.TRUE, heartbeatReply);
+        if (cluster.level() >= FeatureLevel.V0_3) {
+            shares.appendMoves(em, heartbeat.takesMoves() == BooleanType.TRUE, heartbeatReply);
         } else {
             heartbeatReply.movesCount(0);
         }
@@ -213,50 +213,50 @@ public final class ExtentManagerCommands {
     private void noteCause(
             final CommandContext command, final int em, final TroubleKind kind, final short cause, final long figure) {
         if (cause == 0 || cause == ApplicationCall.NULL_VAL.value()) {
-            troubles.settle(kind, ems.id(em));
+            faults.settle(kind, ems.id(em));
         } else {
-            final Troubles.Trouble trouble = troubles.note(kind, ems.id(em), command.timestampMs());
-            trouble.expected = cause;
-            trouble.found = figure;
+            final Troubles.Trouble fault = faults.note(kind, ems.id(em), command.timestampMs());
+            fault.expected = cause;
+            fault.found = figure;
         }
     }
 
     /** Records or clears a segment fault reported in a heartbeat. It is only shown to operators. */
-    private void note(
+    private void recordFault(
             final CommandContext command, final int em, final TroubleKind kind, final long segments, final long chunk) {
         if (segments == 0 || segments == EmHeartbeatDecoder.staleSegmentsNullValue()) {
-            troubles.settle(kind, ems.id(em));
+            faults.settle(kind, ems.id(em));
         } else {
-            final Troubles.Trouble trouble = troubles.note(kind, ems.id(em), command.timestampMs());
-            trouble.found = segments;
-            trouble.expected = chunk;
+            final Troubles.Trouble fault = faults.note(kind, ems.id(em), command.timestampMs());
+            fault.found = segments;
+            fault.expected = chunk;
         }
     }
 
     /** Stores the heartbeat's counts of missing segments. Absent fields count as zero. */
-    private void missing(final int em) {
-        missing(em, Missing.AT_RISK, heartbeat.missingAtRisk());
-        missing(em, Missing.ONE_LEFT, heartbeat.missingOneLeft());
-        missing(em, Missing.MORE_LEFT, heartbeat.missingMoreLeft());
-        missing(em, Missing.FOR_SLOT, heartbeat.waitingForSlot());
-        missing(em, Missing.FOR_SPACE, heartbeat.waitingForSpace());
+    private void storeMissing(final int em) {
+        storeMissing(em, Missing.AT_RISK, heartbeat.missingAtRisk());
+        storeMissing(em, Missing.ONE_LEFT, heartbeat.missingOneLeft());
+        storeMissing(em, Missing.MORE_LEFT, heartbeat.missingMoreLeft());
+        storeMissing(em, Missing.FOR_SLOT, heartbeat.waitingForSlot());
+        storeMissing(em, Missing.FOR_SPACE, heartbeat.waitingForSpace());
         final long slotsNeeded = heartbeat.slotsNeeded();
         ems.slotsNeeded(em, slotsNeeded == EmHeartbeatDecoder.slotsNeededNullValue() ? 0 : slotsNeeded);
-        if (cluster.level() >= RulesLevel.V0_3) {
-            missing(em, Missing.UNRECOVERABLE, heartbeat.unrecoverable());
+        if (cluster.level() >= FeatureLevel.V0_3) {
+            storeMissing(em, Missing.UNRECOVERABLE, heartbeat.unrecoverable());
             if (ems.missing(em, Missing.UNRECOVERABLE) > 0) {
                 // The extent manager's own count supersedes the fault recorded at a refusal, and also shows when the
                 // problem ends.
-                troubles.settle(TroubleKind.DATA_LOST, ems.id(em));
+                faults.settle(TroubleKind.DATA_LOST, ems.id(em));
             }
         }
     }
 
-    private void missing(final int em, final Missing what, final long told) {
-        ems.missing(em, what, told == EmHeartbeatDecoder.missingAtRiskNullValue() ? 0 : told);
+    private void storeMissing(final int em, final Missing what, final long reported) {
+        ems.missing(em, what, reported == EmHeartbeatDecoder.missingAtRiskNullValue() ? 0 : reported);
     }
 
-    private EmHeartbeatDecoder.QuotasDecoder toldBy(final CommandContext command) {
+    private EmHeartbeatDecoder.QuotasDecoder reportedQuotas(final CommandContext command) {
         return heartbeat
                 .wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version())
                 .quotas();
@@ -270,18 +270,18 @@ public final class ExtentManagerCommands {
             replies.send(command, ResultCode.UNKNOWN_EM, Reason.NONE, 0, remove.em());
             return;
         }
-        reports.forget(em);
-        spread.forget(em);
-        slots.forget(command, em);
-        quotas.forget(em);
-        readiness.settled(em);
+        reports.removeAll(em);
+        spread.discard(em);
+        slots.releaseAll(command, em);
+        quotas.removeAll(em);
+        readiness.clearOwedReport(em);
         ems.remove(em);
         replies.send(command, ResultCode.OK);
     }
 
     private BooleanType isReportWanted(final int em) {
         // Request a report after a restore, because an extent manager whose table is unchanged would never send one.
-        final boolean isOutdated = cluster.level() >= RulesLevel.V0_4 && ems.isOutdated(em);
-        return ems.lastVersion(em) == 0 || ems.hasLeftVersions(em) || isOutdated ? BooleanType.TRUE : BooleanType.FALSE;
+        final boolean isOutdated = cluster.level() >= FeatureLevel.V0_4 && ems.isOutdated(em);
+        return ems.lastVersion(em) == 0 || ems.hasOrphanedVersions(em) || isOutdated ? BooleanType.TRUE : BooleanType.FALSE;
     }
 }

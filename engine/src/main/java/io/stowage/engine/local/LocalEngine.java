@@ -9,7 +9,7 @@ import io.stowage.codecs.TickEncoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import org.agrona.DirectBuffer;
 
 /**
@@ -18,7 +18,7 @@ import org.agrona.DirectBuffer;
  * thread-safe.
  *
  * <pre>{@code
- * try (LocalEngine local = new LocalEngine(new Engine(limits, RulesLevel.NEWEST), nowMs).start(high, low, seed)) {
+ * try (LocalEngine local = new LocalEngine(new Engine(limits, FeatureLevel.NEWEST), nowMs).start(high, low, seed)) {
  *     local.require(local.configure(operator, key, value));
  *     local.tick(1_000);
  * }
@@ -111,7 +111,7 @@ public final class LocalEngine extends Commander implements ReplySink, AutoClose
     /** Raises the feature level. */
     public void raiseLevel(final int level) {
         hostEntry(blank(new RaiseLevelEncoder())
-                .release(RulesLevel.release(level))
+                .release(FeatureLevel.release(level))
                 .level(level)
                 .encodedLength());
     }

@@ -4,7 +4,7 @@ import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +35,8 @@ final class AllowedRegion {
     }
 
     /** Starts a request, allowing its whole pool except the excluded chunks. */
-    void begin(final PlacementRequest asked) {
-        request = asked;
+    void begin(final PlacementRequest newRequest) {
+        request = newRequest;
         critical = null;
         all();
     }
@@ -61,7 +61,7 @@ final class AllowedRegion {
      */
     boolean confineTo(final CriticalNodes needed) {
         final int others = needed.others();
-        if (others > 0 && cluster.level() >= RulesLevel.V0_4) {
+        if (others > 0 && cluster.level() >= FeatureLevel.V0_4) {
             critical = needed;
             isConfined = true;
             all();
@@ -98,11 +98,11 @@ final class AllowedRegion {
         }
         final int share = PlacementRequest.shareOfZone(request.existingCount() + request.segments());
         final int elsewhere = request.existingCount() + request.segments() - share;
-        final int there = spread.countInZone(zone);
-        if (isOutside(preferred, zone) && spread.count() - there < elsewhere) {
+        final int inZone = spread.countInZone(zone);
+        if (isOutside(preferred, zone) && spread.count() - inZone < elsewhere) {
             return PlacementTrace.SCOPE_PREFERRED_CHUNK;
         }
-        return there < share ? PlacementTrace.SCOPE_PREFERRED_ZONE : PlacementTrace.SCOPE_OTHER_ZONES;
+        return inZone < share ? PlacementTrace.SCOPE_PREFERRED_ZONE : PlacementTrace.SCOPE_OTHER_ZONES;
     }
 
     private boolean isOutside(final int preferred, final int zone) {

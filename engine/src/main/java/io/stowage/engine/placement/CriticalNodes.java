@@ -49,16 +49,16 @@ final class CriticalNodes {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final int[] starts;
-    private final long[] rooms;
+    private final long[] freeSegments;
     private final PoolFill fill;
-    private final long[] none = new long[KINDS * STRIDE];
+    private final long[] cache = new long[KINDS * STRIDE];
     private int nodes;
     private int count;
     private PlacementRequest request = new PlacementRequest();
-    private int apart;
+    private int separationLevel;
     private long kind;
     private int at;
-    private int sum;
+    private int poolTier;
 
     CriticalNodes(final Tables tables, final CandidateIndex index) {
         chunks = tables.chunks;
@@ -67,7 +67,7 @@ final class CriticalNodes {
         order = index.order();
         fill = index.fill();
         starts = new int[chunks.capacity()];
-        rooms = new long[chunks.capacity()];
+        freeSegments = new long[chunks.capacity()];
     }
 
     /**
@@ -75,41 +75,41 @@ final class CriticalNodes {
      *
      * @param level the {@link TopologyOrder} level whose domains no two segments may share, or {@link #CHUNKS}.
      */
-    void begin(final PlacementRequest asked, final int level) {
-        request = asked;
-        apart = level;
-        sum = asked.pool() * SpaceClass.TIERS + SpaceClass.tier(asked.spaceClass());
-        final long rest = ((asked.pool() * 64L + asked.width()) * 64L + asked.limitedClass()) * 16L
-                + (asked.protects() ? 8 : 0)
+    void begin(final PlacementRequest newRequest, final int level) {
+        request = newRequest;
+        separationLevel = level;
+        poolTier = newRequest.pool() * SpaceClass.TIERS + SpaceClass.tier(newRequest.spaceClass());
+        final long rest = ((newRequest.pool() * 64L + newRequest.width()) * 64L + newRequest.limitedClass()) * 16L
+                + (newRequest.protects() ? 8 : 0)
                 + (level - CHUNKS);
-        kind = asked.segmentBytes() * MIXER + rest;
+        kind = newRequest.segmentBytes() * MIXER + rest;
         at = (int) ((kind * MIXER) >>> (Long.SIZE - SLOT_BITS)) * STRIDE;
     }
 
     /** Returns false if the cache proves that no node is critical for the next extent. Does not scan the chunks. */
-    boolean mayBe() {
-        return fill.moved(sum) >= none[at + MOVED]
-                || none[at + KIND] != kind
-                || none[at + STATES] != fill.stateChanges();
+    boolean mayExist() {
+        return fill.churnBytes(poolTier) >= cache[at + MOVED]
+                || cache[at + KIND] != kind
+                || cache[at + STATES] != fill.stateChanges();
     }
 
     /** Finds the critical nodes that have no segment of the extent yet, and returns their number. */
     int find(final Spread spread) {
         measure();
-        final long fitting = FittingExtents.count(rooms, nodes, request.width());
+        final long fitting = FittingExtents.count(freeSegments, nodes, request.width());
         count = 0;
         for (int node = 0; node < nodes && fitting > 0; node++) {
-            if (rooms[node] >= fitting) {
+            if (freeSegments[node] >= fitting) {
                 final int start = starts[node];
                 starts[node] = starts[count];
-                rooms[node] = rooms[count];
+                freeSegments[node] = freeSegments[count];
                 starts[count++] = start;
             }
         }
         remember(fitting);
         for (int i = count - 1; i >= 0 && request.existingCount() > 0; i--) {
             final int chunk = order.chunk(starts[i]);
-            if (apart > TopologyOrder.NODE ? !spread.isAlone(chunk, apart) : !spread.isSeparate(chunk)) {
+            if (separationLevel > TopologyOrder.NODE ? !spread.isAlone(chunk, separationLevel) : !spread.isSeparate(chunk)) {
                 drop(i);
             }
         }
@@ -123,12 +123,12 @@ final class CriticalNodes {
     private void remember(final long fitting) {
         long largest = 0;
         for (int node = 0; node < nodes && count == 0; node++) {
-            largest = Math.max(largest, rooms[node]);
+            largest = Math.max(largest, freeSegments[node]);
         }
         final long half = count == 0 ? (fitting - largest) / 2 : 0;
-        none[at + KIND] = kind;
-        none[at + STATES] = fill.stateChanges();
-        none[at + MOVED] = fill.moved(sum) + half * Math.min(request.segmentBytes(), fill.extentBytes());
+        cache[at + KIND] = kind;
+        cache[at + STATES] = fill.stateChanges();
+        cache[at + MOVED] = fill.churnBytes(poolTier) + half * Math.min(request.segmentBytes(), fill.extentBytes());
     }
 
     /**
@@ -142,7 +142,7 @@ final class CriticalNodes {
 
     /** Returns the exclusive end position of the node, or other domain, that begins at {@code start}. */
     int end(final int start) {
-        return apart == CHUNKS ? start + 1 : order.end(start, apart);
+        return separationLevel == CHUNKS ? start + 1 : order.end(start, separationLevel);
     }
 
     /** Removes a critical node from the list, once it has a segment of the extent or has been tried. */
@@ -174,13 +174,13 @@ final class CriticalNodes {
             for (int position = start; position < end; position++) {
                 final int chunk = order.chunk(position);
                 if (index.isEligible(chunk) && chunks.offers(chunk, tier)) {
-                    segments += Math.max(0, limits.room(chunk, request.limitedClass(), request.protects()))
+                    segments += Math.max(0, limits.freeBytes(chunk, request.limitedClass(), request.protects()))
                             / request.segmentBytes();
                 }
             }
             if (segments > 0) {
                 starts[nodes] = start;
-                rooms[nodes++] = segments;
+                freeSegments[nodes++] = segments;
             }
         }
     }

@@ -9,7 +9,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
@@ -43,7 +43,7 @@ final class EvacuationSpread {
     private final AllowedRegion allowed;
     private PlacementRequest request = new PlacementRequest();
     private int tier;
-    private boolean isAnyAway;
+    private boolean isAnyAwaited;
 
     /** Creates the check. The caller fills {@code spread} with the siblings of the segment being moved. */
     EvacuationSpread(
@@ -72,19 +72,19 @@ final class EvacuationSpread {
      * @param isZoneShort whether the preferred zone lacks its share without this segment.
      * @return that chunk, a better one, or {@link RowTable#NONE} if the move has to wait.
      */
-    int review(final PlacementRequest asked, final int source, final int chosen, final boolean isZoneShort) {
-        if (cluster.level() < RulesLevel.V0_4) {
+    int review(final PlacementRequest newRequest, final int source, final int chosen, final boolean isZoneShort) {
+        if (cluster.level() < FeatureLevel.V0_4) {
             return chosen;
         }
-        request = asked;
-        tier = SpaceClass.tier(asked.spaceClass());
+        request = newRequest;
+        tier = SpaceClass.tier(newRequest.spaceClass());
         int best = chosen;
         for (int level = ZONE_SHARE; level >= TopologyOrder.NODE; level--) {
             final boolean staysInZone = isZoneShort && isInZone(level == ZONE_SHARE ? source : best);
-            if (level == ZONE_SHARE ? staysInZone && !isInZone(best) : loses(best, source, level, staysInZone)) {
+            if (level == ZONE_SHARE ? staysInZone && !isInZone(best) : reducesSpread(best, source, level, staysInZone)) {
                 allow(source, best, level, staysInZone);
-                final int better = scan(limits.staysBelowHighWater(best, tier, asked.segmentBytes()));
-                if (better == RowTable.NONE && isAnyAway && isSound(source)) {
+                final int better = scan(limits.staysBelowHighWater(best, tier, newRequest.segmentBytes()));
+                if (better == RowTable.NONE && isAnyAwaited && isSafeToWaitOn(source)) {
                     return RowTable.NONE;
                 }
                 best = better == RowTable.NONE ? best : better;
@@ -101,8 +101,8 @@ final class EvacuationSpread {
      * Returns whether moving to the chunk reduces the spread at a level. Sharing the preferred zone with siblings is
      * intended and does not count.
      */
-    private boolean loses(final int chunk, final int source, final int level, final boolean staysInZone) {
-        return !(staysInZone && level == TopologyOrder.ZONE) && spread.meetsMore(chunk, source, level);
+    private boolean reducesSpread(final int chunk, final int source, final int level, final boolean staysInZone) {
+        return !(staysInZone && level == TopologyOrder.ZONE) && spread.hasMoreSiblings(chunk, source, level);
     }
 
     /**
@@ -115,7 +115,7 @@ final class EvacuationSpread {
             allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
         }
         for (int level = staysInZone ? TopologyOrder.RACK : TopologyOrder.ZONE; level >= TopologyOrder.NODE; level--) {
-            spread.keep(region, level != regained && spread.meetsMore(chunk, source, level) ? chunk : source, level);
+            spread.excludeWorse(region, level != regained && spread.hasMoreSiblings(chunk, source, level) ? chunk : source, level);
         }
     }
 
@@ -124,15 +124,15 @@ final class EvacuationSpread {
      * unavailable one could.
      */
     private int scan(final boolean isBelowHighWater) {
-        isAnyAway = false;
+        isAnyAwaited = false;
         int best = RowTable.NONE;
         for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
             final int chunk = order.chunk(at);
-            if (chunks.adminState(chunk) != AdminState.IN_USE.value() || disks.isAiling(chunk)) {
+            if (chunks.adminState(chunk) != AdminState.IN_USE.value() || disks.isDegraded(chunk)) {
                 continue;
             }
-            if (isAway(chunk)) {
-                isAnyAway |= spread.isSeparate(chunk) && hasSpace(chunk, isBelowHighWater);
+            if (isTemporarilyUnavailable(chunk)) {
+                isAnyAwaited |= spread.isSeparate(chunk) && hasSpace(chunk, isBelowHighWater);
             } else if (hasSpace(chunk, isBelowHighWater) && placement.takes(chunk) && isBetter(chunk, best)) {
                 best = chunk;
             }
@@ -140,7 +140,7 @@ final class EvacuationSpread {
         return best;
     }
 
-    private boolean isAway(final int chunk) {
+    private boolean isTemporarilyUnavailable(final int chunk) {
         final int health = chunks.health(chunk);
         return !isIsolatedForHealth(chunk)
                 && (health == Health.DISCONNECTED.value()
@@ -181,10 +181,10 @@ final class EvacuationSpread {
      * Returns whether a segment can safely stay on the chunk for a while. A failing disk is unsafe even if the budget
      * has kept its score from being lowered.
      */
-    private boolean isSound(final int chunk) {
+    private boolean isSafeToWaitOn(final int chunk) {
         return chunks.health(chunk) == Health.HEALTHY.value()
                 && !isIsolatedForHealth(chunk)
-                && disks.get(chunk, DiskTable.Field.DESERVED_PENALTY) < DiskTable.SOUND;
+                && disks.get(chunk, DiskTable.Field.COMPUTED_PENALTY) < DiskTable.FULL_SCORE;
     }
 
     private boolean isInZone(final int chunk) {

@@ -4,7 +4,7 @@ import io.stowage.codecs.FunnelEncoder;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateView;
 import io.stowage.engine.candidate.ChunkFilter;
-import io.stowage.engine.candidate.RoomIndex;
+import io.stowage.engine.candidate.FreeSpaceIndex;
 import io.stowage.engine.candidate.StateCounts;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
@@ -17,7 +17,7 @@ import io.stowage.engine.state.SpaceClass;
 public final class FunnelCount {
     private final ChunkTable chunks;
     private final CandidateIndex index;
-    private final RoomIndex rooms;
+    private final FreeSpaceIndex freeSpace;
     private final StateCounts states;
     private final Placement placement;
     private int registered;
@@ -40,7 +40,7 @@ public final class FunnelCount {
         this.chunks = chunks;
         this.index = index;
         this.placement = placement;
-        rooms = index.rooms();
+        freeSpace = index.freeSpace();
         states = new StateCounts(chunks, index);
     }
 
@@ -54,13 +54,13 @@ public final class FunnelCount {
     public void count(final PlacementRequest request) {
         states.count(request.pool(), SpaceClass.tier(request.spaceClass()));
         registered = chunks.count();
-        inPool = states.leftBy(ChunkFilter.POOL);
-        inUse = states.leftBy(ChunkFilter.IN_USE);
-        healthy = states.leftBy(ChunkFilter.HEALTHY);
-        notIsolated = states.leftBy(ChunkFilter.NOT_ISOLATED);
-        tier = states.leftBy(ChunkFilter.TIER);
+        inPool = states.passing(ChunkFilter.POOL);
+        inUse = states.passing(ChunkFilter.IN_USE);
+        healthy = states.passing(ChunkFilter.HEALTHY);
+        notIsolated = states.passing(ChunkFilter.NOT_ISOLATED);
+        tier = states.passing(ChunkFilter.TIER);
         final int view = CandidateView.view(request.limitedClass(), request.protects(), false);
-        rooms.open(view);
+        freeSpace.open(view);
         space = countSpace(request.pool(), view, request.segmentBytes());
         final int apart = countApart(placement.separable(), view, request);
         spread = placement.lowestLevel() == TopologyOrder.NODE
@@ -71,7 +71,7 @@ public final class FunnelCount {
 
     private int countApart(final Region region, final int view, final PlacementRequest request) {
         isSeparable = region.takesSegments(view);
-        return space - region.countOutside(rooms, view, request.segmentBytes());
+        return space - region.countExcluded(freeSpace, view, request.segmentBytes());
     }
 
     /**
@@ -79,12 +79,12 @@ public final class FunnelCount {
      * granted.
      */
     private int countSpace(final int pool, final int view, final long bytes) {
-        if (countedAt != rooms.changes() || countedPool != pool || countedView != view || countedBytes != bytes) {
-            countedAt = rooms.changes();
+        if (countedAt != freeSpace.changes() || countedPool != pool || countedView != view || countedBytes != bytes) {
+            countedAt = freeSpace.changes();
             countedPool = pool;
             countedView = view;
             countedBytes = bytes;
-            counted = rooms.count(
+            counted = freeSpace.count(
                     view, index.order().poolStart(pool), index.order().poolEnd(pool), bytes);
         }
         return counted;

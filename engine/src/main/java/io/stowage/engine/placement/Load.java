@@ -72,9 +72,9 @@ final class Load {
      * Returns whether a preferred chunk may be used: its disk is not degraded, and the segment leaves it within
      * {@code LOCALITY_LOAD_PPM}.
      */
-    boolean isModerate(final int chunk) {
+    boolean allowsLocality(final int chunk) {
         final double filled = space.allocated(chunk, tier) + segmentBytes;
-        return !disks.isAiling(chunk)
+        return !disks.isDegraded(chunk)
                 && filled / space.capacity(chunk, tier) * 1_000_000 <= config.value(Setting.LOCALITY_LOAD_PPM);
     }
 

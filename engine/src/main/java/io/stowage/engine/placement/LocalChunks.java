@@ -9,7 +9,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -53,7 +53,7 @@ public final class LocalChunks {
      * level is below 4.
      */
     public int node(final long id) {
-        return id == 0 || cluster.level() < RulesLevel.V0_4 ? RowTable.NONE : nodes.findById((int) id);
+        return id == 0 || cluster.level() < FeatureLevel.V0_4 ? RowTable.NONE : nodes.findById((int) id);
     }
 
     /** Returns whether any of the request's existing segments is on the node. */
@@ -98,7 +98,7 @@ public final class LocalChunks {
 
     private boolean takes(final PlacementRequest request, final int chunk) {
         return index.isEligible(chunk)
-                && !disks.isAiling(chunk)
+                && !disks.isDegraded(chunk)
                 && !request.isExcluded(chunk)
                 && limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects());
     }

@@ -15,7 +15,7 @@ import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Feedback;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -91,12 +91,12 @@ public final class MoveChoice {
      * @return the destination's row, or {@link RowTable#NONE}; the cause is then in {@link #awaited}, {@link #refusal}
      *     or the placement.
      */
-    public int choose(final PlacementRequest asked, final int from, final MovePurpose why) {
-        begin(asked, from, why);
-        if (why != MovePurpose.BALANCE && isPreferredTaken()) {
-            return withSlot(placement.place(asked.preferred(), TopologyOrder.NODE));
+    public int choose(final PlacementRequest newRequest, final int from, final MovePurpose movePurpose) {
+        begin(newRequest, from, movePurpose);
+        if (movePurpose != MovePurpose.BALANCE && isPreferredSuitable()) {
+            return withSlot(placement.place(newRequest.preferred(), TopologyOrder.NODE));
         }
-        final boolean seeksZone = why != MovePurpose.BALANCE && isZoneShort() && !isInZone(source);
+        final boolean seeksZone = movePurpose != MovePurpose.BALANCE && isZoneShort() && !isInZone(source);
         final int found = seeksZone ? RowTable.NONE : search();
         if (found != RowTable.NONE) {
             return placement.place(found, spread.level());
@@ -104,10 +104,10 @@ public final class MoveChoice {
         if (awaited != RowTable.NONE) {
             return RowTable.NONE;
         }
-        if (why != MovePurpose.BALANCE) {
-            return placeAsAnyOther();
+        if (movePurpose != MovePurpose.BALANCE) {
+            return placeNormally();
         }
-        return disks.score(source) == 0 && cluster.level() >= RulesLevel.V0_4 ? leaveFailingDisk() : refuseBalance();
+        return disks.score(source) == 0 && cluster.level() >= FeatureLevel.V0_4 ? leaveFailingDisk() : refuseBalance();
     }
 
     /**
@@ -122,7 +122,7 @@ public final class MoveChoice {
             final int chunk = order.chunk(at);
             if (disks.score(chunk) > 0
                     && plan.get(chunk, PlanTable.OfChunk.IS_LEFT_OUT) == 0
-                    && (best == RowTable.NONE || isSounderOrEmptier(chunk, best))
+                    && (best == RowTable.NONE || isHealthierOrEmptier(chunk, best))
                     && staysBelowHighWater(chunk)
                     && placement.takes(chunk)) {
                 best = chunk;
@@ -133,7 +133,7 @@ public final class MoveChoice {
                 : withSlot(placement.place(best, TopologyOrder.NODE));
     }
 
-    private boolean isSounderOrEmptier(final int chunk, final int other) {
+    private boolean isHealthierOrEmptier(final int chunk, final int other) {
         final int better = disks.score(chunk) - disks.score(other);
         return better == 0 ? fill(chunk, 0) < fill(other, 0) : better > 0;
     }
@@ -144,8 +144,8 @@ public final class MoveChoice {
      *
      * @param local the chunk on the volume's node, which is used if it qualifies, or {@link RowTable#NONE}.
      */
-    public int chooseForSpread(final PlacementRequest asked, final int from, final int local) {
-        begin(asked, from, MovePurpose.OWN);
+    public int chooseForSpread(final PlacementRequest newRequest, final int from, final int local) {
+        begin(newRequest, from, MovePurpose.OWN);
         isForSpread = true;
         if (isZoneShort() && !isInZone(source)) {
             allowed.begin(request);
@@ -158,7 +158,7 @@ public final class MoveChoice {
         for (int level = TopologyOrder.ZONE; level >= TopologyOrder.NODE; level--) {
             if (!spread.isAlone(source, level)) {
                 allowKeepingSpread();
-                spread.improve(whole, source, level);
+                spread.excludeUnlessBetter(whole, source, level);
                 final int found = placeForSpread(local);
                 if (found != RowTable.NONE || awaited != RowTable.NONE) {
                     return found;
@@ -175,7 +175,7 @@ public final class MoveChoice {
         if (local != RowTable.NONE
                 && best != RowTable.NONE
                 && whole.contains(order.position(local))
-                && !spread.meetsMore(local, best)
+                && !spread.hasMoreSiblings(local, best)
                 && staysBelowHighWater(local)) {
             awaited = RowTable.NONE;
             return withSlot(placement.place(local, TopologyOrder.NODE));
@@ -188,8 +188,8 @@ public final class MoveChoice {
      *
      * @param local the chunk on the volume's node, which is the only possible destination, or {@link RowTable#NONE}.
      */
-    public int chooseForLocality(final PlacementRequest asked, final int from, final int local) {
-        begin(asked, from, MovePurpose.OWN);
+    public int chooseForLocality(final PlacementRequest newRequest, final int from, final int local) {
+        begin(newRequest, from, MovePurpose.OWN);
         if (local == RowTable.NONE || chunks.node(local) == chunks.node(source)) {
             return refuse(Reason.LOCAL_NODE_UNAVAILABLE);
         }
@@ -202,10 +202,10 @@ public final class MoveChoice {
      * Returns whether balance may move a local replica off a chunk: its disk is degraded, or it remains too full for a
      * locality move to bring one back.
      */
-    public boolean mayEvict(final PlacementRequest asked, final int from) {
-        final int inTier = SpaceClass.tier(asked.spaceClass());
-        final long left = loads.of(from, inTier) - loads.ofSegment(from, asked.spaceClass(), asked.segmentBytes());
-        return disks.isAiling(from)
+    public boolean mayEvict(final PlacementRequest newRequest, final int from) {
+        final int inTier = SpaceClass.tier(newRequest.spaceClass());
+        final long left = loads.of(from, inTier) - loads.ofSegment(from, newRequest.spaceClass(), newRequest.segmentBytes());
+        return disks.isDegraded(from)
                 || left >= ConfigTable.share(space.capacity(from, inTier), LocalChunks.keptPpm(config));
     }
 
@@ -213,16 +213,16 @@ public final class MoveChoice {
      * Like {@link #choose}, but frees space for a drain on a full chunk. Among the chunks with more free space, it
      * picks the best by spread, then disk health, then free space.
      */
-    public int chooseToFreeSpace(final PlacementRequest asked, final int from) {
-        begin(asked, from, MovePurpose.BALANCE);
-        final boolean takesAny = pools.is(asked.pool(), tier, Feedback.MAY_LOWER_SPREAD);
-        final long least = freeBytes(source) + loads.ofSegment(source, asked.spaceClass(), asked.segmentBytes());
+    public int chooseToFreeSpace(final PlacementRequest newRequest, final int from) {
+        begin(newRequest, from, MovePurpose.BALANCE);
+        final boolean takesAny = pools.is(newRequest.pool(), tier, Feedback.MAY_LOWER_SPREAD);
+        final long least = freeBytes(source) + loads.ofSegment(source, newRequest.spaceClass(), newRequest.segmentBytes());
         int best = RowTable.NONE;
         int bestFlaws = takesAny ? Integer.MAX_VALUE : 0;
-        for (int at = order.poolStart(asked.pool()); at < order.poolEnd(asked.pool()); at++) {
+        for (int at = order.poolStart(newRequest.pool()); at < order.poolEnd(newRequest.pool()); at++) {
             final int chunk = order.chunk(at);
             if (freeBytes(chunk) > least && placement.takes(chunk)) {
-                final int flaws = (keepsSpread(chunk) ? 0 : 2) + (disks.isAiling(chunk) ? 1 : 0);
+                final int flaws = (keepsSpread(chunk) ? 0 : 2) + (disks.isDegraded(chunk) ? 1 : 0);
                 if (flaws < bestFlaws
                         || (flaws == bestFlaws && (best == RowTable.NONE || freeBytes(chunk) > freeBytes(best)))) {
                     best = chunk;
@@ -239,17 +239,17 @@ public final class MoveChoice {
         return limits.limit(chunk, tier, true) - loads.of(chunk, tier);
     }
 
-    private void begin(final PlacementRequest asked, final int from, final MovePurpose why) {
+    private void begin(final PlacementRequest newRequest, final int from, final MovePurpose movePurpose) {
         isForSpread = false;
-        request = asked;
+        request = newRequest;
         source = from;
-        purpose = why;
-        tier = SpaceClass.tier(asked.spaceClass());
+        purpose = movePurpose;
+        tier = SpaceClass.tier(newRequest.spaceClass());
         awaited = RowTable.NONE;
         refusal = Reason.NONE;
-        spread.clear(asked.pool(), RebuildHeadroom.nodesApart(config));
-        for (int i = 0; i < asked.existingCount(); i++) {
-            spread.add(asked.existing(i));
+        spread.clear(newRequest.pool(), RebuildHeadroom.nodesApart(config));
+        for (int i = 0; i < newRequest.existingCount(); i++) {
+            spread.add(newRequest.existing(i));
         }
     }
 
@@ -263,7 +263,7 @@ public final class MoveChoice {
         return refusal;
     }
 
-    private boolean isPreferredTaken() {
+    private boolean isPreferredSuitable() {
         final int chunk = request.preferred();
         return chunk != RowTable.NONE
                 && placement.takes(chunk)
@@ -281,7 +281,7 @@ public final class MoveChoice {
         if (isZoneShort() && isInZone(source)) {
             allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
         }
-        spread.keep(whole, source);
+        spread.excludeWorse(whole, source);
     }
 
     private int searchAllowed() {
@@ -299,12 +299,12 @@ public final class MoveChoice {
      */
     private int searchStep() {
         final int free = emptiestThatTakes(request.takesSlot());
-        if (free != RowTable.NONE && doesGood(free)) {
+        if (free != RowTable.NONE && isBeneficial(free)) {
             awaited = RowTable.NONE;
             return free;
         }
         final int any = request.takesSlot() && awaited == RowTable.NONE ? emptiestThatTakes(false) : RowTable.NONE;
-        if (any != RowTable.NONE && doesGood(any)) {
+        if (any != RowTable.NONE && isBeneficial(any)) {
             return withSlot(any);
         }
         if (purpose != MovePurpose.OWN || isForSpread || free == RowTable.NONE || awaited != RowTable.NONE) {
@@ -318,7 +318,7 @@ public final class MoveChoice {
      * accounts for neither the segment's size nor clients waiting for slots.
      */
     private int emptiestThatTakes(final boolean needsSlot) {
-        for (int i = 0; i < RegionChoice.UNSURE_DRAWS / 2; i++) {
+        for (int i = 0; i < RegionChoice.MAX_DRAWS / 2; i++) {
             final int position = emptiestIn(region, needsSlot);
             if (position == RowTable.NONE) {
                 break;
@@ -328,7 +328,7 @@ public final class MoveChoice {
                 if (!needsSlot || hasSlot.test(chunk)) {
                     return chunk;
                 }
-                awaited = awaited == RowTable.NONE && doesGood(chunk) ? chunk : awaited;
+                awaited = awaited == RowTable.NONE && isBeneficial(chunk) ? chunk : awaited;
             }
             region.exclude(position, position + 1);
         }
@@ -339,8 +339,8 @@ public final class MoveChoice {
         final int plane = EmptiestChunks.plane(tier, purpose != MovePurpose.OWN, needsSlot);
         int position;
         do {
-            position = where.roomiest(emptiest.open(), plane);
-        } while (position != RowTable.NONE && emptiest.corrects(plane, position));
+            position = where.positionOfMax(emptiest.open(), plane);
+        } while (position != RowTable.NONE && emptiest.refresh(plane, position));
         return position;
     }
 
@@ -348,11 +348,11 @@ public final class MoveChoice {
     private int refuseBalance() {
         whole.reset(request.pool(), order.poolStart(request.pool()), order.poolEnd(request.pool()));
         final int position = emptiestIn(whole, false);
-        final boolean isAnyNeedy = position != RowTable.NONE && isDownhill(order.chunk(position));
-        return refuse(isAnyNeedy ? Reason.SIBLINGS_IN_THE_WAY : Reason.NOTHING_TO_BALANCE);
+        final boolean isAnyBelowTarget = position != RowTable.NONE && isDownhill(order.chunk(position));
+        return refuse(isAnyBelowTarget ? Reason.SIBLINGS_IN_THE_WAY : Reason.NOTHING_TO_BALANCE);
     }
 
-    private int placeAsAnyOther() {
+    private int placeNormally() {
         final int chunk = placement.next();
         if (chunk == RowTable.NONE) {
             return RowTable.NONE;
@@ -367,7 +367,7 @@ public final class MoveChoice {
         if (!keepsSpread(chunk)) {
             return refuse(refusal == Reason.NONE ? Reason.MOVE_LOWERS_SPREAD : refusal);
         }
-        return doesGood(chunk) || !isUphill(chunk) ? withSlot(chunk) : refuse(Reason.MOVE_UPHILL);
+        return isBeneficial(chunk) || !isUphill(chunk) ? withSlot(chunk) : refuse(Reason.MOVE_UPHILL);
     }
 
     private int withSlot(final int chunk) {
@@ -384,17 +384,17 @@ public final class MoveChoice {
     }
 
     /** Returns whether a destination serves the move's purpose. It must already be known to preserve the spread. */
-    private boolean doesGood(final int chunk) {
+    private boolean isBeneficial(final int chunk) {
         if (isForSpread) {
             return staysBelowHighWater(chunk);
         }
         return purpose == MovePurpose.EVACUATION
                 || isDownhill(chunk)
-                || (purpose == MovePurpose.OWN && spread.meetsMore(source, chunk) && staysBelowHighWater(chunk));
+                || (purpose == MovePurpose.OWN && spread.hasMoreSiblings(source, chunk) && staysBelowHighWater(chunk));
     }
 
     private boolean keepsSpread(final int chunk) {
-        return !spread.meetsMore(chunk, source) && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
+        return !spread.hasMoreSiblings(chunk, source) && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
     }
 
     /** Returns whether the preferred zone has less than its share of segments, not counting the one being moved. */
@@ -428,11 +428,11 @@ public final class MoveChoice {
      */
     private boolean isUphill(final int chunk) {
         final double ppm = (fill(chunk, 0) - fill(source, 0)) * ChunkLoads.WHOLE_PPM;
-        return ppm - (cluster.level() >= RulesLevel.V0_4 ? ROUNDING_PPM : 0) > config.value(Setting.BALANCE_START_PPM);
+        return ppm - (cluster.level() >= FeatureLevel.V0_4 ? ROUNDING_PPM : 0) > config.value(Setting.BALANCE_START_PPM);
     }
 
     private double fill(final int chunk, final long moreBytes) {
-        final long capacity = disks.weighed(chunk, space.capacity(chunk, tier));
+        final long capacity = disks.weightedCapacity(chunk, space.capacity(chunk, tier));
         return capacity == 0 ? Double.MAX_VALUE : (double) (loads.of(chunk, tier) + moreBytes) / capacity;
     }
 }

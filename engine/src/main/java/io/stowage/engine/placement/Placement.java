@@ -10,7 +10,7 @@ import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -56,8 +56,8 @@ public final class Placement {
     private PlacementRequest request = new PlacementRequest();
     private int lowestLevel;
     private boolean areNodesApart;
-    private boolean sparesRoom;
-    private boolean isScarce;
+    private boolean usesCriticalNodes;
+    private boolean mayHaveCriticalNodes;
     private int lastPosition;
     private int lastGroup;
     private int exhausted;
@@ -86,24 +86,24 @@ public final class Placement {
     }
 
     /** Starts a request. Call {@link #beginExtent} next, for each of its extents. */
-    public void begin(final PlacementRequest asked) {
-        request = asked;
+    public void begin(final PlacementRequest newRequest) {
+        request = newRequest;
         index.prepare();
-        choice.begin(asked);
+        choice.begin(newRequest);
         areNodesApart = config.value(Setting.MIN_SPREAD) != CHUNK_SPREAD;
-        final int apart = levelApart();
+        final int apart = separationLevel();
         // With strict spread and fewer domains than segments, the critical domains cannot be determined.
-        sparesRoom = cluster.level() >= RulesLevel.V0_2
-                && asked.width() > 1
-                && (!asked.strictSpread() || order.domains(asked.pool(), apart) >= asked.width());
-        if (sparesRoom) {
-            critical.begin(asked, apart);
+        usesCriticalNodes = cluster.level() >= FeatureLevel.V0_2
+                && newRequest.width() > 1
+                && (!newRequest.strictSpread() || order.domains(newRequest.pool(), apart) >= newRequest.width());
+        if (usesCriticalNodes) {
+            critical.begin(newRequest, apart);
         }
-        allowed.begin(asked);
+        allowed.begin(newRequest);
     }
 
     /** Returns the level of the domains that an extent's segments must not share, provided that there are enough. */
-    private int levelApart() {
+    private int separationLevel() {
         if (request.strictSpread()) {
             return request.preferredZone() == RowTable.NONE ? TopologyOrder.ZONE : TopologyOrder.RACK;
         }
@@ -114,7 +114,7 @@ public final class Placement {
     public void beginExtent() {
         choice.beginExtent();
         startAgain();
-        isScarce = sparesRoom && critical.mayBe();
+        mayHaveCriticalNodes = usesCriticalNodes && critical.mayExist();
         trace.onExtent(request);
     }
 
@@ -122,8 +122,8 @@ public final class Placement {
      * Returns whether the candidate index alone decides the current extent, provided that it has a candidate. If not,
      * all earlier grants must be written to the space tables first.
      */
-    public boolean goesByCandidates() {
-        return choice.goesByCandidates() && !isScarce;
+    public boolean usesIndexOnly() {
+        return choice.usesIndexOnly() && !mayHaveCriticalNodes;
     }
 
     /** Discards the segments placed since {@link #beginExtent}. Existing segments still count. */
@@ -146,7 +146,7 @@ public final class Placement {
     private int strictLevel() {
         int level = TopologyOrder.NODE;
         if (request.strictSpread()) {
-            level = levelApart();
+            level = separationLevel();
             while (level > TopologyOrder.NODE && spread.domains(level) == order.domains(request.pool(), level)) {
                 level--;
             }
@@ -162,7 +162,7 @@ public final class Placement {
      * @return false if no chunk is left for some segment.
      */
     public boolean chooseExtent(final PlacedSegments target, final int start) {
-        if (!isScarce && choice.isPlain() && request.namesNothing() && plain.choose(request, target, start)) {
+        if (!mayHaveCriticalNodes && choice.isPlain() && request.isUnconstrained() && plain.choose(request, target, start)) {
             return true;
         }
         for (int segment = start; segment < start + request.segments(); segment++) {
@@ -199,11 +199,11 @@ public final class Placement {
             position = nextPreferred(scope);
         }
         if (position == RowTable.NONE && allowed.widen()) {
-            forgetSteps();
+            resetSteps();
             position = nextPreferred(scope);
         }
-        if (position == RowTable.NONE && isFormerPlaceFeasible()) {
-            position = order.position(request.formerPlace());
+        if (position == RowTable.NONE && isPreviousChunkFeasible()) {
+            position = order.position(request.previousChunk());
         }
         return chosen(position);
     }
@@ -293,12 +293,12 @@ public final class Placement {
      * preferences decide. A preferred chunk goes first if enough segments remain.
      */
     private int nextCritical() {
-        if (!isScarce) {
+        if (!mayHaveCriticalNodes) {
             return RowTable.NONE;
         }
         final int left = request.width() - spread.count();
         if (lastPosition == RowTable.NONE && critical.find(spread) >= left && allowed.confineTo(critical)) {
-            isScarce = false;
+            mayHaveCriticalNodes = false;
             return RowTable.NONE;
         }
         if (choice.preferred() != RowTable.NONE && critical.count() < left) {
@@ -308,24 +308,24 @@ public final class Placement {
         while (critical.count() > 0 && position == RowTable.NONE) {
             final int start = critical.start(0);
             allowed.only(start, critical.end(start));
-            forgetSteps();
+            resetSteps();
             for (int group = 0; group < GROUPS && position == RowTable.NONE; group++) {
                 position = chooseIn(PlacementTrace.SCOPE_CRITICAL, group);
             }
             critical.drop(0);
         }
         allowed.all();
-        forgetSteps();
+        resetSteps();
         return position;
     }
 
-    private void forgetSteps() {
+    private void resetSteps() {
         exhausted = 0;
         lastGroup = NO_GROUP;
     }
 
-    private boolean isFormerPlaceFeasible() {
-        final int chunk = request.formerPlace();
+    private boolean isPreviousChunkFeasible() {
+        final int chunk = request.previousChunk();
         return chunk != RowTable.NONE
                 && index.isEligible(chunk)
                 && spread.isSeparate(chunk)
@@ -365,7 +365,7 @@ public final class Placement {
             spread.first(whole);
         }
         do {
-            region.ready();
+            region.prepareDraws();
             if (choice.isTraced()) {
                 trace.onStep(scope, group, spread.level(), region.weigh());
             }
@@ -374,7 +374,7 @@ public final class Placement {
                 lastGroup = skipsSteps() ? groupOfScope : NO_GROUP;
                 return position;
             }
-        } while (!choice.lacksSlot() && isNextStep(view));
+        } while (!choice.lacksSlot() && advanceStep(view));
         exhausted |= skipsSteps() ? 1 << groupOfScope : 0;
         lastGroup = NO_GROUP;
         return RowTable.NONE;
@@ -384,7 +384,7 @@ public final class Placement {
      * Advances to the next spread step, and returns false if there is none. It reopens the view, because another group
      * may have been used meanwhile.
      */
-    private boolean isNextStep(final int view) {
+    private boolean advanceStep(final int view) {
         whole.open(view);
         return spread.next(whole, lowestLevel);
     }
@@ -406,7 +406,7 @@ public final class Placement {
         lastGroup = NO_GROUP;
         spread.first(whole);
         do {
-            final int position = choice.roomiest();
+            final int position = choice.emptiest();
             trace.onStep(scope, PlacementTrace.GROUP_TIGHT, spread.level(), position == RowTable.NONE ? 0 : 1);
             if (position != RowTable.NONE) {
                 return position;
@@ -417,21 +417,21 @@ public final class Placement {
 
     /** Returns whether a suitable chunk was rejected only for lack of a slot, so that waiting may help. */
     public boolean lacksSlot() {
-        return choice.fullCount() > 0;
+        return choice.busyCount() > 0;
     }
 
     /** {@return the number of chunks found that were suitable but had no free slot} */
-    public int fullCount() {
-        return choice.fullCount();
+    public int busyCount() {
+        return choice.busyCount();
     }
 
     /**
      * Returns the row of a suitable chunk without a free slot.
      *
-     * @param i an index below {@link #fullCount}.
+     * @param i an index below {@link #busyCount}.
      */
-    public int full(final int i) {
-        return choice.full(i);
+    public int busyChunk(final int i) {
+        return choice.busyChunk(i);
     }
 
     /** {@return the chooser within a region, for explanations} */
@@ -502,7 +502,7 @@ public final class Placement {
 
     /** Ends a command, and stops updating the free-space index opened for its items. */
     public void end() {
-        index.rooms().close();
+        index.freeSpace().close();
     }
 
     private boolean isSeparable(final int chunk) {

@@ -65,17 +65,17 @@ public final class PlacementCheck {
      *
      * @param localNodeId the node that should have a segment; 0 for none.
      */
-    public void begin(final PlacementRequest asked, final long localNodeId) {
-        request = asked;
+    public void begin(final PlacementRequest newRequest, final long localNodeId) {
+        request = newRequest;
         index.prepare();
-        tier = SpaceClass.tier(asked.spaceClass());
+        tier = SpaceClass.tier(newRequest.spaceClass());
         areNodesApart = tables.config.value(Setting.MIN_SPREAD) != 0;
-        load.begin(asked);
-        allowed.begin(asked);
-        critical.begin(asked, areNodesApart ? TopologyOrder.NODE : CriticalNodes.CHUNKS);
-        criticalCount = asked.width() > 1 && critical.mayBe() ? critical.find(spread) : 0;
+        load.begin(newRequest);
+        allowed.begin(newRequest);
+        critical.begin(newRequest, areNodesApart ? TopologyOrder.NODE : CriticalNodes.CHUNKS);
+        criticalCount = newRequest.width() > 1 && critical.mayExist() ? critical.find(spread) : 0;
         localNode = localChunks.node(localNodeId);
-        needsLocalSegment = getsFirstSegment(localChunks.emptiest(asked, localNode));
+        needsLocalSegment = getsFirstSegment(localChunks.emptiest(newRequest, localNode));
     }
 
     /**
@@ -91,7 +91,7 @@ public final class PlacementCheck {
             hash = mix(hash, isCandidate(position, true));
             hash = mix(hash, isCandidate(position, false));
             hash = mix(hash, isCritical(position));
-            hash = mix(hash + tables.disks.score(chunk), load.isModerate(chunk));
+            hash = mix(hash + tables.disks.score(chunk), load.allowsLocality(chunk));
         }
         return Math.max(1, (int) (hash >>> (Integer.SIZE + 1)));
     }
@@ -131,7 +131,7 @@ public final class PlacementCheck {
     private boolean getsFirstSegment(final int local) {
         return local != RowTable.NONE
                 && isCandidate(order.position(local), true)
-                && load.isModerate(local)
+                && load.allowsLocality(local)
                 && (criticalCount < request.width() || isCritical(order.position(local)))
                 && (request.width() > 1
                         || request.preferredZone() == RowTable.NONE
@@ -209,7 +209,7 @@ public final class PlacementCheck {
      * chosen for being local.
      */
     private boolean isAvoided(final int chunk) {
-        return tables.disks.score(chunk) == 0 || (chunks.node(chunk) == localNode && tables.disks.isAiling(chunk));
+        return tables.disks.score(chunk) == 0 || (chunks.node(chunk) == localNode && tables.disks.isDegraded(chunk));
     }
 
     private boolean isAboveHighWater(final int chunk) {

@@ -18,7 +18,7 @@ public final class PlacementRequest {
     private int limitedClass;
     private int preferred = RowTable.NONE;
     private int preferredZone = RowTable.NONE;
-    private int formerPlace = RowTable.NONE;
+    private int previousChunk = RowTable.NONE;
     private int segments;
     private long segmentBytes;
     private boolean protects;
@@ -53,7 +53,7 @@ public final class PlacementRequest {
         renews = false;
         preferred = RowTable.NONE;
         preferredZone = RowTable.NONE;
-        formerPlace = RowTable.NONE;
+        previousChunk = RowTable.NONE;
         excludedCount = 0;
         existingCount = 0;
     }
@@ -113,12 +113,12 @@ public final class PlacementRequest {
      *
      * @param chunk its row, or {@link RowTable#NONE} to disable this fallback.
      */
-    public void formerPlace(final int chunk) {
-        formerPlace = chunk;
+    public void previousChunk(final int chunk) {
+        previousChunk = chunk;
     }
 
-    int formerPlace() {
-        return formerPlace;
+    int previousChunk() {
+        return previousChunk;
     }
 
     public void exclude(final int chunk) {
@@ -179,12 +179,12 @@ public final class PlacementRequest {
     }
 
     /** Returns whether the request has no excluded, existing or preferred chunk, and no preferred zone. */
-    boolean namesNothing() {
+    boolean isUnconstrained() {
         return (excludedCount | existingCount) == 0 && preferred == RowTable.NONE && preferredZone == RowTable.NONE;
     }
 
-    /** Returns whether two requests are equivalent. Both must satisfy {@link #namesNothing}. */
-    boolean asksAs(final PlacementRequest other) {
+    /** Returns whether two requests are equivalent. Both must satisfy {@link #isUnconstrained}. */
+    boolean isEquivalentTo(final PlacementRequest other) {
         return pool == other.pool
                 && spaceClass == other.spaceClass
                 && limitedClass == other.limitedClass

@@ -40,18 +40,18 @@ final class PlainExtent {
         if (order.domains(pool, level) < request.segments()) {
             return false;
         }
-        final long drawn = cluster.drawn();
+        final long drawn = cluster.random();
         region.reset(pool, order.poolStart(pool), order.poolEnd(pool));
         region.open(CandidateView.view(request.limitedClass(), request.protects(), true));
         for (int segment = 0; segment < request.segments(); segment++) {
             if (segment > 0) {
                 final int before = positions[segment - 1];
-                region.excludeApart(order.start(before, level), order.end(before, level));
+                region.excludeDisjoint(order.start(before, level), order.end(before, level));
             }
-            region.ready();
+            region.prepareDraws();
             positions[segment] = region.drawLessLoaded(load);
             if (positions[segment] == RowTable.NONE) {
-                cluster.undraw(drawn);
+                cluster.restoreRandomState(drawn);
                 return false;
             }
         }

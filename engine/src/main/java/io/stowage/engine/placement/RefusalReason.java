@@ -4,11 +4,11 @@ import io.stowage.codecs.Reason;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
-import io.stowage.engine.placement.Outlook.If;
+import io.stowage.engine.placement.FreeSpaceForecast.Assumption;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -27,7 +27,7 @@ public final class RefusalReason {
     private final ChunkTable chunks;
     private final CandidateIndex index;
     private final TopologyOrder order;
-    private final Outlook outlook;
+    private final FreeSpaceForecast forecast;
 
     /** Flags by position: the first chunk of each domain with an existing segment, and the excluded chunks. */
     private final boolean[] isTaken;
@@ -37,7 +37,7 @@ public final class RefusalReason {
     /** The last refused request of this command, cached until something is granted. */
     private final PlacementRequest last = new PlacementRequest();
 
-    private boolean isLookValid;
+    private boolean isForecastValid;
     private int lastExtents;
     private Reason lastReason = Reason.NONE;
     private PlacementRequest request = last;
@@ -51,7 +51,7 @@ public final class RefusalReason {
         chunks = tables.chunks;
         this.index = index;
         order = index.order();
-        outlook = new Outlook(tables, index);
+        forecast = new FreeSpaceForecast(tables, index);
         isTaken = new boolean[chunks.capacity()];
         isExcluded = new boolean[chunks.capacity()];
     }
@@ -64,85 +64,85 @@ public final class RefusalReason {
     public void begin(final int reporterRow, final long nowMs) {
         reporter = reporterRow;
         timestampMs = nowMs;
-        forget();
+        invalidate();
     }
 
     /** Discards the cached results. Call it when the tables change. */
-    public void forget() {
-        isLookValid = false;
+    public void invalidate() {
+        isForecastValid = false;
     }
 
     /** Returns why {@code count} extents of a request do not fit in the current state. Equal items reuse the result. */
-    public Reason of(final PlacementRequest asked, final int count) {
-        if (!isLookValid
-                || last.pool() != asked.pool()
-                || last.spaceClass() != asked.spaceClass()
-                || last.protects() != asked.protects()) {
-            outlook.look(asked, reporter, timestampMs);
-            isLookValid = true;
-        } else if (lastExtents == count && asked.namesNothing() && asked.asksAs(last)) {
+    public Reason of(final PlacementRequest refused, final int count) {
+        if (!isForecastValid
+                || last.pool() != refused.pool()
+                || last.spaceClass() != refused.spaceClass()
+                || last.protects() != refused.protects()) {
+            forecast.scan(refused, reporter, timestampMs);
+            isForecastValid = true;
+        } else if (lastExtents == count && refused.isUnconstrained() && refused.isEquivalentTo(last)) {
             return lastReason;
         }
-        request = asked;
+        request = refused;
         extents = count;
         markExcluded(true);
         lastReason = find();
         markExcluded(false);
         last.reset(
-                asked.pool(),
-                asked.spaceClass(),
-                asked.segments(),
-                asked.segmentBytes(),
-                asked.protects(),
-                asked.strictSpread());
-        lastExtents = asked.namesNothing() ? count : 0;
+                refused.pool(),
+                refused.spaceClass(),
+                refused.segments(),
+                refused.segmentBytes(),
+                refused.protects(),
+                refused.strictSpread());
+        lastExtents = refused.isUnconstrained() ? count : 0;
         return lastReason;
     }
 
     private Reason find() {
-        if (!fits(If.BACK_AND_SETTLED)) {
-            if (fits(If.UNSUBSCRIBED)) {
+        if (!fits(Assumption.BACK_AND_SETTLED)) {
+            if (fits(Assumption.NO_NOMINAL_LIMIT)) {
                 return Reason.OVERSUBSCRIBED;
             }
-            if (fits(If.ALL_USABLE)) {
+            if (fits(Assumption.ALL_USABLE)) {
                 return Reason.CHUNKS_UNUSABLE;
             }
-            return fits(If.ALL_EMPTY) ? Reason.CHUNKS_FULL : Reason.TOO_FEW_DOMAINS;
+            return fits(Assumption.ALL_EMPTY) ? Reason.CHUNKS_FULL : Reason.TOO_FEW_DOMAINS;
         }
         if (!leavesHeadroom(true, true)) {
             return Reason.REBUILD_HEADROOM;
         }
-        if (leavesHeadroom(false, false) && fits(If.AS_IT_IS)) {
+        if (leavesHeadroom(false, false) && fits(Assumption.UNCHANGED)) {
             // They would fit only with different choices, which waiting does not change.
             return Reason.CHUNKS_FULL;
         }
-        if (leavesHeadroom(true, false) && fits(If.BACK)) {
+        if (leavesHeadroom(true, false) && fits(Assumption.BACK)) {
             return Reason.CHUNKS_SILENT;
         }
-        return leavesHeadroom(false, true) && fits(If.SETTLED) ? Reason.SPACE_UNSETTLED : Reason.CHUNKS_SILENT;
+        return leavesHeadroom(false, true) && fits(Assumption.SETTLED) ? Reason.SPACE_UNSETTLED : Reason.CHUNKS_SILENT;
     }
 
     private boolean leavesHeadroom(final boolean areBack, final boolean isSettled) {
         // A starting chunk will raise the limit by an amount that is not yet known.
-        if (request.protects() || (areBack && outlook.isAnyStarting())) {
+        if (request.protects() || (areBack && forecast.isAnyStarting())) {
             return true;
         }
         final int tier = SpaceClass.tier(request.spaceClass());
         final long wanted =
-                request.segmentBytes() * request.segments() * extents - (isSettled ? outlook.unsettledBytes() : 0);
-        if (cluster.level() >= RulesLevel.V0_3) {
+                request.segmentBytes() * request.segments() * extents - (isSettled ? forecast.unsettledBytes() : 0);
+        if (cluster.level() >= FeatureLevel.V0_3) {
             return index.headroom().left(request.pool(), tier, request.width()) >= wanted;
         }
         // The limit of feature levels 1 and 2 counts only eligible chunks.
-        return index.former().left(request.pool(), tier, request.width())
-                >= wanted - (areBack ? outlook.silentRoomBytes() : 0);
+        return index.legacy().left(request.pool(), tier, request.width())
+                >= wanted - (areBack ? forecast.unresponsiveFreeBytes() : 0);
     }
 
     /**
      * Returns whether the extents fit under an assumption. Strict spread also needs a segment in each unused zone, rack
      * and brick, while segments remain.
      */
-    private boolean fits(final If assumed) {
+    private boolean fits(final Assumption assumed) {
         if (!fitsApart(assumed, RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE : CHUNKS)) {
             return false;
         }
@@ -155,7 +155,7 @@ public final class RefusalReason {
         return true;
     }
 
-    private boolean fitsApart(final If assumed, final int level) {
+    private boolean fitsApart(final Assumption assumed, final int level) {
         final int taken = markTaken(level, true);
         final int apart = level > TopologyOrder.NODE
                 ? Math.min(request.segments(), order.domains(request.pool(), level) - taken)
@@ -173,12 +173,12 @@ public final class RefusalReason {
     }
 
     /** Returns how many segments a position range can take, up to one per extent. */
-    private long segmentsOn(final int start, final int end, final If assumed) {
+    private long segmentsOn(final int start, final int end, final Assumption assumed) {
         long segments = 0;
         for (int position = start; position < end && segments < extents; position++) {
-            final long room = outlook.room(position, assumed);
-            if (room >= request.segmentBytes() && !isExcluded[position]) {
-                segments += Math.min(extents, room / request.segmentBytes());
+            final long freeBytes = forecast.freeBytes(position, assumed);
+            if (freeBytes >= request.segmentBytes() && !isExcluded[position]) {
+                segments += Math.min(extents, freeBytes / request.segmentBytes());
             }
         }
         return Math.min(extents, segments);

@@ -4,7 +4,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateViews;
 import io.stowage.engine.candidate.MaxTree;
-import io.stowage.engine.candidate.RoomIndex;
+import io.stowage.engine.candidate.FreeSpaceIndex;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.table.RowTable;
 
@@ -23,8 +23,8 @@ import io.stowage.engine.table.RowTable;
  */
 final class Region {
     private static final int MAX_INTERVALS =
-            PlacementRequest.MAX_EXCLUDED + 3 * Limits.MAX_PLACED + 1 + RegionChoice.UNSURE_DRAWS;
-    private static final int REMEMBERED = 512;
+            PlacementRequest.MAX_EXCLUDED + 3 * Limits.MAX_PLACED + 1 + RegionChoice.MAX_DRAWS;
+    private static final int CACHE_SIZE = 512;
     private static final int NO_VIEW = -1;
     private static final int VIEW_BITS = 5;
 
@@ -70,8 +70,8 @@ final class Region {
     /** One bit for each accepted try that has not been returned yet. */
     private int hits;
 
-    private final long[] rememberedKeys = new long[REMEMBERED];
-    private final long[] remembered = new long[REMEMBERED];
+    private final long[] cachedKeys = new long[CACHE_SIZE];
+    private final long[] cachedWeights = new long[CACHE_SIZE];
 
     Region(final ClusterTable cluster, final CandidateIndex index) {
         this.cluster = cluster;
@@ -138,11 +138,11 @@ final class Region {
         if (holdsOthers) {
             removeWithin(start, end);
         }
-        excludeApart(start, end);
+        excludeDisjoint(start, end);
     }
 
     /** Excludes a range that must lie within the region and overlap no excluded range. */
-    void excludeApart(final int start, final int end) {
+    void excludeDisjoint(final int start, final int end) {
         insert((long) start << Integer.SIZE | end);
         outSpan += end - start;
         isWeighed = false;
@@ -193,7 +193,7 @@ final class Region {
     }
 
     /** Prepares for drawing. Call it after changing the view or the exclusions. */
-    void ready() {
+    void prepareDraws() {
         span = (long) high - low - outSpan;
         isDense = isWorthTrying && span > 0;
         hits = 0;
@@ -220,7 +220,7 @@ final class Region {
      * branches.
      */
     int draw() {
-        return draw(0, cluster.drawn());
+        return draw(0, cluster.random());
     }
 
     private int draw(final int triedGroups, final long drawn) {
@@ -240,7 +240,7 @@ final class Region {
      * tries yields both.
      */
     int drawLessLoaded(final Load load) {
-        final long drawn = cluster.drawn();
+        final long drawn = cluster.random();
         if (isDense) {
             tryGroup();
             final int others = hits & (hits - 1);
@@ -257,8 +257,8 @@ final class Region {
     /** Makes one batch of rejection-sampling tries, so that their cache misses overlap. */
     private void tryGroup() {
         final long drawn = cluster.drawMany(TRIES / 2);
-        final long drawn01 = ClusterTable.drawn(drawn, 0);
-        final long drawn23 = ClusterTable.drawn(drawn, 1);
+        final long drawn01 = ClusterTable.random(drawn, 0);
+        final long drawn23 = ClusterTable.random(drawn, 1);
         // The high half of each product selects the position; the low half is still random.
         final long product0 = (drawn01 >>> Integer.SIZE) * span;
         final long product1 = (drawn01 & LOW_HALF) * span;
@@ -299,7 +299,7 @@ final class Region {
      */
     private int search(final long drawnBefore) {
         if (weigh() == 0) {
-            cluster.undraw(drawnBefore);
+            cluster.restoreRandomState(drawnBefore);
             return RowTable.NONE;
         }
         long at = lowWeight + Math.unsignedMultiplyHigh(cluster.draw(), weight);
@@ -326,13 +326,13 @@ final class Region {
      * Returns the region's first position with the largest value in a tree's plane, or {@link RowTable#NONE} if all are
      * zero.
      */
-    int roomiest(final MaxTree rooms, final int plane) {
+    int positionOfMax(final MaxTree values, final int plane) {
         int best = RowTable.NONE;
         int from = low;
         for (int i = 0; i <= count; i++) {
-            final int found = rooms.positionOfMax(plane, from, i < count ? start(out[i]) : high);
+            final int found = values.positionOfMax(plane, from, i < count ? start(out[i]) : high);
             if (found != RowTable.NONE
-                    && (best == RowTable.NONE || rooms.value(plane, found) > rooms.value(plane, best))) {
+                    && (best == RowTable.NONE || values.value(plane, found) > values.value(plane, best))) {
                 best = found;
             }
             from = i < count ? end(out[i]) : high;
@@ -341,10 +341,10 @@ final class Region {
     }
 
     /** Returns how many excluded chunks have space for a segment. The view must be open in the free-space index. */
-    int countOutside(final RoomIndex rooms, final int view, final long bytes) {
+    int countExcluded(final FreeSpaceIndex values, final int view, final long bytes) {
         int found = 0;
         for (int i = 0; i < count; i++) {
-            found += rooms.count(view, start(out[i]), end(out[i]), bytes);
+            found += values.count(view, start(out[i]), end(out[i]), bytes);
         }
         return found;
     }
@@ -379,11 +379,11 @@ final class Region {
 
     private long weightBefore(final int position) {
         final long key = (views.changes() << Integer.SIZE) | (position << VIEW_BITS) | view;
-        final int slot = (position * 31 + view) & (REMEMBERED - 1);
-        if (rememberedKeys[slot] != key) {
-            rememberedKeys[slot] = key;
-            remembered[slot] = views.weightBefore(view, position);
+        final int slot = (position * 31 + view) & (CACHE_SIZE - 1);
+        if (cachedKeys[slot] != key) {
+            cachedKeys[slot] = key;
+            cachedWeights[slot] = views.weightBefore(view, position);
         }
-        return remembered[slot];
+        return cachedWeights[slot];
     }
 }

@@ -4,12 +4,12 @@ import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateView;
 import io.stowage.engine.candidate.CandidateViews;
 import io.stowage.engine.candidate.FreeSlots;
-import io.stowage.engine.candidate.RoomIndex;
+import io.stowage.engine.candidate.FreeSpaceIndex;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -25,14 +25,14 @@ public final class RegionChoice {
      * The number of draws when a drawn chunk may be unsuitable, because it has no free slot or the segment is larger
      * than an extent.
      */
-    static final int UNSURE_DRAWS = 8;
+    static final int MAX_DRAWS = 8;
 
     private final ClusterTable cluster;
     private final ConfigTable config;
     private final ChunkTable chunks;
     private final SpaceLimits limits;
     private final CandidateViews views;
-    private final RoomIndex rooms;
+    private final FreeSpaceIndex freeSpace;
     private final FreeSlots slots;
     private final TopologyOrder order;
     private final Load load;
@@ -44,8 +44,8 @@ public final class RegionChoice {
     private int choices;
     private boolean isOversize;
     private boolean lacksSlot;
-    private final int[] full = new int[UNSURE_DRAWS];
-    private int fullCount;
+    private final int[] busyChunks = new int[MAX_DRAWS];
+    private int busyCount;
     private int best;
     private double bestLoad;
 
@@ -55,7 +55,7 @@ public final class RegionChoice {
         chunks = tables.chunks;
         limits = tables.limits;
         views = index.views();
-        rooms = index.rooms();
+        freeSpace = index.freeSpace();
         slots = index.slots();
         this.region = region;
         order = index.order();
@@ -67,10 +67,10 @@ public final class RegionChoice {
         isTraced = !listener.equals(PlacementTrace.NONE);
     }
 
-    void begin(final PlacementRequest asked) {
-        request = asked;
+    void begin(final PlacementRequest newRequest) {
+        request = newRequest;
         choices = (int) config.value(Setting.PLACEMENT_CHOICES);
-        isOversize = asked.segmentBytes() > config.value(Setting.EXTENT_BYTES);
+        isOversize = newRequest.segmentBytes() > config.value(Setting.EXTENT_BYTES);
     }
 
     /** Starts an extent, and selects the load measure for the pool's current usage. */
@@ -78,7 +78,7 @@ public final class RegionChoice {
         load.begin(request);
         preferred = request.preferred();
         lacksSlot = false;
-        fullCount = 0;
+        busyCount = 0;
     }
 
     /** Returns whether the last choice found chunks with space for the segment, but none with a free slot. */
@@ -87,25 +87,25 @@ public final class RegionChoice {
     }
 
     /** Returns how many suitable chunks without a free slot were found for the current extent. */
-    int fullCount() {
-        return fullCount;
+    int busyCount() {
+        return busyCount;
     }
 
-    int full(final int i) {
-        return full[i];
+    int busyChunk(final int i) {
+        return busyChunks[i];
     }
 
     /**
      * Returns whether the candidate index alone decides, provided that it has a candidate. If not, {@code space.Grant}
      * must bring the tables up to date first.
      */
-    boolean goesByCandidates() {
+    boolean usesIndexOnly() {
         return load.isPlain() && preferred == RowTable.NONE && !isOversize && !isTraced;
     }
 
     /** Returns whether a segment simply gets the less loaded of two random candidates, with no further checks. */
     boolean isPlain() {
-        return choices == 2 && goesByCandidates() && !request.takesSlot();
+        return choices == 2 && usesIndexOnly() && !request.takesSlot();
     }
 
     boolean isTraced() {
@@ -166,7 +166,7 @@ public final class RegionChoice {
         final int position = order.position(preferred);
         return views.contains(view, position)
                 && region.contains(position)
-                && load.isModerate(preferred)
+                && load.allowsLocality(preferred)
                 && (!isOversize || takesOversize(preferred, belowHighWater))
                 && hasSlot(preferred);
     }
@@ -178,17 +178,17 @@ public final class RegionChoice {
     boolean hasSlot(final int chunk) {
         final boolean has = !request.takesSlot() || slots.of(chunk) > 0;
         if (!has) {
-            noteFull(chunk);
+            recordBusy(chunk);
         }
         return has;
     }
 
     private void consider(final int position) {
-        final double loadThere = load.of(position);
-        trace.onCandidate(position, loadThere);
-        if (best == RowTable.NONE || load.isLess(position, loadThere, best, bestLoad)) {
+        final double chunkLoad = load.of(position);
+        trace.onCandidate(position, chunkLoad);
+        if (best == RowTable.NONE || load.isLess(position, chunkLoad, best, bestLoad)) {
             best = position;
-            bestLoad = loadThere;
+            bestLoad = chunkLoad;
         }
     }
 
@@ -201,7 +201,7 @@ public final class RegionChoice {
         if (region.weigh() == 0) {
             return;
         }
-        for (int i = 0; i < UNSURE_DRAWS && found < choices; i++) {
+        for (int i = 0; i < MAX_DRAWS && found < choices; i++) {
             final int position = region.draw();
             if (takesOversize(order.chunk(position), belowHighWater)) {
                 consider(position);
@@ -209,10 +209,10 @@ public final class RegionChoice {
             }
         }
         if (found == 0) {
-            rooms.open(view);
-            final int roomiest = region.roomiest(rooms.rooms(), view);
-            if (roomiest != RowTable.NONE && rooms.rooms().value(view, roomiest) >= request.segmentBytes()) {
-                consider(roomiest);
+            freeSpace.open(view);
+            final int emptiest = region.positionOfMax(freeSpace.tree(), view);
+            if (emptiest != RowTable.NONE && freeSpace.tree().value(view, emptiest) >= request.segmentBytes()) {
+                consider(emptiest);
             }
         }
     }
@@ -225,7 +225,7 @@ public final class RegionChoice {
         if (region.weigh() == 0) {
             return;
         }
-        for (int i = 0; i < UNSURE_DRAWS; i++) {
+        for (int i = 0; i < MAX_DRAWS; i++) {
             final int position = region.draw();
             if (isOversize && !takesOversize(order.chunk(position), belowHighWater)) {
                 continue;
@@ -234,8 +234,8 @@ public final class RegionChoice {
                 consider(position);
             }
         }
-        for (int i = 0; i < UNSURE_DRAWS && best == RowTable.NONE; i++) {
-            final int freest = region.roomiest(slots.tree(), 0);
+        for (int i = 0; i < MAX_DRAWS && best == RowTable.NONE; i++) {
+            final int freest = region.positionOfMax(slots.tree(), 0);
             if (freest == RowTable.NONE) {
                 break;
             }
@@ -245,31 +245,31 @@ public final class RegionChoice {
                 region.exclude(freest, freest + 1);
             }
         }
-        if (isOversize && best == RowTable.NONE && fullCount == 0 && cluster.level() >= RulesLevel.V0_4) {
-            considerRoomiestWithSlot(view, belowHighWater);
+        if (isOversize && best == RowTable.NONE && busyCount == 0 && cluster.level() >= FeatureLevel.V0_4) {
+            considerEmptiestWithSlot(view, belowHighWater);
         }
-        lacksSlot = best == RowTable.NONE && fullCount > 0;
+        lacksSlot = best == RowTable.NONE && busyCount > 0;
     }
 
     /** Tries the chunk with the most free space, after all chunks tried so far were too small for the segment. */
-    private void considerRoomiestWithSlot(final int view, final boolean belowHighWater) {
-        rooms.open(view);
-        final int roomiest = region.roomiest(rooms.rooms(), view);
-        if (roomiest != RowTable.NONE
-                && takesOversize(order.chunk(roomiest), belowHighWater)
-                && hasSlot(order.chunk(roomiest))) {
-            consider(roomiest);
+    private void considerEmptiestWithSlot(final int view, final boolean belowHighWater) {
+        freeSpace.open(view);
+        final int emptiest = region.positionOfMax(freeSpace.tree(), view);
+        if (emptiest != RowTable.NONE
+                && takesOversize(order.chunk(emptiest), belowHighWater)
+                && hasSlot(order.chunk(emptiest))) {
+            consider(emptiest);
         }
     }
 
-    private void noteFull(final int chunk) {
-        for (int i = 0; i < fullCount; i++) {
-            if (full[i] == chunk) {
+    private void recordBusy(final int chunk) {
+        for (int i = 0; i < busyCount; i++) {
+            if (busyChunks[i] == chunk) {
                 return;
             }
         }
-        if (fullCount < full.length) {
-            full[fullCount++] = chunk;
+        if (busyCount < busyChunks.length) {
+            busyChunks[busyCount++] = chunk;
         }
     }
 
@@ -283,24 +283,24 @@ public final class RegionChoice {
      * Chooses among the chunks without space for a whole extent: the preferred one if suitable, or else the emptiest.
      * Returns its position, or {@link RowTable#NONE} if it lacks space or a slot.
      */
-    int roomiest() {
-        final int room = CandidateView.room(request.limitedClass(), request.protects());
-        final int position = region.roomiest(views.rooms(), room);
-        final boolean fits = position != RowTable.NONE && views.rooms().value(room, position) >= request.segmentBytes();
-        final int chosen = fits ? preferredOr(position, room) : RowTable.NONE;
+    int emptiest() {
+        final int limitSet = CandidateView.limitSet(request.limitedClass(), request.protects());
+        final int position = region.positionOfMax(views.nearlyFull(), limitSet);
+        final boolean fits = position != RowTable.NONE && views.nearlyFull().value(limitSet, position) >= request.segmentBytes();
+        final int chosen = fits ? preferredOr(position, limitSet) : RowTable.NONE;
         lacksSlot = chosen != RowTable.NONE && !hasSlot(order.chunk(chosen));
         return lacksSlot ? RowTable.NONE : chosen;
     }
 
-    private int preferredOr(final int roomiest, final int room) {
+    private int preferredOr(final int emptiest, final int limitSet) {
         if (preferred == RowTable.NONE || chunks.pool(preferred) != request.pool()) {
-            return roomiest;
+            return emptiest;
         }
         final int position = order.position(preferred);
         final boolean takesIt = region.contains(position)
-                && views.rooms().value(room, position) >= request.segmentBytes()
-                && load.isModerate(preferred);
-        return takesIt ? position : roomiest;
+                && views.nearlyFull().value(limitSet, position) >= request.segmentBytes()
+                && load.allowsLocality(preferred);
+        return takesIt ? position : emptiest;
     }
 
     /** Receives the candidates among which a segment's chunk was chosen. */
@@ -311,7 +311,7 @@ public final class RegionChoice {
          *
          * @param position the chunk's topology position.
          */
-        void onChunk(int position, double loadThere);
+        void onChunk(int position, double chunkLoad);
     }
 
     /**
@@ -323,10 +323,10 @@ public final class RegionChoice {
     public void visitGroup(final int group, final GroupVisitor visitor) {
         final boolean belowHighWater = group == PlacementTrace.GROUP_BELOW_HIGH_WATER;
         final int view = CandidateView.view(request.limitedClass(), request.protects(), belowHighWater);
-        final int room = CandidateView.room(request.limitedClass(), request.protects());
+        final int limitSet = CandidateView.limitSet(request.limitedClass(), request.protects());
         for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
             final boolean isIn = group == PlacementTrace.GROUP_TIGHT
-                    ? views.rooms().value(room, at) >= request.segmentBytes()
+                    ? views.nearlyFull().value(limitSet, at) >= request.segmentBytes()
                     : views.contains(view, at) && (!isOversize || takesOversize(order.chunk(at), belowHighWater));
             if (isIn) {
                 visitor.onChunk(at, load.of(at));
@@ -340,7 +340,7 @@ public final class RegionChoice {
     }
 
     /** Returns whether the candidate at {@code position} would win against {@code other} if both were drawn. */
-    public boolean isBetter(final int position, final double loadThere, final int other, final double otherLoad) {
-        return load.isLess(position, loadThere, other, otherLoad);
+    public boolean isBetter(final int position, final double chunkLoad, final int other, final double otherLoad) {
+        return load.isLess(position, chunkLoad, other, otherLoad);
     }
 }

@@ -29,7 +29,7 @@ public final class Speculation {
 
     /** Records a granted request as the prediction for the next one, unless it names specific chunks or a zone. */
     public void expect(final PlacementRequest granted) {
-        if (granted.namesNothing() && !(isExpecting && expected.asksAs(granted))) {
+        if (granted.isUnconstrained() && !(isExpecting && expected.isEquivalentTo(granted))) {
             expected.reset(
                     granted.pool(),
                     granted.spaceClass(),
@@ -52,12 +52,12 @@ public final class Speculation {
             return false;
         }
         isTried = true;
-        final long drawn = cluster.drawn();
+        final long drawn = cluster.random();
         try {
             isChosen = chooseExtent();
-            drawnAfter = cluster.drawn();
+            drawnAfter = cluster.random();
         } finally {
-            cluster.undraw(drawn);
+            cluster.restoreRandomState(drawn);
         }
         return isChosen;
     }
@@ -65,7 +65,7 @@ public final class Speculation {
     private boolean chooseExtent() {
         placement.begin(expected);
         placement.beginExtent();
-        return placement.goesByCandidates() && placement.chooseExtent(chosen, 0);
+        return placement.usesIndexOnly() && placement.chooseExtent(chosen, 0);
     }
 
     /**
@@ -75,19 +75,19 @@ public final class Speculation {
      * @return false if the caller must choose the chunks.
      */
     public boolean take(final PlacementRequest request, final PlacedSegments target) {
-        final boolean isTaken = isChosen && request.namesNothing() && expected.asksAs(request);
+        final boolean isTaken = isChosen && request.isUnconstrained() && expected.isEquivalentTo(request);
         isChosen = false;
         if (isTaken) {
             for (int segment = 0; segment < request.segments(); segment++) {
                 target.set(segment, chosen.chunk(segment), chosen.position(segment));
             }
-            cluster.undraw(drawnAfter);
+            cluster.restoreRandomState(drawnAfter);
         }
         return isTaken;
     }
 
     /** Discards the precomputed placement, because the state has changed. */
-    public void forget() {
+    public void discard() {
         isChosen = false;
         isTried = false;
     }

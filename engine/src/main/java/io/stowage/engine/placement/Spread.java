@@ -35,14 +35,14 @@ final class Spread {
     private final Region region;
     private final int[][] domainOf = new int[LEVELS][Limits.MAX_PLACED];
     private final int[][] keys = new int[LEVELS][Limits.MAX_PLACED];
-    private final int[][] shares = new int[LEVELS][Limits.MAX_PLACED];
+    private final int[][] segmentCounts = new int[LEVELS][Limits.MAX_PLACED];
     private final int[] placed = new int[Limits.MAX_PLACED];
     private final int[] positions = new int[Limits.MAX_PLACED];
-    private final int[] known = new int[LEVELS];
+    private final int[] indexedSegments = new int[LEVELS];
     private final int[] domains = new int[LEVELS];
     private final int[] domainsInPool = new int[LEVELS];
     private int count;
-    private int leftOut;
+    private int excludedSegments;
     private int pool;
     private boolean separateNodes;
     private int level;
@@ -59,7 +59,7 @@ final class Spread {
     void clear(final int poolRow, final boolean nodesApart) {
         count = 0;
         for (int at = 0; at < LEVELS; at++) {
-            known[at] = 0;
+            indexedSegments[at] = 0;
             domains[at] = 0;
             domainsInPool[at] = 0;
         }
@@ -79,8 +79,8 @@ final class Spread {
         count++;
     }
 
-    private void know(final int at) {
-        for (int i = known[at]; i < count; i++) {
+    private void indexLevel(final int at) {
+        for (int i = indexedSegments[at]; i < count; i++) {
             final int position = positions[i];
             final int key = position == RowTable.NONE ? keyOfForeign(at, i) : order.start(position, at);
             int domain = 0;
@@ -88,16 +88,16 @@ final class Spread {
                 domain++;
             }
             if (domain == domains[at]) {
-                open(at, key);
+                addDomain(at, key);
             }
             domainOf[at][i] = domain;
-            countShare(at, domain);
+            countSegment(at, domain);
         }
-        known[at] = count;
+        indexedSegments[at] = count;
     }
 
-    private void countShare(final int at, final int domain) {
-        shares[at][domain]++;
+    private void countSegment(final int at, final int domain) {
+        segmentCounts[at][domain]++;
     }
 
     /**
@@ -111,11 +111,11 @@ final class Spread {
     }
 
     /** Adds a domain when its first segment is counted. */
-    private void open(final int at, final int key) {
+    private void addDomain(final int at, final int key) {
         final int domain = domains[at]++;
         final boolean isInPool = key >= 0;
         keys[at][domain] = key;
-        shares[at][domain] = 0;
+        segmentCounts[at][domain] = 0;
         domainsInPool[at] += isInPool ? 1 : 0;
     }
 
@@ -155,7 +155,7 @@ final class Spread {
 
     /** Returns how many of the pool's domains at a level hold a segment. */
     int domains(final int at) {
-        know(at);
+        indexLevel(at);
         return domainsInPool[at];
     }
 
@@ -190,35 +190,35 @@ final class Spread {
     }
 
     /** Excludes, at every level, the domains with more siblings than the given chunk's domain. */
-    void keep(final Region allowed, final int chunk) {
+    void excludeWorse(final Region allowed, final int chunk) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
-            keep(allowed, chunk, at);
+            excludeWorse(allowed, chunk, at);
         }
     }
 
     /** Excludes the domains of one level with more siblings than the given chunk's domain. */
-    void keep(final Region allowed, final int chunk, final int at) {
-        excludeBeyond(allowed, at, met(chunk, at));
+    void excludeWorse(final Region allowed, final int chunk, final int at) {
+        excludeBeyond(allowed, at, siblingsInDomain(chunk, at));
     }
 
     /** Excludes the domains of one level with at least as many siblings as the given chunk's domain. */
-    void improve(final Region allowed, final int chunk, final int at) {
-        excludeBeyond(allowed, at, met(chunk, at) - 1);
+    void excludeUnlessBetter(final Region allowed, final int chunk, final int at) {
+        excludeBeyond(allowed, at, siblingsInDomain(chunk, at) - 1);
     }
 
-    private void excludeBeyond(final Region allowed, final int at, final int mostMet) {
-        know(at);
+    private void excludeBeyond(final Region allowed, final int at, final int maxSiblings) {
+        indexLevel(at);
         for (int i = 0; i < count; i++) {
-            if (shares[at][domainOf[at][i]] > mostMet) {
+            if (segmentCounts[at][domainOf[at][i]] > maxSiblings) {
                 allowed.exclude(startOf(at, i), endOf(at, i));
             }
         }
     }
 
     /** Returns whether, at any level, the domain of {@code chunk} holds more siblings than that of {@code other}. */
-    boolean meetsMore(final int chunk, final int other) {
+    boolean hasMoreSiblings(final int chunk, final int other) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
-            if (meetsMore(chunk, other, at)) {
+            if (hasMoreSiblings(chunk, other, at)) {
                 return true;
             }
         }
@@ -226,17 +226,17 @@ final class Spread {
     }
 
     /** Returns whether, at one level, the domain of {@code chunk} holds more siblings than that of {@code other}. */
-    boolean meetsMore(final int chunk, final int other, final int at) {
-        return met(chunk, at) > met(other, at);
+    boolean hasMoreSiblings(final int chunk, final int other, final int at) {
+        return siblingsInDomain(chunk, at) > siblingsInDomain(other, at);
     }
 
-    private int met(final int chunk, final int at) {
+    private int siblingsInDomain(final int chunk, final int at) {
         final int domain = keyOf(at, chunks.node(chunk));
-        int met = 0;
+        int siblings = 0;
         for (int i = 0; i < count; i++) {
-            met += keyOf(at, chunks.node(placed[i])) == domain ? 1 : 0;
+            siblings += keyOf(at, chunks.node(placed[i])) == domain ? 1 : 0;
         }
-        return met;
+        return siblings;
     }
 
     /** Sets the region to the first, best step within the allowed chunks. */
@@ -255,7 +255,7 @@ final class Spread {
 
     /** Continues with the step that placed the previous segment, excluding the domain that it now occupies. */
     void resume() {
-        leaveOut();
+        excludeOccupied();
     }
 
     /** Sets the region to the next step. Returns false if no step remains at or above {@code lowestLevel}. */
@@ -290,11 +290,11 @@ final class Spread {
 
     /** Returns the smallest segment count above {@code beyond} among a level's domains, or {@link #NO_BOUND}. */
     private int nextBound(final int at, final int beyond) {
-        know(at);
+        indexLevel(at);
         int next = NO_BOUND;
         for (int i = 0; i < domains[at]; i++) {
-            if (shares[at][i] > beyond && shares[at][i] < next) {
-                next = shares[at][i];
+            if (segmentCounts[at][i] > beyond && segmentCounts[at][i] < next) {
+                next = segmentCounts[at][i];
             }
         }
         return next;
@@ -302,25 +302,25 @@ final class Spread {
 
     private void restrict(final Region allowed) {
         region.copy(allowed);
-        leftOut = 0;
-        leaveOut();
+        excludedSegments = 0;
+        excludeOccupied();
     }
 
     /**
      * Excludes from the region, for each newly added segment, the largest domain that the current step must avoid
      * because of it.
      */
-    private void leaveOut() {
+    private void excludeOccupied() {
         if (level != TopologyOrder.ZONE) {
-            know(level + 1);
+            indexLevel(level + 1);
         }
-        for (; leftOut < count; leftOut++) {
-            if (level != TopologyOrder.ZONE && shares[level + 1][domainOf[level + 1][leftOut]] > bound) {
-                region.exclude(startOf(level + 1, leftOut), endOf(level + 1, leftOut));
+        for (; excludedSegments < count; excludedSegments++) {
+            if (level != TopologyOrder.ZONE && segmentCounts[level + 1][domainOf[level + 1][excludedSegments]] > bound) {
+                region.exclude(startOf(level + 1, excludedSegments), endOf(level + 1, excludedSegments));
             } else if (level != CHUNK) {
-                region.exclude(startOf(level, leftOut), endOf(level, leftOut));
-            } else if (positions[leftOut] != RowTable.NONE) {
-                region.exclude(positions[leftOut], positions[leftOut] + 1);
+                region.exclude(startOf(level, excludedSegments), endOf(level, excludedSegments));
+            } else if (positions[excludedSegments] != RowTable.NONE) {
+                region.exclude(positions[excludedSegments], positions[excludedSegments] + 1);
             }
         }
     }

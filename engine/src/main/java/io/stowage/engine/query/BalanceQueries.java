@@ -76,7 +76,7 @@ final class BalanceQueries {
     void rebalance(final CommandContext query) {
         rebalanceQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
         index.prepare();
-        page.lay(
+        page.select(
                 rebalanceQuery.after(),
                 rebalanceQuery.pageSize(),
                 RebalanceReplyEncoder.RowsEncoder.sbeBlockLength(),
@@ -108,17 +108,17 @@ final class BalanceQueries {
     }
 
     private void encode(final RebalanceReplyEncoder.RowsEncoder row, final int pool, final int tier, final long nowMs) {
-        targets.find(pool, tier, isRemoving);
-        imbalance.of(targets);
+        targets.compute(pool, tier, isRemoving);
+        imbalance.measure(targets);
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
         final boolean knowsYielding = rebalanceQuery.actingVersion() >= YIELDING_SINCE_VERSION;
         final long movedBytes = pools.run(pool, tier, Run.MOVED_BYTES);
-        final long leftBytes = state == BalanceState.EVEN ? 0 : imbalance.surplus() + imbalance.underWay();
-        time.find(leftBytes, movedBytes, rules.runningMs(pool, tier), imbalance.rounds(), rules.tailMs());
+        final long leftBytes = state == BalanceState.EVEN ? 0 : imbalance.surplus() + imbalance.inFlightBytes();
+        time.estimate(leftBytes, movedBytes, rules.runningMs(pool, tier), imbalance.rounds(), rules.tailMs());
         row.toMoveBytes(imbalance.surplus())
-                .underWayBytes(imbalance.underWay())
+                .underWayBytes(imbalance.inFlightBytes())
                 .movedBytes(movedBytes)
-                .busiestBytes(imbalance.busiest())
+                .busiestBytes(imbalance.busiestChunkBytes())
                 .runningMs(rules.runningMs(pool, tier))
                 .idleMs(rules.idleMs(pool, tier))
                 .soonestMs(time.soonestMs())
@@ -128,7 +128,7 @@ final class BalanceQueries {
                 .emptiestPpm(imbalance.emptiestPpm())
                 .fullestAfterPpm(imbalance.fullestAfterPpm())
                 .emptiestAfterPpm(imbalance.emptiestAfterPpm())
-                .offPpm(imbalance.offPpm())
+                .offPpm(imbalance.deviationPpm())
                 .boundChunks(imbalance.boundChunks())
                 .leftOutChunks(imbalance.leftOutChunks())
                 .tier(Tier.get((short) tier))
@@ -146,8 +146,8 @@ final class BalanceQueries {
             replies.send(query, ResultCode.CONFLICT, Reason.UNKNOWN_POOL, 0, targetsQuery.pool());
             return;
         }
-        targets.find(pool, targetsQuery.tierRaw(), isRemoving);
-        page.lay(
+        targets.compute(pool, targetsQuery.tierRaw(), isRemoving);
+        page.select(
                 targetsQuery.after(),
                 targetsQuery.pageSize(),
                 TargetsReplyEncoder.RowsEncoder.sbeBlockLength(),

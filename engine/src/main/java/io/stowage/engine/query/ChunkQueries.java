@@ -12,7 +12,7 @@ import io.stowage.codecs.SpaceQueryDecoder;
 import io.stowage.codecs.SpaceReplyEncoder;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.chunk.ChunkStates;
-import io.stowage.engine.chunk.Silence;
+import io.stowage.engine.chunk.LossDelay;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkSpaceTable;
@@ -40,7 +40,7 @@ final class ChunkQueries {
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
     private final ClusterTable cluster;
-    private final Silence silence;
+    private final LossDelay lossDelay;
     private final IntPredicate isUsed;
     private final IntPredicate hasTier;
     private final Page page = new Page();
@@ -59,14 +59,14 @@ final class ChunkQueries {
         space = tables.chunkSpace;
         cluster = tables.cluster;
         this.replies = replies;
-        silence = new Silence(tables);
+        lossDelay = new LossDelay(tables);
         isUsed = chunks::isUsed;
         hasTier = this::hasTier;
     }
 
     void chunks(final CommandContext query) {
         chunksQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
-        page.lay(
+        page.select(
                 chunksQuery.after(),
                 chunksQuery.pageSize(),
                 ChunksReplyEncoder.RowsEncoder.sbeBlockLength(),
@@ -76,11 +76,11 @@ final class ChunkQueries {
         Replies.fill(chunksReply.header(), query, ResultCode.OK, Reason.NONE);
         chunksReply.next(page.next()).safetyVersion(safety.current()).topologyVersion(cluster.topologyVersion());
         final ChunksReplyEncoder.RowsEncoder rows = chunksReply.rowsCount(page.count());
-        silence.survey();
+        lossDelay.scan();
         for (int chunk = page.first(), left = page.count(); left > 0; chunk++) {
             if (chunks.isUsed(chunk)) {
                 encode(rows.next(), chunk);
-                encodeSilence(rows, chunk, query.timestampMs());
+                encodeLossDelay(rows, chunk, query.timestampMs());
                 encodeLoad(rows, chunk);
                 left--;
             }
@@ -120,7 +120,7 @@ final class ChunkQueries {
     private void encodeLoad(final ChunksReplyEncoder.RowsEncoder row, final int chunk) {
         final int health = chunks.health(chunk);
         final boolean isKnown = (health == Health.HEALTHY.value() || health == Health.WARNING.value())
-                && (chunks.isLoadMeasured(chunk) || !chunks.hadTraffic(chunk, 0, 0, 0, 0));
+                && (chunks.isLoadMeasured(chunk) || !chunks.hasSameTraffic(chunk, 0, 0, 0, 0));
         row.loadKnown(isKnown ? BooleanType.TRUE : BooleanType.FALSE)
                 .readIops(isKnown ? Integer.toUnsignedLong(chunks.readIops(chunk)) : 0)
                 .writeIops(isKnown ? Integer.toUnsignedLong(chunks.writeIops(chunk)) : 0)
@@ -128,11 +128,11 @@ final class ChunkQueries {
                 .writeBytesPerSecond(isKnown ? chunks.writeBytesPerSecond(chunk) : 0);
     }
 
-    private void encodeSilence(final ChunksReplyEncoder.RowsEncoder row, final int chunk, final long nowMs) {
+    private void encodeLossDelay(final ChunksReplyEncoder.RowsEncoder row, final int chunk, final long nowMs) {
         if (chunks.health(chunk) == Health.DISCONNECTED.value()) {
             final long pausedMs = cluster.pausedMs();
-            final SilenceHold hold = silence.hold(chunk, nowMs - pausedMs);
-            row.hold(hold).lostAt(silence.lostAtMs(chunk, hold, pausedMs));
+            final SilenceHold hold = lossDelay.hold(chunk, nowMs - pausedMs);
+            row.hold(hold).lostAt(lossDelay.lostAtMs(chunk, hold, pausedMs));
         } else {
             row.hold(SilenceHold.NONE).lostAt(ChunksReplyEncoder.RowsEncoder.lostAtNullValue());
         }
@@ -141,21 +141,21 @@ final class ChunkQueries {
     void space(final CommandContext query) {
         spaceQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
         final int entryLength = SpaceReplyEncoder.RowsEncoder.sbeBlockLength();
-        final int one = (int) spaceQuery.chunk();
-        if (one == 0) {
-            page.lay(
+        final int chunkId = (int) spaceQuery.chunk();
+        if (chunkId == 0) {
+            page.select(
                     spaceQuery.after(),
                     spaceQuery.pageSize(),
                     entryLength,
                     chunks.highWater() * SpaceClass.TIERS,
                     hasTier);
         } else {
-            final int chunk = chunks.findById(one);
+            final int chunk = chunks.findById(chunkId);
             if (chunk == RowTable.NONE) {
-                replies.send(query, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, one);
+                replies.send(query, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, chunkId);
                 return;
             }
-            page.lay((long) chunk * SpaceClass.TIERS, 0, entryLength, (chunk + 1) * SpaceClass.TIERS, hasTier);
+            page.select((long) chunk * SpaceClass.TIERS, 0, entryLength, (chunk + 1) * SpaceClass.TIERS, hasTier);
         }
         spaceReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(spaceReply.header(), query, ResultCode.OK, Reason.NONE);

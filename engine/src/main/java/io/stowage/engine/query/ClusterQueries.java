@@ -18,7 +18,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.RepositionTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
@@ -88,14 +88,14 @@ final class ClusterQueries {
                 .racks(domains.countOf(DomainTable.RACK))
                 .topologyStable(stable ? BooleanType.TRUE : BooleanType.FALSE)
                 .level(cluster.level())
-                .newestLevel(RulesLevel.NEWEST)
-                .levelHeldBy(cluster.level() == RulesLevel.NEWEST ? 0 : levelHeldBy)
+                .newestLevel(FeatureLevel.NEWEST)
+                .levelHeldBy(cluster.level() == FeatureLevel.NEWEST ? 0 : levelHeldBy)
                 .reportsOwed(cluster.reportsOwed())
                 .enabledCapabilities(cluster.enabledCapabilities())
                 .heldCapabilities(cluster.heldCapabilities(false))
                 .enabledEmCapabilities(cluster.enabledEmCapabilities())
                 .heldEmCapabilities(cluster.heldCapabilities(true))
-                .poorNodes(cluster.nodesOfPoorNetwork())
+                .poorNodes(cluster.nodesWithDegradedNetwork())
                 .nodesBehindUplinks(cluster.nodesBehindUplinks())
                 .repositions(repositions.count())
                 .repositionMs(cluster.repositionMs());

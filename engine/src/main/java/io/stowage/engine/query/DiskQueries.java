@@ -19,7 +19,7 @@ final class DiskQueries {
     private final Replies replies;
     private final ChunkTable chunks;
     private final DiskTable disks;
-    private final IntPredicate isAiling;
+    private final IntPredicate hasFault;
     private final IntPredicate isKnown;
     private final Page page = new Page();
     private final DisksQueryDecoder query = new DisksQueryDecoder();
@@ -29,14 +29,14 @@ final class DiskQueries {
         this.replies = replies;
         chunks = tables.chunks;
         disks = tables.disks;
-        isAiling = chunk -> disks.get(chunk, Field.DESERVED_PENALTY) != 0;
-        isKnown = isAiling.or(chunk -> disks.get(chunk, Field.IS_TOLD) != 0);
+        hasFault = chunk -> disks.get(chunk, Field.COMPUTED_PENALTY) != 0;
+        isKnown = hasFault.or(chunk -> disks.get(chunk, Field.IS_REPORTED) != 0);
     }
 
     void disks(final CommandContext command) {
         query.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
-        final IntPredicate isWanted = query.onlyAiling() == BooleanType.TRUE ? isAiling : isKnown;
-        page.lay(
+        final IntPredicate isWanted = query.onlyAiling() == BooleanType.TRUE ? hasFault : isKnown;
+        page.select(
                 query.after(),
                 query.pageSize(),
                 DisksReplyEncoder.RowsEncoder.sbeBlockLength(),
@@ -67,8 +67,8 @@ final class DiskQueries {
                 .diskSpareUsedPercent((short) disks.get(chunk, Field.SPARE_USED_PERCENT))
                 .diskWearPercent((short) disks.get(chunk, Field.WEAR_PERCENT))
                 .score((short) disks.score(chunk))
-                .deservedScore((short) (DiskTable.SOUND - disks.get(chunk, Field.DESERVED_PENALTY)))
-                .ailment(Ailment.get((short) disks.get(chunk, Field.AILMENT)));
+                .deservedScore((short) (DiskTable.FULL_SCORE - disks.get(chunk, Field.COMPUTED_PENALTY)))
+                .ailment(Ailment.get((short) disks.get(chunk, Field.FAULT)));
         for (int i = 0; i < DiskTable.NAME_LENGTH; i++) {
             row.diskName(i, disks.name(chunk, i));
         }

@@ -55,7 +55,7 @@ final class DrainFillBound {
                     targets.role(position) != BalanceRole.LEAVES && targets.role(position) != BalanceRole.LOST;
             totalBytes += bytes;
             movingBytes +=
-                    !stays || disks.isAiling(chunk) || chunks.health(chunk) != Health.HEALTHY.value() ? bytes : 0;
+                    !stays || disks.isDegraded(chunk) || chunks.health(chunk) != Health.HEALTHY.value() ? bytes : 0;
             if (stays && targets.capacity(position) > 0) {
                 smallestBytes = Math.min(smallestBytes, targets.capacity(position));
                 fullestPpm = Math.max(fullestPpm, ppmRoundedUp(targets.load(position), targets.capacity(position)));

@@ -27,7 +27,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpreadTable.Level;
@@ -66,7 +66,7 @@ final class DrainQueries {
     private final boolean[] isInSet;
     private final boolean[] isTouched;
     private final IntPredicate leaves;
-    private final IntPredicate isTold;
+    private final IntPredicate isListed;
     private final SpreadSums reported;
     private final Page page = new Page();
     private final DrainQueryDecoder drainQuery = new DrainQueryDecoder();
@@ -102,7 +102,7 @@ final class DrainQueries {
         isInSet = new boolean[chunks.capacity()];
         isTouched = new boolean[pools.capacity() * SpaceClass.TIERS];
         leaves = chunk -> isInSet[chunk] || chunks.isRemoving(chunk);
-        isTold = row -> isTouched[row];
+        isListed = row -> isTouched[row];
     }
 
     void drain(final CommandContext query) {
@@ -115,16 +115,16 @@ final class DrainQueries {
             }
         }
         while (named.hasNext()) {
-            if (!isAdded(query, named.next().chunk())) {
+            if (!addOrRefuse(query, named.next().chunk())) {
                 return;
             }
         }
-        page.lay(
+        page.select(
                 drainQuery.after(),
                 drainQuery.pageSize(),
                 DrainReplyEncoder.RowsEncoder.sbeBlockLength(),
                 isTouched.length,
-                isTold);
+                isListed);
         drainReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(drainReply.header(), query, ResultCode.OK, Reason.NONE);
         final DrainReplyEncoder.RowsEncoder rows = drainReply.next(page.next()).rowsCount(page.count());
@@ -132,10 +132,10 @@ final class DrainQueries {
             if (isTouched[row]) {
                 final int pool = row / SpaceClass.TIERS;
                 final int tier = row % SpaceClass.TIERS;
-                targets.find(pool, tier, leaves);
-                imbalance.of(targets);
+                targets.compute(pool, tier, leaves);
+                imbalance.measure(targets);
                 headroom.measure(pool, tier, leaves);
-                judge(query.timestampMs());
+                evaluate(query.timestampMs());
                 encodeProgress(rows.next(), tier, query.timestampMs() - cluster.pausedMs());
                 reported.sum(pool, tier, query.timestampMs());
                 encodeAfterwards(rows, pool, tier);
@@ -149,7 +149,7 @@ final class DrainQueries {
     void removal(final CommandContext query) {
         removalQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
         clear();
-        if (!isAdded(query, removalQuery.chunk())) {
+        if (!addOrRefuse(query, removalQuery.chunk())) {
             return;
         }
         final int chunk = chunks.findById((int) removalQuery.chunk());
@@ -159,14 +159,14 @@ final class DrainQueries {
         boolean isFeasible = true;
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             if (isTouched[chunks.pool(chunk) * SpaceClass.TIERS + tier]) {
-                targets.find(chunks.pool(chunk), tier, leaves);
+                targets.compute(chunks.pool(chunk), tier, leaves);
                 headroom.measure(chunks.pool(chunk), tier, leaves);
-                judge(query.timestampMs());
+                evaluate(query.timestampMs());
                 bytes += loads.reported(chunk, tier);
                 pendingBytes += space.term(chunk, tier, Term.THICK_PENDING)
                         + space.term(chunk, tier, Term.THIN_PENDING)
                         + space.term(chunk, tier, Term.PREFETCHED);
-                freeBytes += headroom.roomBytes();
+                freeBytes += headroom.freeBytes();
                 isFeasible &= isFeasible(space.allocated(chunk, tier) + loads.reported(chunk, tier));
             }
         }
@@ -186,7 +186,7 @@ final class DrainQueries {
         Arrays.fill(isTouched, false);
     }
 
-    private boolean isAdded(final CommandContext query, final long id) {
+    private boolean addOrRefuse(final CommandContext query, final long id) {
         final int chunk = chunks.findById((int) id);
         if (chunk == RowTable.NONE) {
             replies.send(query, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, id);
@@ -227,12 +227,12 @@ final class DrainQueries {
                 }
             }
         }
-        time.find(leftBytes, startBytes - leftBytes, runningMs, imbalance.rounds(), TimeLeft.REPORT_MS);
+        time.estimate(leftBytes, startBytes - leftBytes, runningMs, imbalance.rounds(), TimeLeft.REPORT_MS);
         row.leftBytes(leftBytes)
                 .startBytes(startBytes)
                 .storedBytes(storedBytes)
                 .segments(segments)
-                .busiestBytes(imbalance.busiest())
+                .busiestBytes(imbalance.busiestChunkBytes())
                 .runningMs(runningMs)
                 .idleMs(Math.min(idleMs, runningMs))
                 .soonestMs(time.soonestMs())
@@ -246,15 +246,15 @@ final class DrainQueries {
         for (int position = targets.start(); position < targets.end(); position++) {
             leavingBytes += targets.takesPart(position) ? 0 : targets.load(position) - targets.target(position);
         }
-        final boolean losesDomains = loses(TopologyOrder.ZONE) || loses(TopologyOrder.RACK);
+        final boolean losesDomains = losesDomainsAt(TopologyOrder.ZONE) || losesDomainsAt(TopologyOrder.RACK);
         final long spreadMissingBytes = (losesDomains || !isFeasible(leavingBytes)) ? 0 : spreadMissingBytes();
         row.fitsBySums(fitsBySums() ? BooleanType.TRUE : BooleanType.FALSE)
                 .missingBytes(missingBytes)
-                .roomAfterBytes(Math.max(0, headroom.roomBytes() - leavingBytes))
+                .roomAfterBytes(Math.max(0, headroom.freeBytes() - leavingBytes))
                 .pool(pools.id(pool))
-                .places(places())
-                .racks(headroom.takers(RACK))
-                .zones(headroom.takers(ZONE))
+                .places(hosts())
+                .racks(headroom.eligibleDomains(RACK))
+                .zones(headroom.eligibleDomains(ZONE))
                 .losableChunks(reported.losable(Level.CHUNK, headroom.losable(CHUNK)))
                 .losableNodes(reported.losable(Level.NODE, headroom.losable(NODE)))
                 .losableRacks(reported.losable(Level.RACK, headroom.losable(RACK)))
@@ -272,7 +272,7 @@ final class DrainQueries {
      * error.
      */
     private long spreadMissingBytes() {
-        if (cluster.level() < RulesLevel.V0_4) {
+        if (cluster.level() < FeatureLevel.V0_4) {
             return 0;
         }
         final long bytes = Math.max(
@@ -282,9 +282,9 @@ final class DrainQueries {
     }
 
     /** Computes the drain's feasibility and missing space from the latest targets and headroom measurement. */
-    private void judge(final long nowMs) {
-        if (cluster.level() >= RulesLevel.V0_4) {
-            feasibility = bounds.judge(leaves, nowMs);
+    private void evaluate(final long nowMs) {
+        if (cluster.level() >= FeatureLevel.V0_4) {
+            feasibility = bounds.evaluate(leaves, nowMs);
             // The headroom counts the rebuilds too, which get their space first.
             missingBytes = Math.max(bounds.missingBytes(), feasibility == Feasibility.NO ? headroom.missingBytes() : 0);
         } else {
@@ -294,7 +294,7 @@ final class DrainQueries {
     }
 
     private boolean fitsBySums() {
-        return headroom.missingBytes() == 0 && places() >= Math.max(1, headroom.widest());
+        return headroom.missingBytes() == 0 && hosts() >= Math.max(1, headroom.widest());
     }
 
     /** Returns whether the drain is known to be feasible, which it always is if the chunks are empty. */
@@ -302,12 +302,12 @@ final class DrainQueries {
         return heldBytes == 0 || feasibility == Feasibility.YES;
     }
 
-    private int places() {
-        return headroom.takers(RebuildHeadroom.nodesApart(config) ? NODE : CHUNK);
+    private int hosts() {
+        return headroom.eligibleDomains(RebuildHeadroom.nodesApart(config) ? NODE : CHUNK);
     }
 
     /** Returns whether the drain leaves the widest extents fewer domains of a level to spread over. */
-    private boolean loses(final int level) {
+    private boolean losesDomainsAt(final int level) {
         int now = 0;
         int afterwards = 0;
         for (int start = targets.start(); start < targets.end(); start = order.end(start, level)) {

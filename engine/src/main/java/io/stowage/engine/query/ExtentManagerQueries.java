@@ -11,7 +11,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
-import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.spread.SpreadReports;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
@@ -23,7 +23,7 @@ import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.RepositionTable;
 import io.stowage.engine.state.ReservationTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
@@ -43,7 +43,7 @@ final class ExtentManagerQueries {
     private final SpaceRowTable spaceRows;
     private final ReservationTable reservations;
     private final ExtentWidthTable widths;
-    private final ExtentManagerSilence silence;
+    private final ExtentManagerLiveness liveness;
     private final LeavingSegments leaving;
     private final SpreadReports spreadReports;
     private final IntPredicate isUsed;
@@ -63,7 +63,7 @@ final class ExtentManagerQueries {
         spaceRows = tables.spaceRows;
         reservations = tables.reservations;
         widths = tables.extentWidths;
-        silence = new ExtentManagerSilence(tables);
+        liveness = new ExtentManagerLiveness(tables);
         leaving = new LeavingSegments(tables);
         spreadReports = new SpreadReports(tables);
         this.replies = replies;
@@ -72,7 +72,7 @@ final class ExtentManagerQueries {
 
     void ems(final CommandContext query) {
         emsQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
-        page.lay(
+        page.select(
                 emsQuery.after(),
                 emsQuery.pageSize(),
                 EmsReplyEncoder.RowsEncoder.sbeBlockLength(),
@@ -83,7 +83,7 @@ final class ExtentManagerQueries {
         emsReply.next(page.next());
         final int chunk = chunks.findById((int) emsQuery.ofChunk());
         final EmsReplyEncoder.RowsEncoder rows = emsReply.rowsCount(page.count());
-        leaving.survey();
+        leaving.scan();
         for (int em = page.first(), left = page.count(); left > 0; em++) {
             if (ems.isUsed(em)) {
                 rows.next()
@@ -107,8 +107,8 @@ final class ExtentManagerQueries {
                         .sinks(quotasOf(em, CommandKind.SINK))
                         .elevates(quotasOf(em, CommandKind.ELEVATE))
                         .unrecoverable(ems.missing(em, Missing.UNRECOVERABLE))
-                        .silentMs(silence.silentMs(em, query.timestampMs()))
-                        .slotsBackInMs(silence.slotsBackInMs(em, query.timestampMs()))
+                        .silentMs(liveness.unresponsiveMs(em, query.timestampMs()))
+                        .slotsBackInMs(liveness.slotExpiryInMs(em, query.timestampMs()))
                         .chunkSegments(chunk == RowTable.NONE ? 0 : segmentsOn(em, chunk))
                         .chunkReservedBytes(chunk == RowTable.NONE ? 0 : reservedBytesOn(em, chunk))
                         .chunkNarrowest((short) (chunk == RowTable.NONE ? 0 : narrowestOn(em, chunk)));
@@ -165,7 +165,7 @@ final class ExtentManagerQueries {
                 config.value(kind == CommandKind.SINK ? Setting.SINK_LIMIT_PER_CHUNK : Setting.ELEVATE_LIMIT);
         int sum = 0;
         for (int row = ems.firstQuota(em); row != RowTable.NONE; row = quotas.next(row)) {
-            final int commands = cluster.level() >= RulesLevel.V0_3
+            final int commands = cluster.level() >= FeatureLevel.V0_3
                     ? (int) Math.min(quotas.bound(row), Math.max(limit, quotas.runs(row)))
                     : quotas.bound(row);
             sum += quotas.kind(row) == kind.value() ? commands : 0;

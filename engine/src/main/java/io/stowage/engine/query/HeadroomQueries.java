@@ -8,7 +8,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.candidate.TopologyOrder;
-import io.stowage.engine.candidate.UsableRoom;
+import io.stowage.engine.candidate.UsableFreeSpace;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.spread.SpreadSums;
@@ -47,7 +47,7 @@ final class HeadroomQueries {
     private final ExtentWidthTable widths;
     private final HeadroomMeasure headroom;
     private final boolean[] hasCapacity;
-    private final IntPredicate isTold;
+    private final IntPredicate isListed;
     private final SpreadSums reported;
     private final Page page = new Page();
     private final HeadroomQueryDecoder query = new HeadroomQueryDecoder();
@@ -65,7 +65,7 @@ final class HeadroomQueries {
         reported = new SpreadSums(tables);
         this.headroom = headroom;
         hasCapacity = new boolean[pools.capacity() * SpaceClass.TIERS];
-        isTold = row -> hasCapacity[row];
+        isListed = row -> hasCapacity[row];
     }
 
     void headroom(final CommandContext command) {
@@ -73,7 +73,7 @@ final class HeadroomQueries {
         final int rowCount = findCapacity();
         final boolean isRefused =
                 cluster.isLicenceExpired(command.timestampMs()) && !CommandContext.isTrue(query.ignoreLicence());
-        page.lay(query.after(), query.pageSize(), HeadroomReplyEncoder.RowsEncoder.sbeBlockLength(), rowCount, isTold);
+        page.select(query.after(), query.pageSize(), HeadroomReplyEncoder.RowsEncoder.sbeBlockLength(), rowCount, isListed);
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
         reply.next(page.next()).configured(FailureDomain.get((short) config.value(Setting.REBUILD_HEADROOM)));
@@ -107,20 +107,20 @@ final class HeadroomQueries {
 
     private void encode(final HeadroomReplyEncoder.RowsEncoder row, final int pool, final int tier) {
         headroom.measure(pool, tier);
-        final UsableRoom stranded = headroom.room();
+        final UsableFreeSpace stranded = headroom.freeSpace();
         final FailureDomain domain = FailureDomain.get((short) headroom.level().ordinal());
         final int lost = headroom.worst();
         row.capacityBytes(headroom.capacityBytes())
                 .allocatedBytes(headroom.allocatedBytes())
-                .roomBytes(headroom.roomBytes())
+                .roomBytes(headroom.freeBytes())
                 .keptBytes(headroom.keptBytes())
                 .newBytes(headroom.newBytes())
                 .pool(pools.id(pool))
-                .chunks(headroom.takers(CHUNK))
-                .nodes(headroom.takers(NODE))
-                .bricks(headroom.takers(BRICK))
-                .racks(headroom.takers(RACK))
-                .zones(headroom.takers(ZONE))
+                .chunks(headroom.eligibleDomains(CHUNK))
+                .nodes(headroom.eligibleDomains(NODE))
+                .bricks(headroom.eligibleDomains(BRICK))
+                .racks(headroom.eligibleDomains(RACK))
+                .zones(headroom.eligibleDomains(ZONE))
                 .losableChunks(reported.losable(Level.CHUNK, headroom.losable(CHUNK)))
                 .losableNodes(reported.losable(Level.NODE, headroom.losable(NODE)))
                 .losableBricks(reported.losable(Level.BRICK, headroom.losable(BRICK)))
@@ -131,7 +131,7 @@ final class HeadroomQueries {
                 .extentsOfTwo(headroom.extents(pool, tier, 2))
                 .extentsOfThree(headroom.extents(pool, tier, 3))
                 .strandedBytes(stranded.strandedBytes())
-                .strandedThere(stranded.strandedThere())
+                .strandedThere(stranded.strandedOnNodeBytes())
                 .missingBytes(stranded.missingBytes())
                 .strandedNode(
                         stranded.strandedNode() == RowTable.NONE

@@ -14,7 +14,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.QuotaTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -26,10 +26,10 @@ import io.stowage.engine.table.RowTable;
  */
 final class LeaseOwnerQueries {
     private static final int REMOVING = 1 << 27;
-    private static final int AILING = 1 << 26;
+    private static final int DEGRADED = 1 << 26;
     private static final int ISOLATED = 1 << 25;
     private static final int UNREACHED = 1 << 19;
-    private static final int MOST_RUNNING = UNREACHED - 1;
+    private static final int MAX_RUNNING = UNREACHED - 1;
 
     private final Replies replies;
     private final ClusterTable cluster;
@@ -53,14 +53,14 @@ final class LeaseOwnerQueries {
 
     void leaseOwners(final CommandContext command) {
         query.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
-        final LeaseOwnerQueryDecoder.SegmentsDecoder asked = query.segments();
-        if (asked.count() > segments.length) {
-            replies.send(command, ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, segments.length, asked.count());
+        final LeaseOwnerQueryDecoder.SegmentsDecoder requested = query.segments();
+        if (requested.count() > segments.length) {
+            replies.send(command, ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, segments.length, requested.count());
             return;
         }
         int count = 0;
-        while (asked.hasNext()) {
-            final int chunk = chunks.findById((int) asked.next().chunk());
+        while (requested.hasNext()) {
+            final int chunk = chunks.findById((int) requested.next().chunk());
             if (chunk != RowTable.NONE && isAlive(chunk)) {
                 segments[count++] = chunk;
             }
@@ -102,14 +102,14 @@ final class LeaseOwnerQueries {
         int unreached = 0;
         for (int i = 0; i < count; i++) {
             final int other = chunks.node(segments[i]);
-            unreached += paths.complainsOf(node, other) || paths.complainsOf(other, node) ? 1 : 0;
+            unreached += paths.reportsBadPathTo(node, other) || paths.reportsBadPathTo(other, node) ? 1 : 0;
         }
-        final boolean hasTiering = cluster.level() >= RulesLevel.V0_4;
+        final boolean hasTiering = cluster.level() >= FeatureLevel.V0_4;
         return (hasTiering && chunks.isRemoving(chunk) ? REMOVING : 0)
-                + (chunks.isHealthy(chunk) && !disks.isAiling(chunk) ? 0 : AILING)
+                + (chunks.isHealthy(chunk) && !disks.isDegraded(chunk) ? 0 : DEGRADED)
                 + (chunks.isolation(chunk) == 0 ? 0 : ISOLATED)
                 + unreached * UNREACHED
-                + Math.min(chunks.slots(chunk) + (hasTiering ? sinks(chunk) : 0), MOST_RUNNING);
+                + Math.min(chunks.slots(chunk) + (hasTiering ? sinks(chunk) : 0), MAX_RUNNING);
     }
 
     /**

@@ -40,7 +40,7 @@ final class LeavingSegments {
     }
 
     /** Collects the LOST and REMOVING chunks. Call it once before a series of calls to {@link #encode}. */
-    void survey() {
+    void scan() {
         leavingCount = 0;
         if (cluster.count(Count.LOST) + cluster.count(Count.REMOVING) > 0) {
             for (int chunk = 0; chunk < chunks.highWater(); chunk++) {

@@ -20,7 +20,7 @@ final class Page {
      * @param after the query's cursor, or 0 for the first page.
      * @param pageSize the maximum number of entries, or 0 for as many as fit.
      */
-    void lay(
+    void select(
             final long after,
             final long pageSize,
             final int entryLength,

@@ -15,7 +15,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.placement.PlacementCheck;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.state.DomainTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -53,7 +53,7 @@ final class PrefetchQueries {
         if (describe(query.pool(), spaceClass, query.segments(), query.segmentBytes(), command.timestampMs())) {
             extents = allowance.extents(
                     request.pool(), spaceClass, request.bytes(), request.width(), command.timestampMs());
-            if (tables.cluster.level() >= RulesLevel.V0_5) {
+            if (tables.cluster.level() >= FeatureLevel.V0_5) {
                 check.begin(request, 0);
                 fingerprint = check.fingerprint();
             }
@@ -67,7 +67,7 @@ final class PrefetchQueries {
         checkQuery.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int width = checkQuery.segments();
         final PlacementCheckQueryDecoder.ChunksDecoder chunks = checkQuery.chunks();
-        if (tables.cluster.level() < RulesLevel.V0_5) {
+        if (tables.cluster.level() < FeatureLevel.V0_5) {
             replies.send(command, ResultCode.CONFLICT, Reason.NOT_AVAILABLE, 0, PlacementCheckQueryDecoder.TEMPLATE_ID);
         } else if (width < 1 || width > Limits.MAX_SEGMENTS_PER_EXTENT) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_RESILIENCY, Limits.MAX_SEGMENTS_PER_EXTENT, width);

@@ -37,7 +37,7 @@ import io.stowage.engine.command.CommandShape;
 import io.stowage.engine.command.Frame;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import java.util.function.Consumer;
@@ -58,7 +58,7 @@ public final class QueryDispatcher {
     private final SpreadQueries spreadQueries;
     private final LeaseOwnerQueries leaseOwnerQueries;
     private final MemberListQueries memberListQueries;
-    private final TroubleQueries troubleQueries;
+    private final FaultQueries faultQueries;
     private final PrefetchQueries prefetchQueries;
 
     public QueryDispatcher(final Tables tables, final Replies replies, final CandidateIndex candidates) {
@@ -78,7 +78,7 @@ public final class QueryDispatcher {
         stopLockQueries = new StopLockQueries(tables, replies);
         leaseOwnerQueries = new LeaseOwnerQueries(tables, replies);
         memberListQueries = new MemberListQueries(replies, tables.members);
-        troubleQueries = new TroubleQueries(tables, replies);
+        faultQueries = new FaultQueries(tables, replies);
         prefetchQueries = new PrefetchQueries(tables, replies, candidates);
     }
 
@@ -92,8 +92,8 @@ public final class QueryDispatcher {
     }
 
     /** Sets the callback that adds the server's own faults on each fault query. */
-    public void troublesOfHost(final Consumer<Troubles> host) {
-        troubleQueries.troublesOfHost(host);
+    public void hostFaults(final Consumer<Troubles> host) {
+        faultQueries.hostFaults(host);
     }
 
     /** Sets the callback that writes the rows of member status replies. */
@@ -132,13 +132,13 @@ public final class QueryDispatcher {
             case LeaseOwnerQueryDecoder.TEMPLATE_ID -> leaseOwnerQueries.leaseOwners(query);
             case MemberListQueryDecoder.TEMPLATE_ID -> memberListQueries.memberList(query);
             case MemberStatusQueryDecoder.TEMPLATE_ID -> memberListQueries.memberStatus(query);
-            case TroublesQueryDecoder.TEMPLATE_ID -> troubleQueries.troubles(query);
+            case TroublesQueryDecoder.TEMPLATE_ID -> faultQueries.faults(query);
             default -> answerAboutMoves(query, templateId);
         }
     }
 
     private void answerAboutMoves(final CommandContext query, final int templateId) {
-        switch (cluster.level() >= RulesLevel.V0_3 ? templateId : 0) {
+        switch (cluster.level() >= FeatureLevel.V0_3 ? templateId : 0) {
             case RebalanceQueryDecoder.TEMPLATE_ID -> balanceQueries.rebalance(query);
             case TargetsQueryDecoder.TEMPLATE_ID -> balanceQueries.targets(query);
             case DrainQueryDecoder.TEMPLATE_ID -> drainQueries.drain(query);
@@ -148,7 +148,7 @@ public final class QueryDispatcher {
     }
 
     private void answerAboutSafety(final CommandContext query, final int templateId) {
-        switch (cluster.level() >= RulesLevel.V0_4 ? templateId : 0) {
+        switch (cluster.level() >= FeatureLevel.V0_4 ? templateId : 0) {
             case SpreadQueryDecoder.TEMPLATE_ID -> spreadQueries.spread(query);
             case StopLockQueryDecoder.TEMPLATE_ID -> stopLockQueries.stopLock(query);
             case PrefetchQueryDecoder.TEMPLATE_ID -> prefetchQueries.prefetch(query);

@@ -61,43 +61,43 @@ final class SpreadQueries {
         nowMs = command.timestampMs();
         index.prepare();
         findUnreported();
-        page.lay(query.after(), query.pageSize(), SpreadReplyEncoder.RowsEncoder.sbeBlockLength(), places(), isListed);
+        page.select(query.after(), query.pageSize(), SpreadReplyEncoder.RowsEncoder.sbeBlockLength(), poolTiers(), isListed);
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
         final SpreadReplyEncoder.RowsEncoder rows = reply.next(page.next()).rowsCount(page.count());
-        for (int place = page.first(), left = page.count(); left > 0; place++) {
-            if (isListed(place)) {
-                encode(rows.next(), place);
+        for (int poolTier = page.first(), left = page.count(); left > 0; poolTier++) {
+            if (isListed(poolTier)) {
+                encode(rows.next(), poolTier);
                 left--;
             }
         }
         replies.send(command, reply.encodedLength());
     }
 
-    private int places() {
+    private int poolTiers() {
         return tables.pools.highWater() * SpaceClass.TIERS;
     }
 
-    private boolean isListed(final int place) {
-        if (!tables.pools.isUsed(place / SpaceClass.TIERS)) {
+    private boolean isListed(final int poolTier) {
+        if (!tables.pools.isUsed(poolTier / SpaceClass.TIERS)) {
             return false;
         }
-        sums.sum(place / SpaceClass.TIERS, place % SpaceClass.TIERS, nowMs);
-        return hasCapacity(place)
-                || isUnreported[place]
+        sums.sum(poolTier / SpaceClass.TIERS, poolTier % SpaceClass.TIERS, nowMs);
+        return hasCapacity(poolTier)
+                || isUnreported[poolTier]
                 || sums.get(Count.DEGRADED) > 0
                 || sums.get(Count.PINS_REFUSED) > 0;
     }
 
-    private boolean hasCapacity(final int place) {
-        return index.fill().capacity(place / SpaceClass.TIERS, place % SpaceClass.TIERS) > 0;
+    private boolean hasCapacity(final int poolTier) {
+        return index.fill().capacity(poolTier / SpaceClass.TIERS, poolTier % SpaceClass.TIERS) > 0;
     }
 
     private void findUnreported() {
         Arrays.fill(isUnreported, false);
         final ExtentManagerTable ems = tables.ems;
         for (int em = 0; em < ems.highWater(); em++) {
-            if (ems.isUsed(em) && ems.hasData(em) && !reports.isCurrent(em, nowMs) && !markKnownPlaces(em)) {
+            if (ems.isUsed(em) && ems.hasData(em) && !reports.isCurrent(em, nowMs) && !markKnownTiers(em)) {
                 markHoldings(em);
             }
         }
@@ -107,13 +107,13 @@ final class SpreadQueries {
      * Marks the pool tiers in which the extent manager is known to have data, without scanning its rows. Returns true
      * if all tiers with capacity are then marked, as in most clusters.
      */
-    private boolean markKnownPlaces(final int em) {
+    private boolean markKnownTiers(final int em) {
         boolean isAllMarked = true;
-        for (int place = 0; place < places(); place++) {
-            isUnreported[place] |=
-                    tables.extentWidths.find(em, place / SpaceClass.TIERS, place % SpaceClass.TIERS) != RowTable.NONE
-                            || (tables.ems.lacksSpaceReport(em) && hasCapacity(place));
-            isAllMarked &= isUnreported[place] || !hasCapacity(place);
+        for (int poolTier = 0; poolTier < poolTiers(); poolTier++) {
+            isUnreported[poolTier] |=
+                    tables.extentWidths.find(em, poolTier / SpaceClass.TIERS, poolTier % SpaceClass.TIERS) != RowTable.NONE
+                            || (tables.ems.lacksSpaceReport(em) && hasCapacity(poolTier));
+            isAllMarked &= isUnreported[poolTier] || !hasCapacity(poolTier);
         }
         return isAllMarked;
     }
@@ -135,9 +135,9 @@ final class SpreadQueries {
         isUnreported[tables.chunks.pool(chunk) * SpaceClass.TIERS + SpaceClass.tier(spaceClass)] = true;
     }
 
-    private void encode(final SpreadReplyEncoder.RowsEncoder row, final int place) {
-        final int pool = place / SpaceClass.TIERS;
-        final int tier = place % SpaceClass.TIERS;
+    private void encode(final SpreadReplyEncoder.RowsEncoder row, final int poolTier) {
+        final int pool = poolTier / SpaceClass.TIERS;
+        final int tier = poolTier % SpaceClass.TIERS;
         sums.sum(pool, tier, nowMs);
         row.ageMs(sums.oldestAgeMs()).pool(tables.pools.id(pool));
         encode(row.chunks(), Level.CHUNK);
@@ -152,7 +152,7 @@ final class SpreadQueries {
                 .movesDone(sums.get(Count.MOVES_DONE))
                 .rebuilds(sums.get(Count.REBUILDS))
                 .tier(Tier.get((short) tier))
-                .known(isUnreported[place] ? BooleanType.FALSE : BooleanType.TRUE)
+                .known(isUnreported[poolTier] ? BooleanType.FALSE : BooleanType.TRUE)
                 .repair(stateOf(Count.MOVES_WAITING, Count.MOVES_REFUSED, rules.spreadRepair(nowMs)))
                 .local(sums.get(Count.LOCAL))
                 .remote(sums.get(Count.REMOTE))

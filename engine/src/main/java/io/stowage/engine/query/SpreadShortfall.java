@@ -83,7 +83,7 @@ final class SpreadShortfall {
                 if (role == BalanceRole.LEAVES || role == BalanceRole.LOST) {
                     leaving[domains] += load;
                     spare[domains] -= load;
-                } else if (takesOrReturns(targets.chunk(position))) {
+                } else if (isUsableEventually(targets.chunk(position))) {
                     spare[domains] += Math.max(0, targets.highestLoad(position) - load);
                 }
             }
@@ -95,7 +95,7 @@ final class SpreadShortfall {
      * Returns whether the chunk's free space counts. It does even if the chunk is unresponsive or in maintenance,
      * because a drain waits for it.
      */
-    private boolean takesOrReturns(final int chunk) {
+    private boolean isUsableEventually(final int chunk) {
         return chunks.health(chunk) != Health.WARNING.value()
                 && (chunks.isolation(chunk) & ~ChunkTable.MAINTENANCE_BIT) == 0;
     }

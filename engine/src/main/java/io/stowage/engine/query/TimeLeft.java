@@ -9,13 +9,13 @@ import io.stowage.engine.state.ClusterTable;
  */
 final class TimeLeft {
     /** The observed rate is used once the total divided by this has moved. */
-    private static final int TELLING_SHARE = 20;
+    private static final int MIN_PROGRESS_DIVISOR = 20;
 
     /** The uncertainty factor: copy speed may double or halve, and the observed rate may be off by half. */
     private static final double MARGIN = 3;
 
     /** The last few segments may take the elapsed time divided by this, however small they are. */
-    private static final int TAIL_SHARE = 10;
+    private static final int TAIL_DIVISOR = 10;
 
     /** The default report interval of extent managers. A finished move may not show before the next report. */
     static final long REPORT_MS = 60_000;
@@ -34,20 +34,20 @@ final class TimeLeft {
      * @param rounds the successive rounds of copies that the busiest chunk still needs.
      * @param waitMs a fixed delay added to the upper end.
      */
-    void find(final long leftBytes, final long movedBytes, final long runningMs, final long rounds, final long waitMs) {
+    void estimate(final long leftBytes, final long movedBytes, final long runningMs, final long rounds, final long waitMs) {
         final long copyMs = cluster.repositionMs();
         final double bySlotsMs = (double) rounds * copyMs;
-        final boolean isTelling =
-                runningMs > 0 && movedBytes > 0 && movedBytes >= (leftBytes + movedBytes) / TELLING_SHARE;
-        final double leftPerMoved = isTelling ? (double) leftBytes / movedBytes : 0;
-        final double bySpeedMs = isTelling ? runningMs * leftPerMoved : bySlotsMs;
+        final boolean hasRate =
+                runningMs > 0 && movedBytes > 0 && movedBytes >= (leftBytes + movedBytes) / MIN_PROGRESS_DIVISOR;
+        final double leftPerMoved = hasRate ? (double) leftBytes / movedBytes : 0;
+        final double bySpeedMs = hasRate ? runningMs * leftPerMoved : bySlotsMs;
         // Reports lag: the data may have moved in less time, and more may have moved since.
         final long lagMs = copyMs + REPORT_MS;
         final double shortMs = Math.max(Math.min(bySpeedMs, bySlotsMs), (runningMs - lagMs) * leftPerMoved - lagMs);
         final double longMs = Math.max(bySpeedMs, bySlotsMs);
         final boolean isKnown = leftBytes > 0 && longMs > 0;
         soonestMs = isKnown ? (long) Math.max(0, shortMs / MARGIN - copyMs) : 0;
-        latestMs = isKnown ? (long) (longMs * MARGIN + copyMs + waitMs + (double) runningMs / TAIL_SHARE) : 0;
+        latestMs = isKnown ? (long) (longMs * MARGIN + copyMs + waitMs + (double) runningMs / TAIL_DIVISOR) : 0;
     }
 
     long soonestMs() {

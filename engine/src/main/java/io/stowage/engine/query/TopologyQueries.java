@@ -60,7 +60,7 @@ final class TopologyQueries {
 
     void nodes(final CommandContext query) {
         nodesQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
-        page.lay(
+        page.select(
                 nodesQuery.after(),
                 nodesQuery.pageSize(),
                 NodesReplyEncoder.RowsEncoder.sbeBlockLength(),
@@ -100,7 +100,7 @@ final class TopologyQueries {
 
     void pools(final CommandContext query) {
         poolsQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
-        page.lay(
+        page.select(
                 poolsQuery.after(),
                 poolsQuery.pageSize(),
                 PoolsReplyEncoder.RowsEncoder.sbeBlockLength(),
@@ -138,7 +138,7 @@ final class TopologyQueries {
 
     void topology(final CommandContext query) {
         topologyQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
-        page.lay(
+        page.select(
                 topologyQuery.after(),
                 topologyQuery.pageSize(),
                 TopologyReplyEncoder.RowsEncoder.sbeBlockLength(),

@@ -10,7 +10,7 @@ import io.stowage.engine.table.RowTable;
  * used it.
  */
 final class QuotaDivision {
-    private static final int NOBODY = RowTable.NONE;
+    private static final int NO_ROW = RowTable.NONE;
 
     /**
      * The minimum time for which a single slot is kept while others wait, so that it runs a few commands instead of
@@ -27,7 +27,7 @@ final class QuotaDivision {
     private final QuotaTable rows;
     private int free;
     private int starving;
-    private int comingBack;
+    private int beingRevoked;
     private int allowed;
     private long wanted;
     private long nowMs;
@@ -40,17 +40,17 @@ final class QuotaDivision {
         nowMs = timestampMs;
         final int first = rows.firstSharing(chunk, kind);
         count(first, limit);
-        for (int row = longestWithNothing(first); row != NOBODY; row = longestWithNothing(first)) {
+        for (int row = longestStarving(first); row != NO_ROW; row = longestStarving(first)) {
             changes.allow(row, 1);
             count(first, limit);
         }
         if (starving == 0 && free > 0 && wanted > 0) {
             share(first, changes);
         }
-        int toGive = Math.max(starving - comingBack, allowed - limit);
-        for (int row = holder(first, false); toGive > 0 && row != NOBODY; row = holder(first, false)) {
+        int toRevoke = Math.max(starving - beingRevoked, allowed - limit);
+        for (int row = holder(first, false); toRevoke > 0 && row != NO_ROW; row = holder(first, false)) {
             changes.allow(row, rows.allowance(row) - 1);
-            toGive--;
+            toRevoke--;
         }
     }
 
@@ -69,7 +69,7 @@ final class QuotaDivision {
 
     private int holders(final int first) {
         int holders = 0;
-        for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
+        for (int row = first; row != NO_ROW; row = rows.nextSharing(row)) {
             holders += rows.allowance(row) > 0 ? 1 : 0;
         }
         return holders;
@@ -78,15 +78,15 @@ final class QuotaDivision {
     private void count(final int first, final int limit) {
         free = limit;
         starving = 0;
-        comingBack = 0;
+        beingRevoked = 0;
         allowed = 0;
         wanted = 0;
-        for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
+        for (int row = first; row != NO_ROW; row = rows.nextSharing(row)) {
             free -= rows.bound(row);
             starving += isStarving(row) ? 1 : 0;
-            comingBack += rows.bound(row) - rows.allowance(row);
+            beingRevoked += rows.bound(row) - rows.allowance(row);
             allowed += rows.allowance(row);
-            wanted += wants(row);
+            wanted += unmetDemand(row);
         }
     }
 
@@ -94,22 +94,22 @@ final class QuotaDivision {
         return rows.waits(row) > 0 && rows.allowance(row) == 0;
     }
 
-    private int wants(final int row) {
+    private int unmetDemand(final int row) {
         return Math.max(0, rows.runs(row) + rows.waits(row) - rows.allowance(row));
     }
 
     /**
      * Returns the row that has waited longest without a slot, if one is free or its own bound still covers one.
-     * Otherwise returns {@link #NOBODY}.
+     * Otherwise returns {@link #NO_ROW}.
      */
-    private int longestWithNothing(final int first) {
-        int longest = NOBODY;
-        for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
-            if (isStarving(row) && (longest == NOBODY || isEarlier(row, longest))) {
+    private int longestStarving(final int first) {
+        int longest = NO_ROW;
+        for (int row = first; row != NO_ROW; row = rows.nextSharing(row)) {
+            if (isStarving(row) && (longest == NO_ROW || isEarlier(row, longest))) {
                 longest = row;
             }
         }
-        return longest != NOBODY && (free > 0 || (free == 0 && rows.bound(longest) > 0)) ? longest : NOBODY;
+        return longest != NO_ROW && (free > 0 || (free == 0 && rows.bound(longest) > 0)) ? longest : NO_ROW;
     }
 
     /** Compares two rows by time and then by extent manager, so that the result does not depend on their list order. */
@@ -122,29 +122,29 @@ final class QuotaDivision {
         final long all = Math.min(free, wanted);
         final long wantedBefore = wanted;
         int left = (int) all;
-        for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
-            final int part = (int) (all * wants(row) / wantedBefore);
+        for (int row = first; row != NO_ROW; row = rows.nextSharing(row)) {
+            final int part = (int) (all * unmetDemand(row) / wantedBefore);
             if (part > 0) {
                 changes.allow(row, rows.allowance(row) + part);
                 left -= part;
             }
         }
-        for (int row = neediest(first); left > 0 && row != NOBODY; row = neediest(first)) {
+        for (int row = largestDemand(first); left > 0 && row != NO_ROW; row = largestDemand(first)) {
             changes.allow(row, rows.allowance(row) + 1);
             left--;
         }
     }
 
     /** Returns the row with the largest unmet demand. Ties go to the earliest. */
-    private int neediest(final int first) {
-        int neediest = NOBODY;
-        for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
-            final int more = wants(row) - (neediest == NOBODY ? 0 : wants(neediest));
-            if (more > 0 || (more == 0 && neediest != NOBODY && isEarlier(row, neediest))) {
-                neediest = row;
+    private int largestDemand(final int first) {
+        int largestDemand = NO_ROW;
+        for (int row = first; row != NO_ROW; row = rows.nextSharing(row)) {
+            final int more = unmetDemand(row) - (largestDemand == NO_ROW ? 0 : unmetDemand(largestDemand));
+            if (more > 0 || (more == 0 && largestDemand != NO_ROW && isEarlier(row, largestDemand))) {
+                largestDemand = row;
             }
         }
-        return neediest;
+        return largestDemand;
     }
 
     /**
@@ -152,13 +152,13 @@ final class QuotaDivision {
      * over the limit, a last slot is taken only after it has been used, or it would circulate forever.
      */
     private int holder(final int first, final boolean isOverLimit) {
-        int holder = NOBODY;
-        for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
+        int holder = NO_ROW;
+        for (int row = first; row != NO_ROW; row = rows.nextSharing(row)) {
             final int allowance = rows.allowance(row);
-            final int most = holder == NOBODY ? 0 : rows.allowance(holder);
+            final int most = holder == NO_ROW ? 0 : rows.allowance(holder);
             final boolean hadItsTurn = rows.runs(row) > 0 && nowMs - rows.sinceMs(row) >= QUANTUM_MS;
-            final boolean mayGive = allowance > 1 || (allowance == 1 && (isOverLimit || hadItsTurn));
-            if (mayGive && (allowance > most || (allowance == most && isEarlier(row, holder)))) {
+            final boolean mayRevoke = allowance > 1 || (allowance == 1 && (isOverLimit || hadItsTurn));
+            if (mayRevoke && (allowance > most || (allowance == most && isEarlier(row, holder)))) {
                 holder = row;
             }
         }

@@ -13,7 +13,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.QuotaTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
@@ -43,9 +43,9 @@ public final class Quotas implements QuotaDivision.Changes {
     private final QuotaTable rows;
     private final Replies replies;
     private final QuotaDivision division;
-    private final SlotsFreedEncoder news = new SlotsFreedEncoder();
+    private final SlotsFreedEncoder allowanceEvent = new SlotsFreedEncoder();
     private CommandContext command = new CommandContext();
-    private int speaker;
+    private int senderEm;
 
     public Quotas(final Tables tables, final Replies replies) {
         cluster = tables.cluster;
@@ -67,15 +67,15 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /** Stores the running and waiting commands from a heartbeat, and redistributes the affected quotas. */
-    public void report(final CommandContext from, final int em, final EmHeartbeatDecoder.QuotasDecoder told) {
+    public void report(final CommandContext from, final int em, final EmHeartbeatDecoder.QuotasDecoder reported) {
         command = from;
-        speaker = em;
-        while (told.hasNext()) {
-            told.next();
-            final int kind = told.kindRaw();
-            final int chunk = chunkOf(kind, (int) told.chunk());
+        senderEm = em;
+        while (reported.hasNext()) {
+            reported.next();
+            final int kind = reported.kindRaw();
+            final int chunk = chunkOf(kind, (int) reported.chunk());
             if (isShared(kind, chunk)) {
-                report(chunk, kind, told.grantSeen(), told.executing(), told.waiting(), told.allowed());
+                report(chunk, kind, reported.grantSeen(), reported.executing(), reported.waiting(), reported.allowed());
                 division.divide(chunk, kind, limit(kind), command.timestampMs(), this);
                 removeIfEmpty(rows.find(em, chunk, kind));
             }
@@ -93,21 +93,21 @@ public final class Quotas implements QuotaDivision.Changes {
 
     private void report(
             final int chunk, final int kind, final long seen, final int runs, final int waits, final int allowed) {
-        int row = rows.find(speaker, chunk, kind);
+        int row = rows.find(senderEm, chunk, kind);
         if (row == RowTable.NONE) {
             if ((runs | waits) == 0 || rows.isFull()) {
                 return;
             }
-            row = rows.create(ems, speaker, chunk, kind);
+            row = rows.create(ems, senderEm, chunk, kind);
             // After a state loss, a removal or an expiry, it may run commands or hold an allowance that the engine does
             // not know of.
-            if (runs > 0 || (allowed > 0 && cluster.level() >= RulesLevel.V0_3)) {
+            if (runs > 0 || (allowed > 0 && cluster.level() >= FeatureLevel.V0_3)) {
                 rows.allowance(row, 0, cluster.nextQuotaChange());
                 rows.bound(row, runs);
             }
         }
-        if (hasHeard(row, seen)) {
-            rows.givenUp(row, Math.min(rows.allowance(row), allowed));
+        if (isAcknowledged(row, seen)) {
+            rows.lowerAllowance(row, Math.min(rows.allowance(row), allowed));
             rows.bound(row, Math.min(rows.bound(row), Math.max(runs, rows.allowance(row))));
         }
         if (rows.allowance(row) == 0 && rows.waits(row) == 0) {
@@ -117,7 +117,7 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /** Returns whether a heartbeat acknowledges the latest allowance change, so that no older one can take effect. */
-    private boolean hasHeard(final int row, final long seen) {
+    private boolean isAcknowledged(final int row, final long seen) {
         return seen == rows.change(row);
     }
 
@@ -129,7 +129,7 @@ public final class Quotas implements QuotaDivision.Changes {
 
     @Override
     public void allow(final int row, final int commands) {
-        if (rows.allowance(row) == 0 && cluster.level() < RulesLevel.V0_4) {
+        if (rows.allowance(row) == 0 && cluster.level() < FeatureLevel.V0_4) {
             // It must use the new slot before it can be made to pass it on.
             rows.reported(row, 0, rows.waits(row));
         }
@@ -138,8 +138,8 @@ public final class Quotas implements QuotaDivision.Changes {
         }
         rows.allowance(row, commands, cluster.nextQuotaChange());
         rows.bound(row, Math.max(rows.bound(row), commands));
-        if (rows.em(row) != speaker) {
-            tell(row);
+        if (rows.em(row) != senderEm) {
+            sendAllowance(row);
         }
     }
 
@@ -147,8 +147,8 @@ public final class Quotas implements QuotaDivision.Changes {
      * Sends a changed allowance to its extent manager as an event. The sender of the current heartbeat gets it in the
      * reply instead.
      */
-    private void tell(final int row) {
-        news.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
+    private void sendAllowance(final int row) {
+        allowanceEvent.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                 .position(command.position())
                 .grant(rows.change(row))
                 .chunk(chunkId(row))
@@ -160,7 +160,7 @@ public final class Quotas implements QuotaDivision.Changes {
                         ems.id(rows.em(row)),
                         replies.buffer(),
                         0,
-                        MessageHeaderEncoder.ENCODED_LENGTH + news.encodedLength());
+                        MessageHeaderEncoder.ENCODED_LENGTH + allowanceEvent.encodedLength());
     }
 
     private int chunkId(final int row) {
@@ -168,14 +168,14 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /** Appends to a heartbeat reply the allowances that the extent manager listed but has not yet received. */
-    public void answer(final int em, final EmHeartbeatDecoder.QuotasDecoder told, final EmHeartbeatReplyEncoder reply) {
-        final EmHeartbeatReplyEncoder.QuotasEncoder quotas = reply.quotasCount(told.count());
-        while (told.hasNext()) {
-            told.next();
-            final int kind = told.kindRaw();
-            final int chunk = chunkOf(kind, (int) told.chunk());
+    public void appendAllowances(final int em, final EmHeartbeatDecoder.QuotasDecoder reported, final EmHeartbeatReplyEncoder reply) {
+        final EmHeartbeatReplyEncoder.QuotasEncoder quotas = reply.quotasCount(reported.count());
+        while (reported.hasNext()) {
+            reported.next();
+            final int kind = reported.kindRaw();
+            final int chunk = chunkOf(kind, (int) reported.chunk());
             final int row = isShared(kind, chunk) ? rows.find(em, chunk, kind) : RowTable.NONE;
-            if (row != RowTable.NONE && rows.change(row) != told.grantSeen()) {
+            if (row != RowTable.NONE && rows.change(row) != reported.grantSeen()) {
                 quotas.next()
                         .grant(rows.change(row))
                         .chunk(chunkId(row))
@@ -197,7 +197,7 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /** Deletes all quotas of a removed extent manager. */
-    public void forget(final int em) {
+    public void removeAll(final int em) {
         while (ems.firstQuota(em) != RowTable.NONE) {
             rows.remove(ems, ems.firstQuota(em));
         }
@@ -223,14 +223,14 @@ public final class Quotas implements QuotaDivision.Changes {
     /** Immediately cuts the elevate allowances to their limit, which depends on free space from feature level 4 on. */
     public void enforceElevateLimit(final CommandContext from) {
         command = from;
-        speaker = RowTable.NONE;
+        senderEm = RowTable.NONE;
         final int elevate = CommandKind.ELEVATE.value();
         division.cutTo(CLUSTER, elevate, limit(elevate), this);
     }
 
     private void revoke(final int row) {
         rows.allowance(row, 0, cluster.nextQuotaChange());
-        tell(row);
+        sendAllowance(row);
         rows.remove(ems, row);
     }
 

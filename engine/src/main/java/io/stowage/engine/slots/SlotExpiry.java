@@ -16,7 +16,7 @@ public final class SlotExpiry {
     private final ClusterTable cluster;
     private final ExtentManagerTable ems;
     private final RepositionTable running;
-    private final ExtentManagerSilence silence;
+    private final ExtentManagerLiveness liveness;
     private final Slots slots;
     private final Quotas quotas;
 
@@ -24,7 +24,7 @@ public final class SlotExpiry {
         cluster = tables.cluster;
         ems = tables.ems;
         running = tables.repositions;
-        silence = new ExtentManagerSilence(tables);
+        liveness = new ExtentManagerLiveness(tables);
         this.slots = slots;
         this.quotas = quotas;
     }
@@ -41,7 +41,7 @@ public final class SlotExpiry {
     /** Reclaims overdue slots. Called on each tick from feature level 3 on. */
     public void onTick(final CommandContext command) {
         for (int em = 0; em < ems.highWater(); em++) {
-            if (ems.isUsed(em) && silence.holdsSlots(em) && silence.leftMs(em, command.timestampMs()) < 0) {
+            if (ems.isUsed(em) && liveness.holdsSlots(em) && liveness.leftMs(em, command.timestampMs()) < 0) {
                 expire(command, em);
             }
         }
@@ -52,7 +52,7 @@ public final class SlotExpiry {
         if (newest != RowTable.NONE) {
             ems.expiredReposition(em, running.number(newest));
         }
-        slots.forget(command, em);
+        slots.releaseAll(command, em);
         quotas.expire(command, em);
     }
 }

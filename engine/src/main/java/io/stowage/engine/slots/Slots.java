@@ -12,7 +12,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.RepositionTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SlotWaiterTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
@@ -26,10 +26,10 @@ import io.stowage.engine.table.RowTable;
  * receives the grant, and are freed only when it reports the end or its slots expire.
  */
 public final class Slots {
-    private static final int MOST_REDUNDANCY = 0xFF;
+    private static final int MAX_REDUNDANCY = 0xFF;
 
     /** The lowest urgency of a rebuild from feature level 3 on. Lower values denote moves. */
-    private static final int LEAST_OF_REBUILDS = MovePurpose.values().length;
+    private static final int MIN_REBUILD_URGENCY = MovePurpose.values().length;
 
     private final ClusterTable cluster;
     private final ChunkTable chunks;
@@ -60,8 +60,8 @@ public final class Slots {
      * Below feature level 3, moves are ranked this way too.
      */
     public int urgency(final int redundancyLeft, final int volumePriority) {
-        final int urgency = (MOST_REDUNDANCY - redundancyLeft) << Byte.SIZE | volumePriority;
-        return cluster.level() >= RulesLevel.V0_3 ? Math.max(LEAST_OF_REBUILDS, urgency) : urgency;
+        final int urgency = (MAX_REDUNDANCY - redundancyLeft) << Byte.SIZE | volumePriority;
+        return cluster.level() >= FeatureLevel.V0_3 ? Math.max(MIN_REBUILD_URGENCY, urgency) : urgency;
     }
 
     /** Returns a move's urgency, which is lower than that of any rebuild. */
@@ -86,11 +86,11 @@ public final class Slots {
     }
 
     private boolean isMove(final int urgency) {
-        return urgency < LEAST_OF_REBUILDS && cluster.level() >= RulesLevel.V0_3;
+        return urgency < MIN_REBUILD_URGENCY && cluster.level() >= FeatureLevel.V0_3;
     }
 
     /** {@return whether the table of running repositions has a free row} */
-    public boolean hasRoom() {
+    public boolean hasFreeRow() {
         return !running.isFull();
     }
 
@@ -111,7 +111,7 @@ public final class Slots {
         final long number = cluster.nextReposition(timestampMs);
         final int row = running.create(ems, em, number, version, destination);
         for (int i = 0; i < sourceCount; i++) {
-            running.add(row, sources[i]);
+            running.addSource(row, sources[i]);
         }
         count(row, 1);
         return number;
@@ -122,7 +122,7 @@ public final class Slots {
         final int row = running.find(number);
         if (row != RowTable.NONE && running.em(row) == em) {
             // The number is the start time, unless very many repositions started at once.
-            cluster.repositionTook(Math.max(0, command.timestampMs() - number));
+            cluster.recordRepositionMs(Math.max(0, command.timestampMs() - number));
             release(command, row);
         }
     }
@@ -148,8 +148,8 @@ public final class Slots {
     }
 
     /** Frees all slots of a removed or expired extent manager, and drops it from the wait queues. */
-    public void forget(final CommandContext command, final int em) {
-        waiters.forgetExtentManager(em);
+    public void releaseAll(final CommandContext command, final int em) {
+        waiters.removeExtentManager(em);
         while (ems.firstReposition(em) != RowTable.NONE) {
             release(command, ems.firstReposition(em));
         }
@@ -159,10 +159,10 @@ public final class Slots {
         final int destination = running.destination(row);
         count(row, -1);
         for (int i = 0; i < running.sourceCount(row); i++) {
-            tellFirst(command, running.source(row, i));
+            notifyWaiters(command, running.source(row, i));
         }
         running.remove(ems, row);
-        tellFirst(command, destination);
+        notifyWaiters(command, destination);
     }
 
     private void count(final int row, final int delta) {
@@ -182,10 +182,10 @@ public final class Slots {
      * Notifies as many of the chunk's waiters as it has free slots, because those notified earlier may not have used
      * theirs.
      */
-    private void tellFirst(final CommandContext command, final int chunk) {
-        for (int told = 0; waiters.firstUrgency(chunk) != RowTable.NONE; told++) {
+    private void notifyWaiters(final CommandContext command, final int chunk) {
+        for (int notified = 0; waiters.firstUrgency(chunk) != RowTable.NONE; notified++) {
             final int free = free(chunk, waiters.firstUrgency(chunk));
-            if (told >= free) {
+            if (notified >= free) {
                 return;
             }
             final int em = waiters.removeFirst(chunk);
@@ -208,7 +208,7 @@ public final class Slots {
 
     /** Clears the wait queue of a removed chunk, which must hold no slots. */
     public void chunkRemoved(final int chunk) {
-        waiters.forgetChunk(chunk);
+        waiters.clearRow(chunk);
     }
 
     /** Checks the slot counts against the running repositions. */

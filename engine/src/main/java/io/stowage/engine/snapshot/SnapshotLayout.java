@@ -1,6 +1,6 @@
 package io.stowage.engine.snapshot;
 
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.nio.ByteOrder;
 import net.openhft.hashing.LongHashFunction;
 import org.agrona.DirectBuffer;
@@ -57,13 +57,13 @@ public final class SnapshotLayout {
 
     /** Returns why a snapshot of this feature level cannot be read, or null if it can. */
     static @Nullable String levelFault(final int level) {
-        if (level < RulesLevel.V0_1) {
+        if (level < FeatureLevel.V0_1) {
             return "its format is " + format(level) + ", older than that of any released version";
         }
-        return level <= RulesLevel.NEWEST
+        return level <= FeatureLevel.NEWEST
                 ? null
                 : "it was taken at feature level " + level + ", and this program knows levels up to "
-                        + RulesLevel.NEWEST + "; start a newer version of Stowage";
+                        + FeatureLevel.NEWEST + "; start a newer version of Stowage";
     }
 
     /** Returns the hash of the header bytes that precede the header's own hash field. */

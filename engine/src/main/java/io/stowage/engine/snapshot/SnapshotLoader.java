@@ -32,7 +32,7 @@ public final class SnapshotLoader {
         } catch (final TooManyRowsException e) {
             try (Tables asSaved = new Tables(limits(tables))) {
                 loadAsSaved(asSaved);
-                tables.takeOver(asSaved);
+                tables.loadCompacted(asSaved);
             }
         }
     }

@@ -35,7 +35,7 @@ public final class SnapshotTaker {
             header.putInt(SnapshotLayout.TABLE_LENGTH_OFFSET, table.usedLength(level), ByteOrder.LITTLE_ENDIAN);
             header.putLong(SnapshotLayout.TABLE_HASH_OFFSET, table.hash(0, level), ByteOrder.LITTLE_ENDIAN);
             sink.onBytes(header, 0, SnapshotLayout.TABLE_HEADER_LENGTH);
-            table.handTo(sink, level);
+            table.writeTo(sink, level);
         }
     }
 }

@@ -33,9 +33,9 @@ public final class AllocationCommands {
             return;
         }
         final ReserveForAllocationDecoder.ItemsDecoder items = reserve.items();
-        if (steps.opens(command, reserve.version(), items.count())) {
+        if (steps.tryOpen(command, reserve.version(), items.count())) {
             grant(command, items);
-            item.expectAnother();
+            item.predictNext();
             steps.end(command);
         }
     }
@@ -48,7 +48,7 @@ public final class AllocationCommands {
         while (items.hasNext()) {
             item.decode(items.next(), segmentsLeft, command.timestampMs());
             item.grant();
-            item.decided();
+            item.traceResult();
             segmentsLeft -= item.grantedSegments();
             item.encode(granted.next());
             steps.count(item);

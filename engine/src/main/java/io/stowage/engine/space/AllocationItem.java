@@ -9,7 +9,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Refusals;
 import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
-import io.stowage.engine.candidate.FormerLimit;
+import io.stowage.engine.candidate.LegacyLimit;
 import io.stowage.engine.candidate.NewDataLimit;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.candidate.RebuildHeadroom;
@@ -22,7 +22,7 @@ import io.stowage.engine.placement.Speculation;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.PoolTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -40,13 +40,13 @@ public final class AllocationItem extends ReservationItem {
     private final DomainTable domains;
     private final ExtentWidths widths;
     private final RebuildHeadroom headroom;
-    private final FormerLimit former;
+    private final LegacyLimit legacy;
     private final Speculation speculation;
     private final RefusalReason refusal;
     private final CandidateIndex candidates;
     private final LocalChunks localChunks;
     private final ConversionLimits conversions;
-    private Reason outlook = Reason.NONE;
+    private Reason detailedReason = Reason.NONE;
     private int extents;
     private int segmentsPerExtent;
     private int spaceClass;
@@ -79,7 +79,7 @@ public final class AllocationItem extends ReservationItem {
         this.nominalSize = nominalSize;
         this.widths = widths;
         headroom = candidates.headroom();
-        former = candidates.former();
+        legacy = candidates.legacy();
         this.speculation = speculation;
         limit = headroom;
         refusal = new RefusalReason(tables, candidates);
@@ -100,7 +100,7 @@ public final class AllocationItem extends ReservationItem {
 
     void decode(final ReserveForAllocationDecoder.ItemsDecoder item, final int segmentsLeft, final long timestampMs) {
         clear();
-        outlook = Reason.NONE;
+        detailedReason = Reason.NONE;
         final long wantedExtents = item.extents();
         final long wantedBytes = item.segmentBytes();
         final int preferId = (int) item.prefer();
@@ -109,7 +109,7 @@ public final class AllocationItem extends ReservationItem {
         final int replicas = item.replicas();
         final int data = item.ecData();
         final int parity = item.ecParity();
-        final boolean hasTiering = cluster.level() >= RulesLevel.V0_4;
+        final boolean hasTiering = cluster.level() >= FeatureLevel.V0_4;
         final boolean enumsFit = item.purposeRaw() <= (hasTiering ? Purpose.RECLASSIFY : Purpose.TEMPORARY).value()
                 && (item.tierRaw() | item.provisionRaw() | item.priorityRaw()) <= 1
                 && (item.partialRaw() | item.strictSpreadRaw()) <= 1;
@@ -134,7 +134,7 @@ public final class AllocationItem extends ReservationItem {
         grant.begin(request.pool(), spaceClass, segmentBytes);
         if (!enumsFit) {
             refuse(ResultCode.MALFORMED, Reason.BAD_ENUM);
-        } else if (!NominalSize.isResiliency(replicas, data, parity)) {
+        } else if (!NominalSize.isValidRedundancy(replicas, data, parity)) {
             refuse(ResultCode.MALFORMED, Reason.BAD_RESILIENCY, Limits.MAX_SEGMENTS_PER_EXTENT, segmentsPerExtent);
         } else if (pool == RowTable.NONE) {
             refuse(ResultCode.CONFLICT, Reason.UNKNOWN_POOL);
@@ -208,35 +208,35 @@ public final class AllocationItem extends ReservationItem {
             reclassify();
             return;
         }
-        final long drawn = cluster.drawn();
+        final long drawn = cluster.random();
         final int tier = SpaceClass.tier(spaceClass);
-        final boolean isFormer = cluster.level() < RulesLevel.V0_3;
-        limit = isFormer ? former : headroom;
-        if (isFormer && leavesHeadroom) {
-            former.begin(request.pool(), tier, request.width());
+        final boolean isLegacy = cluster.level() < FeatureLevel.V0_3;
+        limit = isLegacy ? legacy : headroom;
+        if (isLegacy && leavesHeadroom) {
+            legacy.begin(request.pool(), tier, request.width());
         }
         isBegun = false;
         for (int extent = 0; extent < extents; extent++) {
             if (!grantExtent()) {
                 if (partial && grant.size() > 0) {
-                    refusal.forget();
+                    refusal.invalidate();
                     findReason(1);
-                    cutShort();
+                    markPartial();
                     break;
                 }
-                grant.takeBack();
-                cluster.undraw(drawn);
-                if (isFormer && leavesHeadroom) {
-                    former.takeBack();
+                grant.rollBack();
+                cluster.restoreRandomState(drawn);
+                if (isLegacy && leavesHeadroom) {
+                    legacy.rollBack();
                 }
                 findReason(partial ? 1 : extents);
                 return;
             }
         }
-        refusal.forget();
-        if (!isFormer && leavesHeadroom) {
+        refusal.invalidate();
+        if (!isLegacy && leavesHeadroom) {
             // Temporary replicas are short-lived, so their width is not recorded.
-            grant.note(widths, request.width());
+            grant.recordWidth(widths, request.width());
         }
     }
 
@@ -245,7 +245,7 @@ public final class AllocationItem extends ReservationItem {
         candidates.prepare();
         for (int i = 0; i < segmentsPerExtent; i++) {
             final int chunk = request.existing(i);
-            final Reason against = conversions.againstReclassifying(chunk, request.pool(), spaceClass, segmentBytes);
+            final Reason against = conversions.checkReclassify(chunk, request.pool(), spaceClass, segmentBytes);
             if (against != Reason.NONE) {
                 refuse(ResultCode.NO_SPACE, against);
                 return;
@@ -257,7 +257,7 @@ public final class AllocationItem extends ReservationItem {
             return;
         }
         // The precomputed placement does not account for these reservations.
-        speculation.forget();
+        speculation.discard();
         grant.add(segmentsPerExtent);
     }
 
@@ -267,12 +267,12 @@ public final class AllocationItem extends ReservationItem {
      */
     private void findReason(final int wantedExtents) {
         if (result() != ResultCode.BUSY && reason() != Reason.ELEVATE_LOAD_EXCEEDED) {
-            outlook = refusal.of(request, wantedExtents);
-            if (outlook == Reason.SPACE_UNSETTLED) {
+            detailedReason = refusal.of(request, wantedExtents);
+            if (detailedReason == Reason.SPACE_UNSETTLED) {
                 candidates.prefetch().recall(request.pool(), SpaceClass.tier(spaceClass), nowMs);
             }
-            if (Refusals.passes(outlook) && cluster.level() >= RulesLevel.V0_3) {
-                reason(outlook);
+            if (Refusals.passes(detailedReason) && cluster.level() >= FeatureLevel.V0_3) {
+                reason(detailedReason);
             }
         }
     }
@@ -330,7 +330,7 @@ public final class AllocationItem extends ReservationItem {
     }
 
     /** Predicts that the next command will repeat the last item, if that was granted. */
-    void expectAnother() {
+    void predictNext() {
         if (isGranted()) {
             speculation.expect(request);
         }
@@ -338,7 +338,7 @@ public final class AllocationItem extends ReservationItem {
 
     @Override
     Reason tracedReason() {
-        return Refusals.passes(outlook) ? outlook : reason();
+        return Refusals.passes(detailedReason) ? detailedReason : reason();
     }
 
     void encode(final ReserveForAllocationReplyEncoder.ItemsEncoder target) {
@@ -348,7 +348,7 @@ public final class AllocationItem extends ReservationItem {
         funnel.encode(target.funnel());
         target.segmentsPerExtent((short) Math.min(segmentsPerExtent, 254))
                 .result(result())
-                .reason(outlook == Reason.NONE ? reason() : outlook);
+                .reason(detailedReason == Reason.NONE ? reason() : detailedReason);
         final ReserveForAllocationReplyEncoder.ItemsEncoder.ChunksEncoder encoded = target.chunksCount(granted);
         for (int i = 0; i < granted; i++) {
             encoded.next().chunk(placement.id(segments.position(i)));

@@ -43,7 +43,7 @@ final class ConversionLimits {
      * Returns why a segment cannot be reserved in another class on its current chunk, or {@link Reason#NONE}. It counts
      * twice until the old class is released, so it may use the space that new data must leave free.
      */
-    Reason againstReclassifying(final int chunk, final int pool, final int spaceClass, final long bytes) {
+    Reason checkReclassify(final int chunk, final int pool, final int spaceClass, final long bytes) {
         if (chunks.pool(chunk) != pool || !index.isEligible(chunk)) {
             return Reason.CHUNKS_UNUSABLE;
         }

@@ -54,11 +54,11 @@ final class DeltaBatch {
     }
 
     /** Records a validation error, unless there already is one. */
-    void fault(final Reason reason, final long expectedFigure, final long foundFigure) {
+    void fault(final Reason reason, final long expectedValue, final long foundValue) {
         if (fault == Reason.NONE) {
             fault = reason;
-            expected = expectedFigure;
-            found = foundFigure;
+            expected = expectedValue;
+            found = foundValue;
         }
     }
 

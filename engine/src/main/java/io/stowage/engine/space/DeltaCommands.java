@@ -28,7 +28,7 @@ public final class DeltaCommands {
     private final ExtentManagerTable ems;
     private final ChunkTable chunks;
     private final Deltas deltas;
-    private final Repeats repeats;
+    private final DuplicateFilter duplicates;
     private final DeltaBatch batch;
     private final Replies replies;
     private final SpaceDeltaDecoder delta = new SpaceDeltaDecoder();
@@ -40,13 +40,13 @@ public final class DeltaCommands {
             final Tables tables,
             final ExtentManagers senders,
             final Deltas deltas,
-            final Repeats repeats,
+            final DuplicateFilter duplicates,
             final Replies replies) {
         ems = tables.ems;
         chunks = tables.chunks;
         this.senders = senders;
         this.deltas = deltas;
-        this.repeats = repeats;
+        this.duplicates = duplicates;
         this.replies = replies;
         this.batch = new DeltaBatch(chunks.capacity());
     }
@@ -133,8 +133,8 @@ public final class DeltaCommands {
             batch.fault(Reason.BAD_ENUM, 0, spaceClass);
         } else if (chunk == RowTable.NONE) {
             batch.fault(Reason.UNKNOWN_CHUNK_IN_ROW, 0, chunkId);
-        } else if (isBeyond(bytes) || isBeyond(rxBytes)) {
-            batch.fault(Reason.BAD_SIZE, Limits.MAX_BYTES, isBeyond(bytes) ? bytes : rxBytes);
+        } else if (isOutOfRange(bytes) || isOutOfRange(rxBytes)) {
+            batch.fault(Reason.BAD_SIZE, Limits.MAX_BYTES, isOutOfRange(bytes) ? bytes : rxBytes);
         } else if (Math.abs(segments) > ReportCommands.MAX_SEGMENTS_PER_ROW
                 || Math.abs(rxSegments) > ReportCommands.MAX_SEGMENTS_PER_ROW) {
             batch.fault(Reason.BAD_SIZE, ReportCommands.MAX_SEGMENTS_PER_ROW, segments);
@@ -144,8 +144,8 @@ public final class DeltaCommands {
     }
 
     private void finish(final CommandContext command, final int em) {
-        final long mark = repeats.mark(command);
-        if (repeats.isRepeat(em, mark)) {
+        final long fingerprint = duplicates.fingerprint(command);
+        if (duplicates.isDuplicate(em, fingerprint)) {
             replies.send(command, ResultCode.OK);
             return;
         }
@@ -156,19 +156,19 @@ public final class DeltaCommands {
         final Reason fault = batch.fault();
         if (fault == Reason.NONE) {
             deltas.apply(em, batch);
-            repeats.took(em, mark);
-            senders.seen(command, em);
+            duplicates.recordApplied(em, fingerprint);
+            senders.markSeen(command, em);
             replies.send(command, ResultCode.OK);
         } else {
             final ResultCode result = resultOf(fault);
             replies.send(command, result, fault, batch.expected(), batch.found());
             if (result == ResultCode.LEDGER_MISMATCH) {
-                askForReport(command, em);
+                requestReport(command, em);
             }
         }
     }
 
-    private void askForReport(final CommandContext command, final int em) {
+    private void requestReport(final CommandContext command, final int em) {
         reportWanted
                 .wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                 .position(command.position())
@@ -191,7 +191,7 @@ public final class DeltaCommands {
         };
     }
 
-    private static boolean isBeyond(final long bytes) {
+    private static boolean isOutOfRange(final long bytes) {
         return bytes < -Limits.MAX_BYTES || bytes > Limits.MAX_BYTES;
     }
 }

@@ -33,7 +33,7 @@ public final class Deltas {
         while (tried < batch.size() && batch.fault() == Reason.NONE) {
             final int row = rows.find(em, batch.chunk(tried), batch.spaceClass(tried));
             created += row == RowTable.NONE ? 1 : 0;
-            if (isWhole(row, batch, tried)) {
+            if (isValid(row, batch, tried)) {
                 shift(row, batch, tried, 1);
                 tried++;
             } else {
@@ -48,16 +48,16 @@ public final class Deltas {
         }
     }
 
-    private boolean isWhole(final int row, final DeltaBatch batch, final int i) {
+    private boolean isValid(final int row, final DeltaBatch batch, final int i) {
         final boolean known = row != RowTable.NONE;
         final long bytes = batch.bytes(i) + (known ? rows.bytes(row) : 0);
         final long rxBytes = batch.rxBytes(i) + (known ? rows.rxBytes(row) : 0);
         final long segments = (long) batch.segments(i) + (known ? rows.segments(row) : 0);
         final long rxSegments = (long) batch.rxSegments(i) + (known ? rows.rxSegments(row) : 0);
-        return isWhole(bytes, segments) && isWhole(rxBytes, rxSegments);
+        return isValid(bytes, segments) && isValid(rxBytes, rxSegments);
     }
 
-    private static boolean isWhole(final long bytes, final long segments) {
+    private static boolean isValid(final long bytes, final long segments) {
         return bytes >= 0
                 && bytes <= Limits.MAX_BYTES
                 && segments >= 0
@@ -67,7 +67,7 @@ public final class Deltas {
 
     private void shift(final int row, final DeltaBatch batch, final int i, final int sign) {
         if (row != RowTable.NONE) {
-            rows.inForce(
+            rows.setCounts(
                     row,
                     rows.bytes(row) + sign * batch.bytes(i),
                     rows.rxBytes(row) + sign * batch.rxBytes(i),
@@ -81,9 +81,9 @@ public final class Deltas {
         for (int i = 0; i < batch.size(); i++) {
             final int chunk = batch.chunk(i);
             final int row = rows.findOrCreate(ems, em, chunk, batch.spaceClass(i));
-            final boolean wasInForce = rows.isInForce(row);
+            final boolean wasInForce = rows.hasCounts(row);
             shift(row, batch, i, 1);
-            final boolean isInForce = rows.isInForce(row);
+            final boolean isInForce = rows.hasCounts(row);
             settlement.settle(
                     chunk, batch.spaceClass(i), batch.bytes(i), batch.rxBytes(i), Math.max(0, -batch.rxBytes(i)));
             chunks.addSegments(

@@ -7,7 +7,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.ReservationTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
@@ -20,7 +20,7 @@ import java.util.Arrays;
  */
 public final class ExtentWidths {
     /** The width mask of a report that does not list widths. */
-    static final long NOT_TOLD = 0;
+    static final long NOT_REPORTED = 0;
 
     /** The mask of all valid widths, with bit w set for width w. */
     static final long ALL = (2L << Limits.MAX_SEGMENTS_PER_EXTENT) - 2;
@@ -64,20 +64,20 @@ public final class ExtentWidths {
     }
 
     /** Records that the report being applied has segments in a pool's tier. */
-    void held(final int pool, final int tier) {
+    void markHeld(final int pool, final int tier) {
         isHeld[pool * SpaceClass.TIERS + tier] = true;
     }
 
     /**
-     * Updates the widths after a report has been applied. {@link #held} must have been called for each of its pools and
+     * Updates the widths after a report has been applied. {@link #markHeld} must have been called for each of its pools and
      * tiers.
      */
-    void reported(final int em, final long version, final long told) {
-        final long ungranted = cluster.level() >= RulesLevel.V0_4 ? told & ~knownAnywhere(em) : 0;
-        for (int pool = 0; pool < pools.highWater() && cluster.level() >= RulesLevel.V0_3; pool++) {
+    void reported(final int em, final long version, final long reportedWidths) {
+        final long ungranted = cluster.level() >= FeatureLevel.V0_4 ? reportedWidths & ~knownAnywhere(em) : 0;
+        for (int pool = 0; pool < pools.highWater() && cluster.level() >= FeatureLevel.V0_3; pool++) {
             for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
                 final int at = pool * SpaceClass.TIERS + tier;
-                settle(em, pool, tier, version, isHeld[at], told, ungranted);
+                settle(em, pool, tier, version, isHeld[at], reportedWidths, ungranted);
                 isHeld[at] = false;
             }
         }
@@ -102,10 +102,10 @@ public final class ExtentWidths {
             final int tier,
             final long version,
             final boolean holds,
-            final long told,
+            final long reportedWidths,
             final long ungranted) {
         final int found = widths.find(em, pool, tier);
-        final int row = found == RowTable.NONE && holds && told != NOT_TOLD ? widths.create(em, pool, tier) : found;
+        final int row = found == RowTable.NONE && holds && reportedWidths != NOT_REPORTED ? widths.create(em, pool, tier) : found;
         if (row == RowTable.NONE) {
             return;
         }
@@ -113,7 +113,7 @@ public final class ExtentWidths {
         final long before = widths.version(row) > version ? widths.before(row) : 0;
         final long known = known(row);
         // A report's widths cover all pools. Count only those known in this pool and tier, or all if none is.
-        final long here = told == NOT_TOLD ? known : (known & told) == 0 ? told : known & told;
+        final long here = reportedWidths == NOT_REPORTED ? known : (known & reportedWidths) == 0 ? reportedWidths : known & reportedWidths;
         // A width that was never granted may belong to an extent here that has been narrowed.
         final long cutDown = ungranted & (Long.highestOneBit(known | 1) - 1);
         final long reported = holds ? here | cutDown : 0;
@@ -125,8 +125,8 @@ public final class ExtentWidths {
     }
 
     /** Deletes the widths of a removed extent manager. */
-    void forget(final int em) {
-        reported(em, Long.MAX_VALUE, NOT_TOLD);
+    void removeAll(final int em) {
+        reported(em, Long.MAX_VALUE, NOT_REPORTED);
     }
 
     /**

@@ -24,33 +24,33 @@ public final class FreeCommands {
     private final ExtentManagerTable ems;
     private final ChunkTable chunks;
     private final Reservations reservations;
-    private final Repeats repeats;
+    private final DuplicateFilter duplicates;
     private final Replies replies;
     private final FreeForAllocationDecoder allocation = new FreeForAllocationDecoder();
     private final FreeForRepositionDecoder reposition = new FreeForRepositionDecoder();
 
     /** The current command's chunk IDs in order, with their chunk rows and reservation rows. */
-    private final int[] given = new int[Protocol.MAX_GROUP_ENTRIES];
+    private final int[] chunkIds = new int[Protocol.MAX_GROUP_ENTRIES];
 
-    private final int[] givenChunks = new int[Protocol.MAX_GROUP_ENTRIES];
-    private final int[] givenRows = new int[Protocol.MAX_GROUP_ENTRIES];
+    private final int[] chunkRows = new int[Protocol.MAX_GROUP_ENTRIES];
+    private final int[] reservationRows = new int[Protocol.MAX_GROUP_ENTRIES];
 
     /** The segments per chunk row seen so far in the current command. All zero between commands. */
     private final int[] namedSoFar;
 
-    private int givenCount;
+    private int segmentCount;
 
     public FreeCommands(
             final Tables tables,
             final ExtentManagers senders,
             final Reservations reservations,
-            final Repeats repeats,
+            final DuplicateFilter duplicates,
             final Replies replies) {
         ems = tables.ems;
         chunks = tables.chunks;
         this.senders = senders;
         this.reservations = reservations;
-        this.repeats = repeats;
+        this.duplicates = duplicates;
         this.replies = replies;
         namedSoFar = new int[chunks.capacity()];
     }
@@ -63,9 +63,9 @@ public final class FreeCommands {
         final int tier = allocation.tierRaw();
         final int provision = allocation.provisionRaw();
         final int priority = allocation.priorityRaw();
-        givenCount = 0;
+        segmentCount = 0;
         for (final FreeForAllocationDecoder.ChunksDecoder each = allocation.chunks(); each.hasNext(); ) {
-            given[givenCount++] = (int) each.next().chunk();
+            chunkIds[segmentCount++] = (int) each.next().chunk();
         }
         free(command, version, bytes, tier, provision, priority, false);
     }
@@ -78,9 +78,9 @@ public final class FreeCommands {
         final int tier = reposition.tierRaw();
         final int provision = reposition.provisionRaw();
         final int priority = reposition.priorityRaw();
-        givenCount = 0;
+        segmentCount = 0;
         for (final FreeForRepositionDecoder.ChunksDecoder each = reposition.chunks(); each.hasNext(); ) {
-            given[givenCount++] = (int) each.next().chunk();
+            chunkIds[segmentCount++] = (int) each.next().chunk();
         }
         free(command, version, bytes, tier, provision, priority, true);
     }
@@ -97,8 +97,8 @@ public final class FreeCommands {
         if (em == RowTable.NONE || !senders.acceptsVersion(command, em, version)) {
             return;
         }
-        final long mark = repeats.mark(command);
-        if (repeats.isRepeat(em, mark)) {
+        final long fingerprint = duplicates.fingerprint(command);
+        if (duplicates.isDuplicate(em, fingerprint)) {
             replies.send(command, ResultCode.OK);
             return;
         }
@@ -118,30 +118,30 @@ public final class FreeCommands {
         }
         // Reply first: the outcome is certain, so the sender need not wait for the table updates.
         replies.send(command, ResultCode.OK);
-        for (int i = 0; i < givenCount; i++) {
+        for (int i = 0; i < segmentCount; i++) {
             if (rx) {
-                reservations.giveBackRx(em, slot, givenRows[i], bytes);
-                chunks.commandTakenBack(givenChunks[i]);
+                reservations.releaseRx(em, slot, reservationRows[i], bytes);
+                chunks.commandCancelled(chunkRows[i]);
             } else {
-                reservations.giveBack(em, slot, givenRows[i], bytes);
+                reservations.release(em, slot, reservationRows[i], bytes);
             }
         }
         if (slot != RowTable.NONE) {
             reservations.closeVersionIfEmpty(em, slot);
         }
-        repeats.took(em, mark);
-        senders.seen(command, em);
+        duplicates.recordApplied(em, fingerprint);
+        senders.markSeen(command, em);
     }
 
     /** Looks up all chunk rows and then all reservation rows, so that their cache misses overlap. */
     private void findRows(final int em, final int slot, final int spaceClass) {
-        for (int i = 0; i < givenCount; i++) {
-            givenChunks[i] = chunks.findById(given[i]);
+        for (int i = 0; i < segmentCount; i++) {
+            chunkRows[i] = chunks.findById(chunkIds[i]);
         }
-        for (int i = 0; i < givenCount; i++) {
-            givenRows[i] = givenChunks[i] == RowTable.NONE || slot == RowTable.NONE
+        for (int i = 0; i < segmentCount; i++) {
+            reservationRows[i] = chunkRows[i] == RowTable.NONE || slot == RowTable.NONE
                     ? RowTable.NONE
-                    : reservations.find(em, slot, givenChunks[i], spaceClass);
+                    : reservations.find(em, slot, chunkRows[i], spaceClass);
         }
     }
 
@@ -149,14 +149,14 @@ public final class FreeCommands {
     private boolean isReserved(final CommandContext command, final long bytes, final boolean rx) {
         boolean reserved = true;
         int named = 0;
-        for (; reserved && named < givenCount; named++) {
-            final int chunk = givenChunks[named];
+        for (; reserved && named < segmentCount; named++) {
+            final int chunk = chunkRows[named];
             if (chunk == RowTable.NONE) {
-                replies.send(command, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, given[named]);
+                replies.send(command, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, chunkIds[named]);
                 reserved = false;
                 break;
             }
-            final int row = givenRows[named];
+            final int row = reservationRows[named];
             final int count = ++namedSoFar[chunk];
             reserved = row != RowTable.NONE && reservations.holds(row, rx, bytes, count);
             if (!reserved) {
@@ -165,7 +165,7 @@ public final class FreeCommands {
             }
         }
         for (int i = 0; i < named; i++) {
-            namedSoFar[givenChunks[i]] = 0;
+            namedSoFar[chunkRows[i]] = 0;
         }
         return reserved;
     }

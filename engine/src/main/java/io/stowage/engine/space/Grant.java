@@ -28,7 +28,7 @@ import io.stowage.engine.state.SpaceClass;
  * <pre>
  *  before                          granted segments are
  *  the next extent                 counted; also written if a chunk nears a limit or the free-space index is open
- *  a choice that reads the tables  written (see {@link Placement#goesByCandidates})
+ *  a choice that reads the tables  written (see {@link Placement#usesIndexOnly})
  *  a refusal for lack of rows      written, since they may need less than one row each
  *  a headroom check                written, unless the index shows that there is enough
  *  the funnel of a refusal         written
@@ -91,10 +91,10 @@ public final class Grant {
      * ones, which may need a row each or none.
      */
     boolean hasRowsFor(final int more) {
-        if (!reservations.hasRoomFor(granted - written + more)) {
+        if (!reservations.hasRowsFor(granted - written + more)) {
             write();
         }
-        return reservations.hasRoomFor(more);
+        return reservations.hasRowsFor(more);
     }
 
     /** Starts an extent of {@code count} segments. Returns false if the reservation table lacks rows for them. */
@@ -105,7 +105,7 @@ public final class Grant {
 
     /** Writes pending grants if the placement's next choice will read the tables. */
     void beforeChoice(final Placement placement) {
-        if (!placement.goesByCandidates()) {
+        if (!placement.usesIndexOnly()) {
             write();
         }
     }
@@ -116,7 +116,7 @@ public final class Grant {
      */
     long headroom(final NewDataLimit limit, final int width, final long wantedBytes) {
         final int tier = SpaceClass.tier(segments.spaceClass());
-        final long known = limit.known(segments.pool(), tier, width);
+        final long known = limit.lowerBound(segments.pool(), tier, width);
         if (known >= wantedBytes) {
             return known;
         }
@@ -165,16 +165,16 @@ public final class Grant {
     }
 
     /** Records the width of the granted extents. */
-    void note(final ExtentWidths widths, final int width) {
+    void recordWidth(final ExtentWidths widths, final int width) {
         widths.granted(em, slot, segments.pool(), SpaceClass.tier(segments.spaceClass()), width);
     }
 
     /** Rolls back all of the item's grants, which restores the tables. */
-    void takeBack() {
+    void rollBack() {
         write();
         while (granted > 0) {
             final int row = reservations.find(em, slot, segments.chunk(--granted), segments.spaceClass());
-            reservations.giveBack(em, slot, row, segments.bytes());
+            reservations.release(em, slot, row, segments.bytes());
         }
         counted = written = 0;
     }

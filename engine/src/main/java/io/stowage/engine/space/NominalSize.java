@@ -31,7 +31,7 @@ public final class NominalSize {
     }
 
     /** Returns whether the values describe either replication or EC(k,m), within the maximum width. */
-    static boolean isResiliency(final int replicas, final int data, final int parity) {
+    static boolean isValidRedundancy(final int replicas, final int data, final int parity) {
         final boolean replicated = replicas >= 1 && data == 0 && parity == 0;
         final boolean coded = replicas == 0 && data >= 1 && parity >= 1;
         return (replicated || coded) && replicas + data + parity <= Limits.MAX_SEGMENTS_PER_EXTENT;

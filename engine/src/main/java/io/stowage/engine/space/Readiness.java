@@ -39,9 +39,9 @@ public final class Readiness {
      */
     public void startAfresh(final CommandContext command) {
         startAfresh.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
-        final int there = chunks.count() + ems.count();
-        if (there > 0) {
-            replies.send(command, ResultCode.CONFLICT, Reason.NOT_EMPTY, 0, there);
+        final int existing = chunks.count() + ems.count();
+        if (existing > 0) {
+            replies.send(command, ResultCode.CONFLICT, Reason.NOT_EMPTY, 0, existing);
             return;
         }
         if (startAfresh.firstNewChunk() == 0) {
@@ -52,7 +52,7 @@ public final class Readiness {
         for (final StartAfreshDecoder.EmsDecoder named = startAfresh.ems(); named.hasNext(); ) {
             final int id = (int) named.next().em();
             if (id != 0 && ems.findById(id) == RowTable.NONE && !ems.isFull()) {
-                owes(ems.create(id));
+                requireReport(ems.create(id));
             }
         }
         replies.send(command, ResultCode.OK);
@@ -75,7 +75,7 @@ public final class Readiness {
      */
     public void onNew(final int em) {
         if (cluster.reportsOwed() > 0) {
-            owes(em);
+            requireReport(em);
         }
     }
 
@@ -91,13 +91,13 @@ public final class Readiness {
         }
     }
 
-    private void owes(final int em) {
+    private void requireReport(final int em) {
         ems.owesReport(em, true);
         cluster.addReportsOwed(1);
     }
 
     /** Stops waiting for an extent manager that has reported or is being removed. */
-    public void settled(final int em) {
+    public void clearOwedReport(final int em) {
         ems.outdated(em, false);
         if (ems.owesReport(em)) {
             ems.owesReport(em, false);

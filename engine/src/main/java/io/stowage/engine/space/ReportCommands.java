@@ -16,7 +16,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.OpenReportTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.StagedRowTable;
 import io.stowage.engine.state.Tables;
@@ -38,10 +38,10 @@ public final class ReportCommands {
     private final ChunkTable chunks;
     private final StagedRowTable staged;
     private final OpenReportTable open;
-    private final ReportTurns turns;
+    private final ReportQueue queue;
     private final Reports reports;
     private final Readiness readiness;
-    private final Troubles troubles;
+    private final Troubles faults;
     private final Replies replies;
     private final ReportSpaceBeginDecoder begin = new ReportSpaceBeginDecoder();
     private final ReportSpaceRowsDecoder rows = new ReportSpaceRowsDecoder();
@@ -54,7 +54,7 @@ public final class ReportCommands {
             final Reports reports,
             final Readiness readiness,
             final Replies replies) {
-        troubles = tables.troubles;
+        faults = tables.faults;
         cluster = tables.cluster;
         ems = tables.ems;
         chunks = tables.chunks;
@@ -63,7 +63,7 @@ public final class ReportCommands {
         this.senders = senders;
         this.reports = reports;
         this.readiness = readiness;
-        turns = new ReportTurns(tables);
+        queue = new ReportQueue(tables);
         this.replies = replies;
     }
 
@@ -82,10 +82,10 @@ public final class ReportCommands {
         reports.discard(em);
         open.open(em, version, command.sessionId());
         readiness.onReportBegin(em, command.timestampMs());
-        if (cluster.level() >= RulesLevel.V0_2) {
-            turns.begin(command, em);
+        if (cluster.level() >= FeatureLevel.V0_2) {
+            queue.begin(command, em);
         }
-        senders.seen(command, em);
+        senders.markSeen(command, em);
         reply(command, ResultCode.OK, Reason.NONE, 0, 0, version, 0);
     }
 
@@ -106,7 +106,7 @@ public final class ReportCommands {
             reply(command, ResultCode.OK, fault, 0, 0, rows.version(), rowCount);
         } else {
             final ResultCode result = resultOf(fault);
-            noteRefusal(command, em, fault, open.faultExpected(em), open.faultFound(em));
+            recordRefusal(command, em, fault, open.faultExpected(em), open.faultFound(em));
             reply(command, result, fault, open.faultExpected(em), open.faultFound(em), open.version(em), rowCount);
         }
     }
@@ -121,7 +121,7 @@ public final class ReportCommands {
         final int chunk = chunks.findById(chunkId);
         // Below level 4, ignore the prefetch fields as older members do, so that the checksum fails on all members
         // alike.
-        final boolean hasStock = cluster.level() >= RulesLevel.V0_4
+        final boolean hasStock = cluster.level() >= FeatureLevel.V0_4
                 && row.prefetchedSegments() != ReportSpaceRowsDecoder.RowsDecoder.prefetchedSegmentsNullValue();
         final long prefetchedSegments = hasStock ? row.prefetchedSegments() : 0;
         final long prefetchedBytes = hasStock ? row.prefetchedBytes() : 0;
@@ -129,19 +129,19 @@ public final class ReportCommands {
             open.fault(em, Reason.BAD_ENUM.value(), 0, spaceClass);
         } else if (chunk == RowTable.NONE) {
             open.fault(em, Reason.UNKNOWN_CHUNK_IN_ROW.value(), 0, chunkId);
-        } else if (isBeyond(bytes, Limits.MAX_BYTES) || isBeyond(rxBytes, Limits.MAX_BYTES)) {
+        } else if (isOutOfRange(bytes, Limits.MAX_BYTES) || isOutOfRange(rxBytes, Limits.MAX_BYTES)) {
             open.fault(em, Reason.BAD_SIZE.value(), Limits.MAX_BYTES, bytes);
         } else if (segments > MAX_SEGMENTS_PER_ROW || rxSegments > MAX_SEGMENTS_PER_ROW) {
             open.fault(em, Reason.BAD_SIZE.value(), MAX_SEGMENTS_PER_ROW, segments);
         } else if (segments == 0 != (bytes == 0) || rxSegments == 0 != (rxBytes == 0)) {
             open.fault(em, Reason.BAD_SIZE.value(), segments, bytes);
-        } else if (isBeyond(prefetchedBytes, Limits.MAX_BYTES)
+        } else if (isOutOfRange(prefetchedBytes, Limits.MAX_BYTES)
                 || prefetchedSegments > MAX_SEGMENTS_PER_ROW
                 || prefetchedSegments == 0 != (prefetchedBytes == 0)) {
             open.fault(em, Reason.BAD_SIZE.value(), prefetchedSegments, prefetchedBytes);
         } else if (staged.contains(em, chunk, spaceClass)) {
             open.fault(em, Reason.DUPLICATE_ROW.value(), 0, chunkId);
-        } else if (hasRoom(command, em)) {
+        } else if (canStageRow(command, em)) {
             final int stagedRow =
                     staged.add(open, em, chunk, spaceClass, bytes, rxBytes, (int) segments, (int) rxSegments);
             staged.localBytes(stagedRow, localBytes(row));
@@ -158,12 +158,12 @@ public final class ReportCommands {
      * ahead of it.
      */
     private long localBytes(final ReportSpaceRowsDecoder.RowsDecoder row) {
-        return cluster.level() < RulesLevel.V0_4 ? 0 : Math.clamp(row.localBytes(), 0, row.bytes());
+        return cluster.level() < FeatureLevel.V0_4 ? 0 : Math.clamp(row.localBytes(), 0, row.bytes());
     }
 
-    private boolean hasRoom(final CommandContext command, final int em) {
-        if (cluster.level() >= RulesLevel.V0_2) {
-            return open.faultReason(em) == 0 && turns.makeRoom(em, command.timestampMs());
+    private boolean canStageRow(final CommandContext command, final int em) {
+        if (cluster.level() >= FeatureLevel.V0_2) {
+            return open.faultReason(em) == 0 && queue.ensureFreeRow(em, command.timestampMs());
         }
         if (staged.isFull()) {
             open.fault(em, Reason.LIMIT_REACHED.value(), staged.capacity(), staged.count());
@@ -191,23 +191,23 @@ public final class ReportCommands {
             fault = Reason.CHECKSUM_MISMATCH;
             expected = open.checksum(em);
             found = end.checksum();
-        } else if (fault == Reason.NONE && !reports.hasRoomFor(em)) {
+        } else if (fault == Reason.NONE && !reports.hasRowsFor(em)) {
             fault = Reason.LIMIT_REACHED;
         }
-        final long told = end.widths();
-        final long widths = told == ReportSpaceEndDecoder.widthsNullValue() ? ExtentWidths.NOT_TOLD : told;
-        if (fault == Reason.NONE && cluster.level() >= RulesLevel.V0_3 && (widths & ~ExtentWidths.ALL) != 0) {
+        final long reportedWidths = end.widths();
+        final long widths = reportedWidths == ReportSpaceEndDecoder.widthsNullValue() ? ExtentWidths.NOT_REPORTED : reportedWidths;
+        if (fault == Reason.NONE && cluster.level() >= FeatureLevel.V0_3 && (widths & ~ExtentWidths.ALL) != 0) {
             fault = Reason.BAD_VALUE;
             expected = ExtentWidths.ALL;
             found = widths;
         }
         if (fault == Reason.NONE) {
-            reports.takeEffect(em, widths);
-            senders.seen(command, em);
-            troubles.settle(TroubleKind.REPORT_REFUSED, ems.id(em));
+            reports.apply(em, widths);
+            senders.markSeen(command, em);
+            faults.settle(TroubleKind.REPORT_REFUSED, ems.id(em));
         } else {
             reports.discard(em);
-            noteRefusal(command, em, fault, expected, found);
+            recordRefusal(command, em, fault, expected, found);
         }
         reply(command, resultOf(fault), fault, expected, found, version, rowCount);
     }
@@ -216,13 +216,13 @@ public final class ReportCommands {
      * Records a refused report as a fault, except for {@code LIMIT_REACHED}, which is normal when concurrent reports
      * take turns.
      */
-    private void noteRefusal(
+    private void recordRefusal(
             final CommandContext command, final int em, final Reason fault, final long expected, final long found) {
         if (fault != Reason.LIMIT_REACHED) {
-            final Trouble trouble = troubles.note(TroubleKind.REPORT_REFUSED, ems.id(em), command.timestampMs());
-            trouble.reason = fault;
-            trouble.expected = expected;
-            trouble.found = found;
+            final Trouble entry = faults.note(TroubleKind.REPORT_REFUSED, ems.id(em), command.timestampMs());
+            entry.reason = fault;
+            entry.expected = expected;
+            entry.found = found;
         }
     }
 
@@ -258,7 +258,7 @@ public final class ReportCommands {
         replies.send(command, reply.encodedLength());
     }
 
-    private static boolean isBeyond(final long value, final long limit) {
+    private static boolean isOutOfRange(final long value, final long limit) {
         return value < 0 || value > limit;
     }
 }

@@ -9,7 +9,7 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.StagedRowTable;
 import io.stowage.engine.state.Tables;
-import io.stowage.engine.state.TakenChangeTable;
+import io.stowage.engine.state.AppliedChangeTable;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
@@ -18,19 +18,19 @@ import io.stowage.engine.table.RowTable;
  * Applies full space reports: the staged rows replace the extent manager's current ones, and reservations of lower
  * versions are dropped. {@link Settlement} updates the chunks' accounting terms.
  */
-public final class Reports implements Reservations.Dropped {
+public final class Reports implements Reservations.DropListener {
     private final ExtentManagerTable ems;
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
     private final SpaceRowTable rows;
     private final StagedRowTable staged;
     private final OpenReportTable reports;
-    private final TakenChangeTable takenChanges;
+    private final AppliedChangeTable appliedChanges;
     private final Reservations reservations;
     private final Settlement settlement;
     private final Readiness readiness;
     private final ExtentWidths widths;
-    private final ThickGone thickGone;
+    private final RemovedThickBytes removedThick;
 
     public Reports(
             final Tables tables,
@@ -44,12 +44,12 @@ public final class Reports implements Reservations.Dropped {
         rows = tables.spaceRows;
         staged = tables.stagedRows;
         reports = tables.openReports;
-        takenChanges = tables.takenChanges;
+        appliedChanges = tables.appliedChanges;
         this.reservations = reservations;
         this.settlement = settlement;
         this.readiness = readiness;
         this.widths = widths;
-        thickGone = new ThickGone(chunks.capacity());
+        removedThick = new RemovedThickBytes(chunks.capacity());
     }
 
     /** Discards the extent manager's unfinished report, if any. */
@@ -81,7 +81,7 @@ public final class Reports implements Reservations.Dropped {
     }
 
     /** Returns whether the space row table can hold all rows of the staged report. */
-    boolean hasRoomFor(final int em) {
+    boolean hasRowsFor(final int em) {
         int created = 0;
         for (int row = reports.firstStaged(em); row != RowTable.NONE; row = staged.next(row)) {
             if (rows.find(em, staged.chunk(row), staged.spaceClass(row)) == RowTable.NONE) {
@@ -95,26 +95,26 @@ public final class Reports implements Reservations.Dropped {
      * Atomically replaces the extent manager's rows with the staged ones, and drops its reservations below the report's
      * version.
      */
-    void takeEffect(final int em, final long toldWidths) {
+    void apply(final int em, final long reportedWidths) {
         final long version = reports.version(em);
         for (int row = reports.firstStaged(em); row != RowTable.NONE; row = staged.next(row)) {
             final int target = rows.findOrCreate(ems, em, staged.chunk(row), staged.spaceClass(row));
             rows.staged(target, row);
         }
-        countThickGone(em);
+        countRemovedThick(em);
         reservations.dropBelow(em, version, this);
         for (int row = ems.firstSpaceRow(em); row != RowTable.NONE; row = rows.next(row)) {
             replace(row, rows.staged(row));
         }
-        clearThickGone(em);
+        clearRemovedThick(em);
         int inForce = 0;
         long reportedBytes = 0;
         int row = ems.firstSpaceRow(em);
         while (row != RowTable.NONE) {
             final int next = rows.next(row);
-            if (rows.isInForce(row)) {
+            if (rows.hasCounts(row)) {
                 inForce++;
-                widths.held(chunks.pool(rows.chunk(row)), SpaceClass.tier(rows.spaceClass(row)));
+                widths.markHeld(chunks.pool(rows.chunk(row)), SpaceClass.tier(rows.spaceClass(row)));
                 reportedBytes += rows.bytes(row) + rows.rxBytes(row);
             } else {
                 chunks.addSpaceRows(rows.chunk(row), -1);
@@ -124,9 +124,9 @@ public final class Reports implements Reservations.Dropped {
         }
         ems.spaceRows(em, inForce);
         ems.reportedBytes(em, reportedBytes);
-        widths.reported(em, version, toldWidths);
+        widths.reported(em, version, reportedWidths);
         ems.lastVersion(em, version);
-        readiness.settled(em);
+        readiness.clearOwedReport(em);
         discard(em);
     }
 
@@ -138,7 +138,7 @@ public final class Reports implements Reservations.Dropped {
     public void onDropped(final int em, final int chunk, final int spaceClass, final long bytes, final long rxBytes) {
         final int row = rows.find(em, chunk, spaceClass);
         if (!SpaceClass.isThin(spaceClass) && rows.find(em, chunk, SpaceClass.thinned(spaceClass)) != RowTable.NONE) {
-            thickGone.add(chunk, spaceClass, bytes + rxBytes);
+            removedThick.add(chunk, spaceClass, bytes + rxBytes);
         }
         if (row == RowTable.NONE) {
             settlement.settle(chunk, spaceClass, 0, 0, bytes + rxBytes);
@@ -147,7 +147,7 @@ public final class Reports implements Reservations.Dropped {
         }
     }
 
-    private void countThickGone(final int em) {
+    private void countRemovedThick(final int em) {
         for (int row = ems.firstSpaceRow(em); row != RowTable.NONE; row = rows.next(row)) {
             if (!SpaceClass.isThin(rows.spaceClass(row))) {
                 final int now = rows.staged(row);
@@ -155,14 +155,14 @@ public final class Reports implements Reservations.Dropped {
                         ? 0
                         : staged.bytes(now) + staged.rxBytes(now) + staged.prefetchedBytes(now);
                 final long before = rows.bytes(row) + rows.rxBytes(row) + rows.prefetchedBytes(row);
-                thickGone.add(rows.chunk(row), rows.spaceClass(row), before - left);
+                removedThick.add(rows.chunk(row), rows.spaceClass(row), before - left);
             }
         }
     }
 
-    private void clearThickGone(final int em) {
+    private void clearRemovedThick(final int em) {
         for (int row = ems.firstSpaceRow(em); row != RowTable.NONE; row = rows.next(row)) {
-            thickGone.clear(rows.chunk(row), rows.spaceClass(row));
+            removedThick.clear(rows.chunk(row), rows.spaceClass(row));
         }
     }
 
@@ -176,9 +176,9 @@ public final class Reports implements Reservations.Dropped {
         final long prefetched = stays ? staged.prefetchedBytes(stagedRow) : 0;
         final long prefetchedGrowth = prefetched - rows.prefetchedBytes(row);
         final long madeThin = SpaceClass.isThin(rows.spaceClass(row))
-                ? thickGone.madeThin(rows.chunk(row), rows.spaceClass(row), bytes)
+                ? removedThick.madeThin(rows.chunk(row), rows.spaceClass(row), bytes)
                 : 0;
-        if (!rows.isInForce(row)) {
+        if (!rows.hasCounts(row)) {
             chunks.addSpaceRows(rows.chunk(row), 1);
         }
         chunks.addSegments(
@@ -193,20 +193,20 @@ public final class Reports implements Reservations.Dropped {
                 Math.max(0, rows.dropped(row) - prefetchedGrowth) + rxEnded + madeThin);
         settlement.prefetched(rows.chunk(row), rows.spaceClass(row), prefetchedGrowth);
         rows.prefetched(row, prefetched, stays ? staged.prefetchedSegments(stagedRow) : 0);
-        rows.inForce(row, bytes, rxBytes, segments, rxSegments);
+        rows.setCounts(row, bytes, rxBytes, segments, rxSegments);
         rows.localBytes(row, stays ? staged.localBytes(stagedRow) : 0);
         rows.clearDropped(row);
         rows.staged(row, RowTable.NONE);
     }
 
     /** Deletes an extent manager's reported rows, unfinished report and reservations. */
-    public void forget(final int em) {
+    public void removeAll(final int em) {
         discard(em);
-        widths.forget(em);
-        reports.place(em, 0);
-        takenChanges.forget(em);
+        widths.removeAll(em);
+        reports.queuePosition(em, 0);
+        appliedChanges.clearRow(em);
         reservations.dropBelow(em, Long.MAX_VALUE, this);
-        clearThickGone(em);
+        clearRemovedThick(em);
         int row = ems.firstSpaceRow(em);
         while (row != RowTable.NONE) {
             final int next = rows.next(row);
@@ -242,7 +242,7 @@ public final class Reports implements Reservations.Dropped {
                 inForce++;
                 found++;
                 bytes += rows.bytes(row) + rows.rxBytes(row);
-                Invariant.check(rows.isInForce(row), "no space row is empty");
+                Invariant.check(rows.hasCounts(row), "no space row is empty");
                 Invariant.check(rows.staged(row) == RowTable.NONE, "no space row is staged between commands");
             }
             if (ems.isUsed(em)) {

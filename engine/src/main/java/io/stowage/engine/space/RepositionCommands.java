@@ -14,7 +14,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.slots.Slots;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -61,8 +61,8 @@ public final class RepositionCommands {
         final ReserveForRepositionDecoder.ItemsDecoder items = reserve.items();
         if (kind != RepositionKind.RECOVER && kind != RepositionKind.MIGRATE) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_ENUM, 0, reserve.kindRaw());
-        } else if (steps.opens(command, reserve.version(), items.count())) {
-            item.takesSlots(cluster.level() >= RulesLevel.V0_2 && reserve.takesSlots() == BooleanType.TRUE);
+        } else if (steps.tryOpen(command, reserve.version(), items.count())) {
+            item.takesSlots(cluster.level() >= FeatureLevel.V0_2 && reserve.takesSlots() == BooleanType.TRUE);
             grant(command, items, kind);
             steps.end(command);
         }
@@ -78,7 +78,7 @@ public final class RepositionCommands {
         while (items.hasNext()) {
             item.decode(items.next(), kind, sourcesLeft);
             item.grant(steps.em(), reserve.version(), command.timestampMs());
-            item.decided();
+            item.traceResult();
             sourcesLeft -= item.rankedSources();
             item.encode(granted.next());
             steps.count(item);
@@ -110,7 +110,7 @@ public final class RepositionCommands {
                 lowest = first;
             }
         }
-        senders.seen(command, em);
+        senders.markSeen(command, em);
         replies.send(command, ResultCode.OK);
     }
 }

@@ -27,7 +27,7 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
@@ -49,9 +49,9 @@ public final class RepositionItem extends ReservationItem {
      * The number of other destinations tried if no source has a good path to the first. If none is better, a poorly
      * connected one is used anyway.
      */
-    private static final int DETOURS = 4;
+    private static final int MAX_ALTERNATIVES = 4;
 
-    private static final int TAKEN = 1 << 26;
+    private static final int NO_FREE_SLOT = 1 << 26;
     private static final int UNREACHABLE = 1 << 25;
     private static final int ISOLATED = 1 << 24;
     private static final int RUNNING = 1 << 3;
@@ -64,7 +64,7 @@ public final class RepositionItem extends ReservationItem {
     private final NodeTable nodes;
     private final DomainTable domains;
     private final ExtentManagerTable ems;
-    private final Troubles troubles;
+    private final Troubles faults;
     private final MoveAccounting moves;
     private final MoveChoice moveChoice;
     private final LocalChunks localChunks;
@@ -75,16 +75,16 @@ public final class RepositionItem extends ReservationItem {
     /** The minimum number of sources needed. */
     private int neededCount;
     /** The number of siblings whose chunks are not LOST, including unresponsive ones. */
-    private int leftCount;
+    private int survivingCount;
     /** Whether the segment to be replaced may still exist on its chunk. */
-    private boolean mayBeThere;
+    private boolean mayStillExist;
     /** The number of top-ranked sources that are read. Each needs a slot. */
     private int readCount;
     /**
      * Whether a shard is moved off a responsive chunk. That chunk is then the only source, because the others hold
      * different shards.
      */
-    private boolean isShardThere;
+    private boolean readsOwnShard;
 
     private int destination;
     private long number;
@@ -122,7 +122,7 @@ public final class RepositionItem extends ReservationItem {
         nodes = tables.nodes;
         domains = tables.domains;
         ems = tables.ems;
-        troubles = tables.troubles;
+        faults = tables.faults;
         this.nominalSize = nominalSize;
         this.slots = slots;
         this.moves = moves;
@@ -141,7 +141,7 @@ public final class RepositionItem extends ReservationItem {
         destination = RowTable.NONE;
         number = 0;
         sourceCount = 0;
-        leftCount = 0;
+        survivingCount = 0;
         final long wantedBytes = item.segmentBytes();
         final int replaceId = (int) item.replace();
         final int preferId = (int) item.prefer();
@@ -157,14 +157,14 @@ public final class RepositionItem extends ReservationItem {
         final boolean enumsFit = (item.tierRaw() | item.provisionRaw() | item.priorityRaw()) <= 1;
         final boolean isMove = kind == RepositionKind.MIGRATE;
         replace = chunks.findById(replaceId);
-        purpose = isMove && replace != RowTable.NONE && cluster.level() >= RulesLevel.V0_3
+        purpose = isMove && replace != RowTable.NONE && cluster.level() >= FeatureLevel.V0_3
                 ? moves.purpose(replace, item.forBalance() == BooleanType.TRUE)
                 : null;
-        final MoveGoal asked = cluster.level() >= RulesLevel.V0_4 ? item.goal() : MoveGoal.NONE;
-        final boolean hasGoal = (asked == MoveGoal.SPREAD || asked == MoveGoal.LOCALITY)
+        final MoveGoal requestedGoal = cluster.level() >= FeatureLevel.V0_4 ? item.goal() : MoveGoal.NONE;
+        final boolean hasGoal = (requestedGoal == MoveGoal.SPREAD || requestedGoal == MoveGoal.LOCALITY)
                 && purpose != null
                 && !chunks.isRemoving(replace);
-        goal = hasGoal ? asked : MoveGoal.NONE;
+        goal = hasGoal ? requestedGoal : MoveGoal.NONE;
         purpose = hasGoal ? MovePurpose.OWN : purpose;
         localNode = data == 0 ? localChunks.node(item.localNode()) : RowTable.NONE;
         urgency = purpose == null ? slots.urgency(redundancyLeft, volumePriority) : Slots.urgency(purpose);
@@ -180,9 +180,9 @@ public final class RepositionItem extends ReservationItem {
         }
         final int zone = zoneId == 0 ? RowTable.NONE : domains.findById(DomainTable.ZONE, zoneId);
         request.preferZone(zone);
-        if (!enumsFit || asked == MoveGoal.SBE_UNKNOWN) {
+        if (!enumsFit || requestedGoal == MoveGoal.SBE_UNKNOWN) {
             refuse(ResultCode.MALFORMED, Reason.BAD_ENUM);
-        } else if (!NominalSize.isResiliency(replicas, data, parity)) {
+        } else if (!NominalSize.isValidRedundancy(replicas, data, parity)) {
             final int segments = replicas + data + parity;
             refuse(ResultCode.MALFORMED, Reason.BAD_RESILIENCY, Limits.MAX_SEGMENTS_PER_EXTENT, segments);
         } else if (segmentBytes < 1 || segmentBytes > Limits.MAX_BYTES) {
@@ -192,25 +192,25 @@ public final class RepositionItem extends ReservationItem {
         } else if (zoneId != 0 && zone == RowTable.NONE) {
             refuse(ResultCode.CONFLICT, Reason.UNKNOWN_ZONE);
         }
-        mayBeThere = replace != RowTable.NONE && !isLost(replace) && (isMove || !isAlive(replace));
+        mayStillExist = replace != RowTable.NONE && !isLost(replace) && (isMove || !isAlive(replace));
         if (replace != RowTable.NONE) {
             request.exclude(replace);
             if (isMove) {
                 addSource(replace);
-            } else if (cluster.level() >= RulesLevel.V0_2) {
-                request.formerPlace(replace);
+            } else if (cluster.level() >= FeatureLevel.V0_2) {
+                request.previousChunk(replace);
             }
         }
-        isShardThere = isMove && data > 0 && sourceCount > 0 && cluster.level() >= RulesLevel.V0_2;
+        readsOwnShard = isMove && data > 0 && sourceCount > 0 && cluster.level() >= FeatureLevel.V0_2;
         decodeSources(item.sources());
         if (sourceCount > sourcesLeft) {
             refuse(ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, sourcesLeft, sourceCount);
         }
-        neededCount = isShardThere || data == 0 ? 1 : data;
+        neededCount = readsOwnShard || data == 0 ? 1 : data;
         readCount = Math.min(neededCount, sourceCount);
         decodeExcluded(item.exclude());
         prefer(preferId);
-        if (!isMove && cluster.level() >= RulesLevel.V0_3) {
+        if (!isMove && cluster.level() >= FeatureLevel.V0_3) {
             // A rebuild does not wait for a slot on the local node.
             request.renew(redundancyLeft > 0 && preferId != 0);
         }
@@ -233,8 +233,8 @@ public final class RepositionItem extends ReservationItem {
                 refuse(ResultCode.MALFORMED, Reason.DUPLICATE_ROW, 0, Integer.toUnsignedLong(id));
             } else if (chunk != replace) {
                 request.addExisting(chunk);
-                leftCount += isLost(chunk) ? 0 : 1;
-                if (!isShardThere) {
+                survivingCount += isLost(chunk) ? 0 : 1;
+                if (!readsOwnShard) {
                     addSource(chunk);
                 }
                 if (!poolKnown) {
@@ -243,8 +243,8 @@ public final class RepositionItem extends ReservationItem {
                 }
             } else {
                 // The replaced chunk is listed as a source, so it still has the segment.
-                mayBeThere = !isLost(chunk);
-                request.formerPlace(RowTable.NONE);
+                mayStillExist = !isLost(chunk);
+                request.previousChunk(RowTable.NONE);
             }
         }
     }
@@ -260,7 +260,7 @@ public final class RepositionItem extends ReservationItem {
             } else if (chunk != RowTable.NONE) {
                 request.exclude(chunk);
                 if (chunk == replace) {
-                    request.formerPlace(RowTable.NONE);
+                    request.previousChunk(RowTable.NONE);
                 }
             }
         }
@@ -276,17 +276,17 @@ public final class RepositionItem extends ReservationItem {
             refuseMove(Reason.NOTHING_TO_BALANCE);
         } else if (purpose == MovePurpose.BALANCE && staysLocal()) {
             refuseMove(Reason.REPLICA_IS_LOCAL);
-            moves.sought(replace, SpaceClass.tier(spaceClass), false);
-        } else if (goal == MoveGoal.SPREAD && !moves.repairsSpread(timestampMs)) {
+            moves.onDestinationSearch(replace, SpaceClass.tier(spaceClass), false);
+        } else if (goal == MoveGoal.SPREAD && !moves.allowsSpreadRepair(timestampMs)) {
             refuseMove(Reason.SPREAD_REPAIR_SUSPENDED);
         } else if (goal == MoveGoal.LOCALITY
-                && !moves.followsVolumes(replace, SpaceClass.tier(spaceClass), timestampMs)) {
+                && !moves.allowsLocalityMoves(replace, SpaceClass.tier(spaceClass), timestampMs)) {
             refuseMove(Reason.LOCALITY_SUSPENDED);
-        } else if (sourceCount < neededCount && cluster.level() >= RulesLevel.V0_3) {
+        } else if (sourceCount < neededCount && cluster.level() >= FeatureLevel.V0_3) {
             refuseForSources(em, timestampMs);
         } else if (sourceCount == 0) {
             refuse(ResultCode.NO_SOURCE, Reason.NONE);
-        } else if (!grant.hasRowsFor(1) || (takesSlots && !slots.hasRoom())) {
+        } else if (!grant.hasRowsFor(1) || (takesSlots && !slots.hasFreeRow())) {
             refuse(ResultCode.BUSY, Reason.LIMIT_REACHED);
         } else if (takesSlots && !hasFreeSources()) {
             refuse(ResultCode.NO_SLOT, Reason.NONE);
@@ -294,16 +294,16 @@ public final class RepositionItem extends ReservationItem {
         } else {
             place(em, version, timestampMs);
             if (purpose == MovePurpose.BALANCE) {
-                moves.sought(replace, SpaceClass.tier(spaceClass), isGranted() || result() == ResultCode.NO_SLOT);
+                moves.onDestinationSearch(replace, SpaceClass.tier(spaceClass), isGranted() || result() == ResultCode.NO_SLOT);
             }
         }
         if (purpose == MovePurpose.BALANCE) {
-            moves.answered(em, result());
+            moves.onAnswered(em, result());
         }
         if (purpose != null && isGranted()) {
-            moves.granted(replace, SpaceClass.tier(spaceClass), segmentBytes);
+            moves.onGranted(replace, SpaceClass.tier(spaceClass), segmentBytes);
         } else if (purpose == MovePurpose.BALANCE || (purpose != null && chunks.isRemoving(replace))) {
-            moves.refused(em, replace, result(), reason(), timestampMs);
+            moves.onRefused(em, replace, result(), reason(), timestampMs);
         }
     }
 
@@ -323,17 +323,17 @@ public final class RepositionItem extends ReservationItem {
      * unresponsive chunks return.
      */
     private void refuseForSources(final int em, final long timestampMs) {
-        if (mayBeThere || leftCount >= neededCount) {
+        if (mayStillExist || survivingCount >= neededCount) {
             refuse(ResultCode.NO_SOURCE, Reason.SOURCES_SILENT, neededCount, sourceCount);
             return;
         }
-        refuse(ResultCode.NO_SOURCE, Reason.SOURCES_LOST, neededCount, leftCount);
+        refuse(ResultCode.NO_SOURCE, Reason.SOURCES_LOST, neededCount, survivingCount);
         // Not every extent manager reports unrecoverable segments in its heartbeats.
         if (ems.missing(em, Missing.UNRECOVERABLE) == 0) {
-            final Trouble trouble = troubles.note(TroubleKind.DATA_LOST, ems.id(em), timestampMs);
-            trouble.reason = Reason.SOURCES_LOST;
-            trouble.expected = neededCount;
-            trouble.found = leftCount;
+            final Trouble fault = faults.note(TroubleKind.DATA_LOST, ems.id(em), timestampMs);
+            fault.reason = Reason.SOURCES_LOST;
+            fault.expected = neededCount;
+            fault.found = survivingCount;
         }
     }
 
@@ -372,24 +372,24 @@ public final class RepositionItem extends ReservationItem {
         for (int i = 0; i < sourceCount; i++) {
             slots.await(sources[i], em, urgency);
         }
-        for (int i = 0; i < placement.fullCount(); i++) {
-            slots.await(placement.full(i), em, urgency);
+        for (int i = 0; i < placement.busyCount(); i++) {
+            slots.await(placement.busyChunk(i), em, urgency);
         }
     }
 
     private void place(final int em, final long version, final long timestampMs) {
-        final long drawn = cluster.drawn();
+        final long drawn = cluster.random();
         destination = choose();
         final int first = destination;
         final int firstPosition = placement.position();
-        for (int i = 0; i < DETOURS && destination != RowTable.NONE && !isAnyReachable(); i++) {
+        for (int i = 0; i < MAX_ALTERNATIVES && destination != RowTable.NONE && !isAnyReachable(); i++) {
             request.exclude(destination);
             destination = choose();
         }
         final boolean isFirst = destination == RowTable.NONE;
         destination = isFirst ? first : destination;
         if (destination == RowTable.NONE) {
-            cluster.undraw(drawn);
+            cluster.restoreRandomState(drawn);
             if (purpose != null && moveChoice.awaited() != RowTable.NONE) {
                 refuse(ResultCode.NO_SLOT, Reason.NONE);
                 slots.await(moveChoice.awaited(), em, urgency);
@@ -404,7 +404,7 @@ public final class RepositionItem extends ReservationItem {
                     prefetch.recallIfBlocking(request.pool(), spaceClass, segmentBytes, timestampMs);
                 }
                 if (replace != RowTable.NONE) {
-                    moves.unplaced(replace, SpaceClass.tier(spaceClass), segmentBytes);
+                    moves.onUnplaced(replace, SpaceClass.tier(spaceClass), segmentBytes);
                 }
             }
         } else {
@@ -414,8 +414,8 @@ public final class RepositionItem extends ReservationItem {
             if (takesSlots) {
                 number = slots.take(em, version, destination, sources, readCount, timestampMs);
             }
-            chunks.commandGiven(sources[0]);
-            chunks.commandGiven(destination);
+            chunks.commandAssigned(sources[0]);
+            chunks.commandAssigned(destination);
         }
     }
 
@@ -493,9 +493,9 @@ public final class RepositionItem extends ReservationItem {
 
     private int rankOf(final int chunk) {
         final int running = takesSlots ? chunks.slots(chunk) : chunks.runningCommands(chunk);
-        return (takesSlots && !isFree(chunk) ? TAKEN : 0)
+        return (takesSlots && !isFree(chunk) ? NO_FREE_SLOT : 0)
                 + (isReachable(chunk) ? 0 : UNREACHABLE)
-                + (chunks.isolation(chunk) != 0 || disks.isAiling(chunk) ? ISOLATED : 0)
+                + (chunks.isolation(chunk) != 0 || disks.isDegraded(chunk) ? ISOLATED : 0)
                 + Math.min(running, ISOLATED / RUNNING - 1) * RUNNING
                 + distance(chunk);
     }

@@ -64,23 +64,23 @@ abstract class ReservationItem {
     }
 
     /** Records a refusal. The first one is kept, except that {@code MALFORMED} overrides any other result. */
-    final void refuse(final ResultCode code, final Reason why, final long expectedFigure, final long foundFigure) {
+    final void refuse(final ResultCode code, final Reason why, final long expectedValue, final long foundValue) {
         final boolean isFirst = result == ResultCode.OK;
         if (isFirst || (code == ResultCode.MALFORMED && result != ResultCode.MALFORMED)) {
             result = code;
             reason = why;
-            expected = expectedFigure;
-            found = foundFigure;
+            expected = expectedValue;
+            found = foundValue;
         }
     }
 
     /** Marks the item as partly granted. */
-    final void cutShort() {
+    final void markPartial() {
         result = ResultCode.PARTIAL;
     }
 
     /** Reports the item's result to the placement trace. */
-    final void decided() {
+    final void traceResult() {
         placement.endItem(result, tracedReason(), expected, found);
     }
 

@@ -50,7 +50,7 @@ public final class ReservationSteps {
     /**
      * Checks the item count and opens the space version for grants. On failure it sends a refusal and returns false.
      */
-    boolean opens(final CommandContext command, final long version, final int count) {
+    boolean tryOpen(final CommandContext command, final long version, final int count) {
         if (count == 0) {
             replies.send(command, ResultCode.MALFORMED, Reason.EMPTY, 1, 0);
             return false;
@@ -106,6 +106,6 @@ public final class ReservationSteps {
     /** Writes the pending grants to the tables. Call it after replying, so that the sender does not wait for this. */
     void end(final CommandContext command) {
         grant.close();
-        senders.seen(command, em);
+        senders.markSeen(command, em);
     }
 }

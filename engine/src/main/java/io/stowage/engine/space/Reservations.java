@@ -15,12 +15,12 @@ import io.stowage.engine.table.RowTable;
  */
 public final class Reservations {
     /** The batch size: large enough for cache misses to overlap, and small enough that the rows stay in cache. */
-    private static final int ROWS_AT_A_TIME = 32;
+    private static final int BATCH_ROWS = 32;
 
     private final ExtentManagerTable ems;
     private final ReservationTable rows;
     private final SpaceAccounting accounting;
-    private final int[] found = new int[ROWS_AT_A_TIME];
+    private final int[] found = new int[BATCH_ROWS];
 
     /** Never read. Writing it keeps the prefetching reads from being optimised away. */
     @SuppressWarnings("UnusedVariable")
@@ -32,7 +32,7 @@ public final class Reservations {
         this.accounting = accounting;
     }
 
-    boolean hasRoomFor(final int more) {
+    boolean hasRowsFor(final int more) {
         return rows.count() + more <= rows.capacity();
     }
 
@@ -102,7 +102,7 @@ public final class Reservations {
     }
 
     /** Releases one reserved segment. It was never written, so its bytes do not move to another term. */
-    void giveBack(final int em, final int slot, final int row, final long bytes) {
+    void release(final int em, final int slot, final int row, final long bytes) {
         rows.add(row, -bytes, -1);
         ems.addReserved(em, slot, -bytes, -1);
         accounting.addToClass(rows.chunk(row), rows.spaceClass(row), Term.THICK_PENDING, Term.THIN_PENDING, -bytes);
@@ -110,7 +110,7 @@ public final class Reservations {
     }
 
     /** Releases the destination space of a reposition that never started. */
-    void giveBackRx(final int em, final int slot, final int row, final long bytes) {
+    void releaseRx(final int em, final int slot, final int row, final long bytes) {
         rows.addRx(row, -bytes, -1);
         ems.addReservedRx(em, slot, -bytes, -1);
         accounting.addToClass(rows.chunk(row), rows.spaceClass(row), Term.THICK_RX, Term.THIN_RX, -bytes);
@@ -130,7 +130,7 @@ public final class Reservations {
     }
 
     /** Receives each reservation that is dropped because a report covers it. */
-    interface Dropped {
+    interface DropListener {
         void onDropped(int em, int chunk, int spaceClass, long bytes, long rxBytes);
     }
 
@@ -138,7 +138,7 @@ public final class Reservations {
      * Drops all reservations below a report's version: subtracts them from the pending terms and passes them to the
      * callback.
      */
-    void dropBelow(final int em, final long version, final Dropped dropped) {
+    void dropBelow(final int em, final long version, final DropListener dropped) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             final long open = ems.version(em, slot);
             if (open != 0 && open < version) {
@@ -147,7 +147,7 @@ public final class Reservations {
         }
     }
 
-    private void drop(final int em, final int slot, final Dropped dropped) {
+    private void drop(final int em, final int slot, final DropListener dropped) {
         int row = ems.firstReservation(em, slot);
         while (row != RowTable.NONE) {
             final int chunk = rows.chunk(row);

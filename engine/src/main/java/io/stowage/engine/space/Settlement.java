@@ -54,8 +54,8 @@ public final class Settlement {
         final int tier = SpaceClass.tier(spaceClass);
         final int priority = SpaceClass.priority(spaceClass);
         if (SpaceClass.isThin(spaceClass)) {
-            final long room = MAX_THIN_NEW - space.term(chunk, tier, priority, Term.THIN_NEW_FRESH);
-            final long live = Math.min(room, Math.max(becameLive, growth));
+            final long belowCap = MAX_THIN_NEW - space.term(chunk, tier, priority, Term.THIN_NEW_FRESH);
+            final long live = Math.min(belowCap, Math.max(becameLive, growth));
             accounting.add(chunk, tier, priority, Term.THIN_NEW_FRESH, live);
             accounting.add(chunk, tier, priority, Term.THIN_NOMINAL, growth);
             accounting.add(chunk, tier, priority, Term.THIN_RX, rxGrowth);
@@ -63,6 +63,6 @@ public final class Settlement {
             accounting.add(chunk, tier, priority, Term.THICK, growth);
             accounting.add(chunk, tier, priority, Term.THICK_RX, rxGrowth);
         }
-        moves.settled(chunk, tier, growth, becameLive);
+        moves.onSettled(chunk, tier, growth, becameLive);
     }
 }

@@ -99,7 +99,7 @@ public final class SpaceAccounting {
      *     now.
      * @return whether the capacity changed; if so, call {@link CandidateIndex#chunkChanged}.
      */
-    public boolean measured(
+    public boolean applyMeasurement(
             final int chunk,
             final int tier,
             final long total,
@@ -117,8 +117,8 @@ public final class SpaceAccounting {
         }
         final boolean covered = fence >= space.seal(chunk, tier);
         final boolean ages = space.term(chunk, tier, Term.THIN_NEW_FRESH) != 0;
-        measuredPriority(chunk, tier, 0, usedByNormal, covered);
-        measuredPriority(chunk, tier, 1, usedByPrioritized, covered);
+        applyThinUsage(chunk, tier, 0, usedByNormal, covered);
+        applyThinUsage(chunk, tier, 1, usedByPrioritized, covered);
         // An aging generation that gains no bytes keeps its mark. A chunk whose fence always lags would never reach a
         // mark that moved with every keepalive.
         if (covered || ages) {
@@ -131,7 +131,7 @@ public final class SpaceAccounting {
      * Stores the measured thin bytes and advances the generations of thinNew: the aging one is dropped if covered, and
      * the fresh one starts aging. Data that became live after the measurement is thus never dropped.
      */
-    private void measuredPriority(
+    private void applyThinUsage(
             final int chunk, final int tier, final int priority, final long used, final boolean covered) {
         add(chunk, tier, priority, Term.THIN_USED, used - space.term(chunk, tier, priority, Term.THIN_USED));
         if (covered) {
@@ -143,10 +143,10 @@ public final class SpaceAccounting {
     }
 
     /**
-     * Returns whether {@link #measured} would change no byte count: the values equal the stored ones, and no thin data
+     * Returns whether {@link #applyMeasurement} would change no byte count: the values equal the stored ones, and no thin data
      * awaits measurement.
      */
-    public boolean isAsMeasured(
+    public boolean isMeasurementUnchanged(
             final int chunk,
             final int tier,
             final long total,
@@ -162,17 +162,17 @@ public final class SpaceAccounting {
     }
 
     /** Returns the session that delivered the chunk's latest measurement, or 0 if unknown. */
-    public long measuredOver(final int chunk) {
+    public long measurementSession(final int chunk) {
         return space.session(chunk);
     }
 
     /** Records the session that delivered the chunk's latest measurement. */
-    public void measuredOver(final int chunk, final long sessionId) {
+    public void measurementSession(final int chunk, final long sessionId) {
         space.session(chunk, sessionId);
     }
 
     /** Clears all recorded sessions after a server restart, because session IDs may be reused. */
-    public void forgetSessions() {
+    public void clearSessions() {
         for (int chunk = 0; chunk < space.highWater(); chunk++) {
             space.session(chunk, 0);
         }
@@ -200,7 +200,7 @@ public final class SpaceAccounting {
     }
 
     /** Sets the capacity of a tier that the chunk no longer offers to zero. Its allocated space still counts. */
-    public void withdrawn(final int chunk, final int tier) {
+    public void withdrawTier(final int chunk, final int tier) {
         cluster.addCapacity(tier, -space.capacity(chunk, tier));
         candidates.capacityChanged(chunk, tier, -space.capacity(chunk, tier));
         space.capacity(chunk, tier, 0, 0);

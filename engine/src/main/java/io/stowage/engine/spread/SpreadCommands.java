@@ -57,7 +57,7 @@ public final class SpreadCommands {
         if (em == RowTable.NONE || !isValid(command)) {
             return;
         }
-        senders.seen(command, em);
+        senders.markSeen(command, em);
         dropReport(em);
         ems.safety(em, Safety.REPORTS_SPREAD, true);
         final ReportSpreadDecoder.RowsDecoder rows = wrap(command).rows();
@@ -187,7 +187,7 @@ public final class SpreadCommands {
      * Discards the spread report and heartbeat state of a restarted or removed extent manager, whose extents may have
      * changed since.
      */
-    public void forget(final int em) {
+    public void discard(final int em) {
         dropReport(em);
         ems.safety(em, Safety.HAS_HEARTBEAT, false);
     }
@@ -199,7 +199,7 @@ public final class SpreadCommands {
     public void onRestart() {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em) && ems.session(em) != 0) {
-                forget(em);
+                discard(em);
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.stowage.engine.spread;
 
 import io.stowage.codecs.SpreadReportState;
-import io.stowage.engine.slots.ExtentManagerSilence;
+import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Safety;
 import io.stowage.engine.state.ExtentWidthTable;
@@ -22,7 +22,7 @@ public final class SpreadReports {
     private final SpreadTable spread;
     private final ExtentWidthTable widths;
     private final SafetyVersion safety;
-    private final ExtentManagerSilence silence;
+    private final ExtentManagerLiveness liveness;
 
     public SpreadReports(final Tables tables) {
         ems = tables.ems;
@@ -30,7 +30,7 @@ public final class SpreadReports {
         spread = tables.spread;
         widths = tables.extentWidths;
         safety = tables.safety;
-        silence = new ExtentManagerSilence(tables);
+        liveness = new ExtentManagerLiveness(tables);
     }
 
     public SpreadReportState state(final int em, final long nowMs) {
@@ -65,7 +65,7 @@ public final class SpreadReports {
     }
 
     public boolean isUnresponsive(final int em, final long nowMs) {
-        return silence.silentMs(em, nowMs) > 0;
+        return liveness.unresponsiveMs(em, nowMs) > 0;
     }
 
     /** Returns whether any current report has extents in the pool's tier waiting for spread repair. */

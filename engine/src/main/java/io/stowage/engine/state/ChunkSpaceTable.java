@@ -49,7 +49,7 @@ public final class ChunkSpaceTable extends RowTable {
     }
 
     public int create() {
-        final int row = take();
+        final int row = allocateRow();
         for (final ReservedSpaceTable part : reserved) {
             Invariant.check(part.create() == row, "the tables of a chunk's space run in step");
         }
@@ -60,7 +60,7 @@ public final class ChunkSpaceTable extends RowTable {
         for (final ReservedSpaceTable part : reserved) {
             part.remove(chunk);
         }
-        give(chunk);
+        freeRow(chunk);
     }
 
     /** Returns the total capacity that the chunk reported, in bytes. */

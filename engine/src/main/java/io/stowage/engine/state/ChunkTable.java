@@ -45,7 +45,7 @@ public final class ChunkTable extends RowTable {
     private static final int ISOLATION = HEALTH + Byte.BYTES;
     private static final int TIERS = ISOLATION + Byte.BYTES;
     private static final int CLAIM = TIERS + Byte.BYTES;
-    private static final int EXCUSED_AT = CLAIM + Short.BYTES;
+    private static final int LOSS_POSTPONED_AT = CLAIM + Short.BYTES;
     private static final int INCARNATION = 24;
     private static final int LAST_KEEPALIVE = INCARNATION + Long.BYTES;
     private static final int ALIVE_AT = LAST_KEEPALIVE + Long.BYTES;
@@ -61,7 +61,7 @@ public final class ChunkTable extends RowTable {
     private static final int NEXT_ON_NODE = SEGMENTS + Long.BYTES;
     private static final int PREVIOUS_ON_NODE = NEXT_ON_NODE + Integer.BYTES;
     private static final int SPACE_ROWS = PREVIOUS_ON_NODE + Integer.BYTES;
-    private static final int GIVEN = SPACE_ROWS + Integer.BYTES;
+    private static final int ASSIGNED = SPACE_ROWS + Integer.BYTES;
     private static final int STRIDE = 128;
     private static final long MS_PER_SECOND = 1_000;
 
@@ -98,7 +98,7 @@ public final class ChunkTable extends RowTable {
     }
 
     public int create(final int id, final int node, final int port, final int pool) {
-        final int row = take();
+        final int row = allocateRow();
         final int offset = offset(row);
         buffer.putInt(offset + ID, id);
         buffer.putInt(offset + NODE, node + 1);
@@ -112,7 +112,7 @@ public final class ChunkTable extends RowTable {
     public void remove(final int row) {
         byId.remove(id(row), row);
         unindex(row);
-        give(row);
+        freeRow(row);
     }
 
     /**
@@ -120,7 +120,7 @@ public final class ChunkTable extends RowTable {
      *
      * @param port the port, or 0 if the disk's location is unknown.
      */
-    public void place(final int row, final int node, final int port) {
+    public void relocate(final int row, final int node, final int port) {
         unindex(row);
         buffer.putInt(offset(row) + NODE, node + 1);
         buffer.putShort(offset(row) + PORT, (short) port);
@@ -253,12 +253,12 @@ public final class ChunkTable extends RowTable {
      *
      * @return active time, rounded down to a second, or 0 if never.
      */
-    public long excusedAtMs(final int row) {
-        return Integer.toUnsignedLong(buffer.getInt(offset(row) + EXCUSED_AT)) * MS_PER_SECOND;
+    public long lossPostponedAtMs(final int row) {
+        return Integer.toUnsignedLong(buffer.getInt(offset(row) + LOSS_POSTPONED_AT)) * MS_PER_SECOND;
     }
 
-    public void excusedAtMs(final int row, final long value) {
-        buffer.putInt(offset(row) + EXCUSED_AT, (int) (value / MS_PER_SECOND));
+    public void lossPostponedAtMs(final int row, final long value) {
+        buffer.putInt(offset(row) + LOSS_POSTPONED_AT, (int) (value / MS_PER_SECOND));
     }
 
     /** Returns the log time of the last keepalive, or 0 if there has been none. */
@@ -278,19 +278,19 @@ public final class ChunkTable extends RowTable {
     }
 
     /** Starts the timeout of a chunk that has not sent a keepalive yet. */
-    public void awaitedFrom(final int row, final long activeMs) {
+    public void startTimeout(final int row, final long activeMs) {
         buffer.putLong(offset(row) + ALIVE_AT, activeMs);
     }
 
     /** Updates the last-seen times like {@link #alive}, for a keepalive that has no log entry. */
-    public void heard(final int row, final long timestampMs, final long activeMs) {
+    public void markSeen(final int row, final long timestampMs, final long activeMs) {
         final int offset = offset(row);
         buffer.putLong(offset + LAST_KEEPALIVE, timestampMs);
         buffer.putLong(offset + ALIVE_AT, activeMs);
     }
 
     /** Shifts the times of all last keepalives after the log's clock was stepped. */
-    public void moveKeepAlives(final long byMs) {
+    public void shiftKeepAliveTimes(final long byMs) {
         for (int row = 0; row < highWater(); row++) {
             if (lastKeepAliveMs(row) != 0) {
                 buffer.putLong(offset(row) + LAST_KEEPALIVE, lastKeepAliveMs(row) + byMs);
@@ -362,7 +362,7 @@ public final class ChunkTable extends RowTable {
         return buffer.getLong(offset(row) + WRITE_BANDWIDTH);
     }
 
-    public boolean hadTraffic(
+    public boolean hasSameTraffic(
             final int row,
             final long readIops,
             final long writeIops,
@@ -379,13 +379,13 @@ public final class ChunkTable extends RowTable {
      * Returns whether these running counts equal the stored ones, and no reposition has been assigned to the chunk
      * since.
      */
-    public boolean ran(final int row, final int recovers, final int migrates, final int sinks, final int elevates) {
+    public boolean hasSameRunningCounts(final int row, final int recovers, final int migrates, final int sinks, final int elevates) {
         final int offset = offset(row) + RUNNING;
         return buffer.getShort(offset) == (short) recovers
                 && buffer.getShort(offset + 2) == (short) migrates
                 && buffer.getShort(offset + 4) == (short) sinks
                 && buffer.getShort(offset + 6) == (short) elevates
-                && buffer.getInt(offset(row) + GIVEN) == 0;
+                && buffer.getInt(offset(row) + ASSIGNED) == 0;
     }
 
     public void running(final int row, final int recovers, final int migrates, final int sinks, final int elevates) {
@@ -394,7 +394,7 @@ public final class ChunkTable extends RowTable {
         buffer.putShort(offset + 2, (short) migrates);
         buffer.putShort(offset + 4, (short) sinks);
         buffer.putShort(offset + 6, (short) elevates);
-        buffer.putInt(offset(row) + GIVEN, 0);
+        buffer.putInt(offset(row) + ASSIGNED, 0);
     }
 
     /** Estimates the chunk's running commands: all kinds in its last keepalive, plus the repositions assigned since. */
@@ -404,7 +404,7 @@ public final class ChunkTable extends RowTable {
                 + (buffer.getShort(offset + 2) & 0xFFFF)
                 + (buffer.getShort(offset + 4) & 0xFFFF)
                 + (buffer.getShort(offset + 6) & 0xFFFF)
-                + buffer.getInt(offset(row) + GIVEN);
+                + buffer.getInt(offset(row) + ASSIGNED);
     }
 
     /** Returns the running sinks reported in the chunk's last keepalive. */
@@ -413,14 +413,14 @@ public final class ChunkTable extends RowTable {
     }
 
     /** Counts a reposition assigned to the chunk as source or destination since its last keepalive. */
-    public void commandGiven(final int row) {
-        final int offset = offset(row) + GIVEN;
+    public void commandAssigned(final int row) {
+        final int offset = offset(row) + ASSIGNED;
         buffer.putInt(offset, buffer.getInt(offset) + 1);
     }
 
-    /** Undoes {@link #commandGiven} for a reposition that never started. The count does not go below zero. */
-    public void commandTakenBack(final int row) {
-        final int offset = offset(row) + GIVEN;
+    /** Undoes {@link #commandAssigned} for a reposition that never started. The count does not go below zero. */
+    public void commandCancelled(final int row) {
+        final int offset = offset(row) + ASSIGNED;
         buffer.putInt(offset, Math.max(0, buffer.getInt(offset) - 1));
     }
 
@@ -456,8 +456,8 @@ public final class ChunkTable extends RowTable {
 
     /** Returns the number of segments reported on one tier, including incoming copies. */
     public long segments(final int row, final int tier) {
-        final long there = onPerformance.getLong(row * Long.BYTES);
-        return tier == SpaceClass.PERFORMANCE ? there : segments(row) - there;
+        final long performanceSegments = onPerformance.getLong(row * Long.BYTES);
+        return tier == SpaceClass.PERFORMANCE ? performanceSegments : segments(row) - performanceSegments;
     }
 
     public void addSegments(final int row, final int tier, final long delta) {

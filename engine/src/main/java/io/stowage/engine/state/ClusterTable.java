@@ -42,7 +42,7 @@ public final class ClusterTable extends RowTable {
     private static final int NODE_MAP_VERSION = 24;
     private static final int TOPOLOGY_CHANGED_AT = 32;
     private static final int PAUSED_MS = 40;
-    private static final int CHOICE_STATE = 48;
+    private static final int RANDOM_STATE = 48;
     private static final int REPORTS_OWED = 56;
     private static final int STARTED = 60;
     private static final int NEXT_CHUNK_ID = 64;
@@ -63,8 +63,8 @@ public final class ClusterTable extends RowTable {
     private static final int LAST_TICK_AT = 184;
     private static final int REPOSITIONS = 192;
     private static final int QUOTA_CHANGES = REPOSITIONS + Long.BYTES;
-    private static final int POOR_NODES = QUOTA_CHANGES + Long.BYTES;
-    private static final int HELD_CAPABILITIES = POOR_NODES + Long.BYTES;
+    private static final int DEGRADED_NODES = QUOTA_CHANGES + Long.BYTES;
+    private static final int HELD_CAPABILITIES = DEGRADED_NODES + Long.BYTES;
     private static final int EM_CAPABILITIES = HELD_CAPABILITIES + Long.BYTES;
     private static final int HELD_EM_CAPABILITIES = EM_CAPABILITIES + Long.BYTES;
     private static final int REPOSITION_MS = HELD_EM_CAPABILITIES + Long.BYTES;
@@ -86,7 +86,7 @@ public final class ClusterTable extends RowTable {
 
     public ClusterTable(final TableMemory memory) {
         super(memory, "cluster", ROW_LENGTHS, 1);
-        row = offset(take());
+        row = offset(allocateRow());
         buffer.putInt(row + NEXT_CHUNK_ID, 1);
         buffer.putInt(row + NEXT_NODE_ID, 1);
         buffer.putInt(row + NEXT_POOL_ID, 1);
@@ -106,12 +106,12 @@ public final class ClusterTable extends RowTable {
         REMOVING
     }
 
-    /** Returns the current feature level, from 1; see {@link RulesLevel}. */
+    /** Returns the current feature level, from 1; see {@link FeatureLevel}. */
     public int level() {
         return buffer.getInt(row + LEVEL) + 1;
     }
 
-    /** Sets the feature level to a {@link RulesLevel} constant. */
+    /** Sets the feature level to a {@link FeatureLevel} constant. */
     public void level(final int level) {
         buffer.putInt(row + LEVEL, level - 1);
     }
@@ -137,26 +137,26 @@ public final class ClusterTable extends RowTable {
      * Stores the numbers of nodes with a degraded network that are not isolated, either because there are too many or
      * because their rack's uplink is at fault.
      */
-    public void poorNetwork(final int tooMany, final int behindUplinks) {
-        buffer.putInt(row + POOR_NODES, tooMany);
-        buffer.putInt(row + POOR_NODES + Integer.BYTES, behindUplinks);
+    public void degradedNetwork(final int tooMany, final int behindUplinks) {
+        buffer.putInt(row + DEGRADED_NODES, tooMany);
+        buffer.putInt(row + DEGRADED_NODES + Integer.BYTES, behindUplinks);
     }
 
     /** {@return the number of nodes with a degraded network that are not isolated because there are too many} */
-    public int nodesOfPoorNetwork() {
-        return buffer.getInt(row + POOR_NODES);
+    public int nodesWithDegradedNetwork() {
+        return buffer.getInt(row + DEGRADED_NODES);
     }
 
     /** {@return the number of nodes behind degraded rack uplinks} */
     public int nodesBehindUplinks() {
-        return buffer.getInt(row + POOR_NODES + Integer.BYTES);
+        return buffer.getInt(row + DEGRADED_NODES + Integer.BYTES);
     }
 
     /** Sets the cluster's ID and random seed. */
     public void start(final long clusterHigh, final long clusterLow, final long seed) {
         buffer.putLong(row + CLUSTER_HIGH, clusterHigh);
         buffer.putLong(row + CLUSTER_LOW, clusterLow);
-        buffer.putLong(row + CHOICE_STATE, seed);
+        buffer.putLong(row + RANDOM_STATE, seed);
         buffer.putInt(row + STARTED, 1);
     }
 
@@ -203,12 +203,12 @@ public final class ClusterTable extends RowTable {
     }
 
     /** Shifts the restore time after the log's clock was stepped. */
-    public void moveRestore(final long byMs) {
-        moveTime(RESTORED_AT, byMs);
+    public void shiftRestoreTime(final long byMs) {
+        shiftTime(RESTORED_AT, byMs);
     }
 
     /** Returns whether the ID may belong to a chunk from before the state was reset or restored. */
-    public boolean isFromBefore(final int chunkId) {
+    public boolean isInheritedChunkId(final int chunkId) {
         return chunkId != 0 && Integer.compareUnsigned(chunkId, buffer.getInt(row + FIRST_NEW_CHUNK)) < 0;
     }
 
@@ -295,30 +295,30 @@ public final class ClusterTable extends RowTable {
     }
 
     /** Shifts the time of the last tick after the log's clock was stepped by {@code byMs}. */
-    public void moveLastTick(final long byMs) {
-        moveTime(LAST_TICK_AT, byMs);
+    public void shiftLastTickTime(final long byMs) {
+        shiftTime(LAST_TICK_AT, byMs);
     }
 
     /** Shifts the time of the last topology change after the log's clock was stepped by {@code byMs}. */
-    public void moveTopologyChange(final long byMs) {
-        moveTime(TOPOLOGY_CHANGED_AT, byMs);
+    public void shiftTopologyChangeTime(final long byMs) {
+        shiftTime(TOPOLOGY_CHANGED_AT, byMs);
     }
 
-    private void moveTime(final int field, final long byMs) {
+    private void shiftTime(final int field, final long byMs) {
         final long timeMs = buffer.getLong(row + field);
         if (timeMs != 0) {
             buffer.putLong(row + field, timeMs + byMs);
         }
     }
 
-    /** Returns the random generator's state, so that {@link #undraw} can restore it if the draws go unused. */
-    public long drawn() {
-        return buffer.getLong(row + CHOICE_STATE);
+    /** Returns the random generator's state, so that {@link #restoreRandomState} can restore it if the draws go unused. */
+    public long random() {
+        return buffer.getLong(row + RANDOM_STATE);
     }
 
-    /** Sets the random generator to a state returned by {@link #drawn()}. */
-    public void undraw(final long state) {
-        buffer.putLong(row + CHOICE_STATE, state);
+    /** Sets the random generator to a state returned by {@link #random()}. */
+    public void restoreRandomState(final long state) {
+        buffer.putLong(row + RANDOM_STATE, state);
     }
 
     /**
@@ -326,16 +326,16 @@ public final class ClusterTable extends RowTable {
      * passes BigCrush and PractRand, and takes half as long as generators with two successive multiplications.
      */
     public long draw() {
-        return drawn(drawMany(1), 0);
+        return random(drawMany(1), 0);
     }
 
     /**
      * Advances the generator by {@code count} draws with one write. Returns its previous state, from which
-     * {@link #drawn(long, int)} computes the values.
+     * {@link #random(long, int)} computes the values.
      */
     public long drawMany(final int count) {
-        final long state = buffer.getLong(row + CHOICE_STATE);
-        buffer.putLong(row + CHOICE_STATE, state + count * STEP);
+        final long state = buffer.getLong(row + RANDOM_STATE);
+        buffer.putLong(row + RANDOM_STATE, state + count * STEP);
         return state;
     }
 
@@ -345,7 +345,7 @@ public final class ClusterTable extends RowTable {
      * @param state a result of {@link #drawMany}.
      * @param i the index of the draw, from 0.
      */
-    public static long drawn(final long state, final int i) {
+    public static long random(final long state, final int i) {
         final long own = state + (i + 1) * STEP;
         final long other = own ^ OTHER_FACTOR;
         return own * other ^ Math.unsignedMultiplyHigh(own, other);
@@ -360,8 +360,8 @@ public final class ClusterTable extends RowTable {
      * Returns whether this state assigned the chunk ID. False for IDs from before a reset or restore, and for those
      * assigned by a later state.
      */
-    public boolean hasGivenChunkId(final int chunkId) {
-        return !isFromBefore(chunkId) && Integer.compareUnsigned(chunkId, buffer.getInt(row + NEXT_CHUNK_ID)) < 0;
+    public boolean hasAssignedChunkId(final int chunkId) {
+        return !isInheritedChunkId(chunkId) && Integer.compareUnsigned(chunkId, buffer.getInt(row + NEXT_CHUNK_ID)) < 0;
     }
 
     /**
@@ -369,7 +369,7 @@ public final class ClusterTable extends RowTable {
      * to register again.
      */
     public void chunkRemoved(final int chunkId) {
-        if (level() >= RulesLevel.V0_3) {
+        if (level() >= FeatureLevel.V0_3) {
             final long removals = buffer.getLong(row + REMOVALS);
             buffer.putInt(row + REMOVED_IDS + (int) (removals % KEPT_REMOVED_IDS) * Integer.BYTES, chunkId);
             buffer.putLong(row + REMOVALS, removals + 1);
@@ -386,7 +386,7 @@ public final class ClusterTable extends RowTable {
                 return true;
             }
         }
-        return hasGivenChunkId(chunkId);
+        return hasAssignedChunkId(chunkId);
     }
 
     /** {@return the next chunk ID, without assigning it} */
@@ -434,7 +434,7 @@ public final class ClusterTable extends RowTable {
     }
 
     /** Adds a finished reposition's duration to the moving average. */
-    public void repositionTook(final long ms) {
+    public void recordRepositionMs(final long ms) {
         final long mean = buffer.getLong(row + REPOSITION_MS);
         buffer.putLong(row + REPOSITION_MS, mean == 0 ? ms * MEAN_OF : mean - mean / MEAN_OF + ms);
     }

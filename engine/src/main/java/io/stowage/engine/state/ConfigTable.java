@@ -11,14 +11,14 @@ public final class ConfigTable extends RowTable {
     /** Allocates the table with the defaults of feature level 1. */
     public ConfigTable(final TableMemory memory) {
         super(memory, "config", STRIDE, SETTINGS.length);
-        level(RulesLevel.V0_1);
+        level(FeatureLevel.V0_1);
     }
 
     /** Adds the settings introduced up to a feature level, with their defaults. */
     public void level(final int level) {
         for (final Setting setting : SETTINGS) {
             if (setting.ordinal() == highWater() && setting.isKnownAt(level)) {
-                buffer.putLong(offset(take()), setting.defaultValue());
+                buffer.putLong(offset(allocateRow()), setting.defaultValue());
             }
         }
     }

@@ -15,10 +15,10 @@ import io.stowage.engine.table.TableMemory;
  */
 public final class DiskTable extends RowTable {
     /** The health score of a disk without faults. */
-    public static final int SOUND = 100;
+    public static final int FULL_SCORE = 100;
 
     /** The highest {@link #urgency}. */
-    public static final int MOST_URGENT = 2;
+    public static final int MAX_URGENCY = 2;
 
     public static final int NAME_LENGTH = KeepAliveDecoder.diskNameLength();
 
@@ -34,7 +34,7 @@ public final class DiskTable extends RowTable {
     private static final int[] ROW_LENGTHS = {0, 0, lengthOf(Field.PENALTY.ordinal() + 1), STRIDE};
 
     /** The derived number of chunks with a lowered score. While it is 0, {@link #score} reads no row. */
-    private int ailingCount;
+    private int degradedCount;
 
     /**
      * The fields of a row. Those up to {@link #WEAR_PERCENT} are copied from keepalives. Zero means not reported, or no
@@ -51,7 +51,7 @@ public final class DiskTable extends RowTable {
         SPARE_USED_PERCENT,
         WEAR_PERCENT,
         /** Whether the daemon reports any measurement. */
-        IS_TOLD,
+        IS_REPORTED,
         /** Whether the measurements have already been updated in this period. */
         HAS_CHANGED,
         /** The remaining periods for which the latest media or I/O error counts. */
@@ -66,9 +66,9 @@ public final class DiskTable extends RowTable {
         /** The number of recent recoveries. Each doubles the good time needed for the next. */
         RECOVERIES,
         /** The disk's fault, as an {@code Ailment} code. */
-        AILMENT,
+        FAULT,
         /** The score reduction that the fault calls for, before the budget is applied. */
-        DESERVED_PENALTY,
+        COMPUTED_PENALTY,
         /** The score reduction in effect. */
         PENALTY,
         /** The last non-zero {@link #PEERS_LATENCY_MICROS}. */
@@ -87,15 +87,15 @@ public final class DiskTable extends RowTable {
     }
 
     /**
-     * Returns the health score, from 0 to {@link #SOUND}: the percentage of the chunk's capacity that counts in
+     * Returns the health score, from 0 to {@link #FULL_SCORE}: the percentage of the chunk's capacity that counts in
      * placement.
      */
     public int score(final int chunk) {
-        return ailingCount == 0 ? SOUND : SOUND - get(chunk, Field.PENALTY);
+        return degradedCount == 0 ? FULL_SCORE : FULL_SCORE - get(chunk, Field.PENALTY);
     }
 
-    public boolean isAiling(final int chunk) {
-        return score(chunk) != SOUND;
+    public boolean isDegraded(final int chunk) {
+        return score(chunk) != FULL_SCORE;
     }
 
     /**
@@ -103,10 +103,10 @@ public final class DiskTable extends RowTable {
      * only slow.
      */
     public int urgency(final int chunk) {
-        if (get(chunk, Field.AILMENT) != Ailment.FAILING.value()) {
+        if (get(chunk, Field.FAULT) != Ailment.FAILING.value()) {
             return 0;
         }
-        return get(chunk, Field.ERROR_PERIODS) > 0 ? MOST_URGENT : 1;
+        return get(chunk, Field.ERROR_PERIODS) > 0 ? MAX_URGENCY : 1;
     }
 
     /**
@@ -118,13 +118,13 @@ public final class DiskTable extends RowTable {
     }
 
     /** Returns whether any chunk's score is lowered. */
-    public boolean isAnyAiling() {
-        return ailingCount > 0;
+    public boolean isAnyDegraded() {
+        return degradedCount > 0;
     }
 
     /** Returns a capacity scaled by the chunk's health score. */
-    public long weighed(final int chunk, final long capacityBytes) {
-        return isAiling(chunk) ? capacityBytes / SOUND * score(chunk) : capacityBytes;
+    public long weightedCapacity(final int chunk, final long capacityBytes) {
+        return isDegraded(chunk) ? capacityBytes / FULL_SCORE * score(chunk) : capacityBytes;
     }
 
     public int get(final int chunk, final Field field) {
@@ -134,10 +134,10 @@ public final class DiskTable extends RowTable {
     public void set(final int chunk, final Field field, final int value) {
         final int before = get(chunk, field);
         if (value != before) {
-            reach(chunk);
+            ensureRow(chunk);
             buffer.putInt(at(chunk, field), value);
             if (field == Field.PENALTY) {
-                ailingCount += Integer.signum(value) - Integer.signum(before);
+                degradedCount += Integer.signum(value) - Integer.signum(before);
             }
         }
     }
@@ -147,12 +147,12 @@ public final class DiskTable extends RowTable {
     }
 
     public void name(final int chunk, final int index, final byte value) {
-        reach(chunk);
+        ensureRow(chunk);
         buffer.putByte(offset(chunk) + index, value);
     }
 
     /** Clears the row of a removed chunk. */
-    public void forget(final int chunk) {
+    public void clearRow(final int chunk) {
         if (chunk < highWater()) {
             set(chunk, Field.PENALTY, 0);
             buffer.setMemory(offset(chunk), STRIDE, (byte) 0);
@@ -168,9 +168,9 @@ public final class DiskTable extends RowTable {
 
     /** Recounts the chunks with a lowered score. */
     public void rebuildIndex() {
-        ailingCount = 0;
+        degradedCount = 0;
         for (int chunk = 0; chunk < highWater(); chunk++) {
-            ailingCount += Integer.signum(get(chunk, Field.PENALTY));
+            degradedCount += Integer.signum(get(chunk, Field.PENALTY));
         }
     }
 
@@ -178,9 +178,9 @@ public final class DiskTable extends RowTable {
         return NAME_LENGTH + Math.ceilDiv(fields, 2) * Long.BYTES;
     }
 
-    private void reach(final int chunk) {
+    private void ensureRow(final int chunk) {
         while (chunk >= highWater()) {
-            take();
+            allocateRow();
         }
     }
 

@@ -67,7 +67,7 @@ public final class DomainTable extends RowTable {
                     && level(row) == level
                     && parent(row) == parent
                     && Names.areSimilar(buffer, offset(row) + NAME, name, nameOffset)) {
-                if (isCalled(row, name, nameOffset)) {
+                if (hasTrimmedName(row, name, nameOffset)) {
                     return row;
                 }
                 similar = row;
@@ -80,7 +80,7 @@ public final class DomainTable extends RowTable {
      * Returns whether the domain has this name, ignoring surrounding spaces, which names stored at feature level 1 may
      * have.
      */
-    public boolean isCalled(final int row, final DirectBuffer name, final int nameOffset) {
+    public boolean hasTrimmedName(final int row, final DirectBuffer name, final int nameOffset) {
         return Names.equalTrimmed(buffer, offset(row) + NAME, name, nameOffset);
     }
 
@@ -91,7 +91,7 @@ public final class DomainTable extends RowTable {
     }
 
     public int create(final int id, final int level, final int parent, final DirectBuffer name, final int nameOffset) {
-        final int row = take();
+        final int row = allocateRow();
         final int offset = offset(row);
         buffer.putInt(offset + ID, id);
         buffer.putInt(offset + LEVEL, level);
@@ -113,7 +113,7 @@ public final class DomainTable extends RowTable {
                 byName.remove(hash(level(domain), parent, buffer, offset(domain) + NAME), domain);
                 byId.remove(id(domain), domain);
                 countByLevel[level(domain)]--;
-                give(domain);
+                freeRow(domain);
             }
             domain = parent;
         }

@@ -74,7 +74,7 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     public int create(final int id) {
-        final int row = take();
+        final int row = allocateRow();
         buffer.putInt(offset(row) + ID, id);
         byId.add(id, row);
         return row;
@@ -82,7 +82,7 @@ public final class ExtentManagerTable extends RowTable {
 
     public void remove(final int row) {
         byId.remove(id(row), row);
-        give(row);
+        freeRow(row);
     }
 
     public void rebuildIndex() {
@@ -375,7 +375,7 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /** Shifts the last-seen and reservation times after the log's clock was stepped by {@code byMs}. */
-    public void moveTimes(final long byMs) {
+    public void shiftTimes(final long byMs) {
         for (int row = 0; row < highWater(); row++) {
             if (isUsed(row)) {
                 lastSeenMs(row, lastSeenMs(row) + byMs);
@@ -410,14 +410,14 @@ public final class ExtentManagerTable extends RowTable {
      * Negates the open space versions of a restarted extent manager. The new incarnation does not know these
      * reservations, so its next report must drop them whatever its version.
      */
-    public void leaveVersions(final int row) {
+    public void orphanVersions(final int row) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             buffer.putLong(versionOffset(row, slot) + VERSION, -Math.abs(version(row, slot)));
         }
     }
 
     /** Returns whether an earlier incarnation left reservations that no report has dropped yet. */
-    public boolean hasLeftVersions(final int row) {
+    public boolean hasOrphanedVersions(final int row) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             if (version(row, slot) < 0) {
                 return true;

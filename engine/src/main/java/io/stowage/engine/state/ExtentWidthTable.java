@@ -59,7 +59,7 @@ public final class ExtentWidthTable extends RowTable {
 
     /** {@return a new row without widths, or {@link #NONE} if the table is full} */
     public int create(final int em, final int pool, final int tier) {
-        final int row = take();
+        final int row = allocateRow();
         if (row != NONE) {
             buffer.putInt(offset(row) + EM, em);
             buffer.putInt(offset(row) + POOL_AND_TIER, pool * SpaceClass.TIERS + tier);
@@ -71,7 +71,7 @@ public final class ExtentWidthTable extends RowTable {
     public void remove(final int row) {
         final int poolAndTier = poolAndTier(row);
         byKey.remove(key(em(row), poolAndTier), row);
-        give(row);
+        freeRow(row);
         sum(poolAndTier);
     }
 

@@ -13,7 +13,7 @@ public final class HostText {
     private static final int OCTETS = 4;
     private static final int MAX_OCTET = 255;
     private static final int MAX_OCTET_DIGITS = 3;
-    private static final int LEAST_COLONS = 2;
+    private static final int MIN_COLONS = 2;
 
     private HostText() {}
 
@@ -122,7 +122,7 @@ public final class HostText {
                 isAny = false;
             }
         }
-        return colons >= LEAST_COLONS && !isAny;
+        return colons >= MIN_COLONS && !isAny;
     }
 
     private static boolean isDigit(final byte each) {

@@ -80,17 +80,17 @@ public abstract class LinkedRowTable extends RowTable {
         }
 
         /**
-         * Points the row's predecessor to {@code forth} and its successor to {@code back}. Returns whether the row has
+         * Points the row's predecessor to {@code newNext} and its successor to {@code newPrevious}. Returns whether the row has
          * no predecessor.
          */
-        private boolean connect(final int row, final int forth, final int back) {
+        private boolean connect(final int row, final int newNext, final int newPrevious) {
             final int next = next(row);
             final int previous = previous(row);
             if (next != NONE) {
-                buffer.putInt(offset(next) + previousAt, back + 1);
+                buffer.putInt(offset(next) + previousAt, newPrevious + 1);
             }
             if (previous != NONE) {
-                buffer.putInt(offset(previous) + nextAt, forth + 1);
+                buffer.putInt(offset(previous) + nextAt, newNext + 1);
             }
             return previous == NONE;
         }

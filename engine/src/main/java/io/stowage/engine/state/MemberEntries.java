@@ -14,18 +14,18 @@ public final class MemberEntries {
     private final byte[] host = new byte[HostText.LENGTH];
     private final UnsafeBuffer hostBuffer = new UnsafeBuffer(host);
     private int count;
-    private long found;
+    private long invalidMember;
 
     /**
      * Reads and validates the entries, which must not exceed the maximum number of members. Returns
-     * {@link Reason#NONE}, or the error for the member in {@link #found()}.
+     * {@link Reason#NONE}, or the error for the member in {@link #invalidMember()}.
      */
     public Reason fill(final SetMemberListDecoder.MembersDecoder entries) {
         count = 0;
         while (entries.hasNext()) {
             entries.next();
             final int member = entries.member();
-            found = member;
+            invalidMember = member;
             entries.getHost(host, 0);
             if (member < 0) {
                 return Reason.UNKNOWN_MEMBER;
@@ -44,8 +44,8 @@ public final class MemberEntries {
     }
 
     /** Returns the ID of the member for which {@link #fill} reported an error. */
-    public long found() {
-        return found;
+    public long invalidMember() {
+        return invalidMember;
     }
 
     public int count() {

@@ -49,7 +49,7 @@ public final class MemberListTable extends RowTable {
     }
 
     public void add(final long generation, final int member, final DirectBuffer host, final int hostOffset) {
-        final int row = offset(take());
+        final int row = offset(allocateRow());
         buffer.putLong(row + GENERATION, generation);
         buffer.putInt(row + MEMBER, member);
         buffer.putBytes(row + HOST, host, hostOffset, HostText.LENGTH);

@@ -18,7 +18,7 @@ public final class Names {
     };
 
     /** The lowest code point for each UTF-8 sequence length, used to reject overlong encodings. */
-    private static final int[] LEAST_OF_LENGTH = {0, 0, 0x80, 0x800, 0x1_0000};
+    private static final int[] MIN_CODE_POINT_BY_LENGTH = {0, 0, 0x80, 0x800, 0x1_0000};
 
     private Names() {}
 
@@ -85,7 +85,7 @@ public final class Names {
                 }
                 codePoint = (codePoint << 6) | (following & 0x3F);
             }
-            if (codePoint < LEAST_OF_LENGTH[length] || !isPrintable(codePoint)) {
+            if (codePoint < MIN_CODE_POINT_BY_LENGTH[length] || !isPrintable(codePoint)) {
                 return false;
             }
             i += length;

@@ -20,14 +20,14 @@ public final class NodeHealthTable extends RowTable {
 
     private static final int BITS = 0;
     private static final int COMPLAINTS = BITS + Integer.BYTES;
-    private static final int ACCUSED = COMPLAINTS + Integer.BYTES;
-    private static final int SINCE = ACCUSED + PEERS * Integer.BYTES;
+    private static final int REPORTED_PEERS = COMPLAINTS + Integer.BYTES;
+    private static final int SINCE = REPORTED_PEERS + PEERS * Integer.BYTES;
     private static final int BAD = SINCE + Long.BYTES;
     private static final int GOOD = BAD + Short.BYTES;
     private static final int ISOLATIONS = GOOD + Short.BYTES;
-    private static final int SPEAKER = BAD + Long.BYTES;
-    private static final int ASKED = SPEAKER + Integer.BYTES;
-    private static final int STRIDE = ASKED + Integer.BYTES;
+    private static final int PROBER = BAD + Long.BYTES;
+    private static final int PROBER_INCARNATION = PROBER + Integer.BYTES;
+    private static final int STRIDE = PROBER_INCARNATION + Integer.BYTES;
 
     private static final int SELF = 1;
     private static final int ISOLATED = 2;
@@ -47,33 +47,33 @@ public final class NodeHealthTable extends RowTable {
 
     private void set(final int node, final int bit, final boolean on) {
         if (has(node, bit) != on) {
-            makeRow(node);
+            ensureRow(node);
             final int at = offset(node) + BITS;
             buffer.putInt(at, buffer.getInt(at) ^ bit);
         }
     }
 
-    private void makeRow(final int node) {
+    private void ensureRow(final int node) {
         while (node >= highWater()) {
-            take();
+            allocateRow();
         }
     }
 
     /** Returns the row of the chunk that probes and reports paths for a node, or {@link #NONE}. */
-    public int speaker(final int node) {
-        return node < highWater() ? buffer.getInt(offset(node) + SPEAKER) - 1 : NONE;
+    public int prober(final int node) {
+        return node < highWater() ? buffer.getInt(offset(node) + PROBER) - 1 : NONE;
     }
 
-    public void speaker(final int node, final int chunk) {
-        if (speaker(node) != chunk) {
-            makeRow(node);
-            buffer.putInt(offset(node) + SPEAKER, chunk + 1);
+    public void prober(final int node, final int chunk) {
+        if (prober(node) != chunk) {
+            ensureRow(node);
+            buffer.putInt(offset(node) + PROBER, chunk + 1);
         }
     }
 
     /** Records the incarnation under which the node's probing chunk requested its peers. */
-    public void asked(final int node, final long incarnation) {
-        buffer.putInt(offset(node) + ASKED, (int) incarnation);
+    public void proberIncarnation(final int node, final long incarnation) {
+        buffer.putInt(offset(node) + PROBER_INCARNATION, (int) incarnation);
     }
 
     /**
@@ -81,14 +81,14 @@ public final class NodeHealthTable extends RowTable {
      * an older version that neither sends nor answers probes.
      */
     public void restarted(final int node, final int chunk, final long incarnation) {
-        if (speaker(node) == chunk && buffer.getInt(offset(node) + ASKED) != (int) incarnation) {
+        if (prober(node) == chunk && buffer.getInt(offset(node) + PROBER_INCARNATION) != (int) incarnation) {
             clearComplaints(node);
-            speaker(node, NONE);
+            prober(node, NONE);
         }
     }
 
     /** Returns whether the node reports that its own link is degraded. */
-    public boolean complainsOfItself(final int node) {
+    public boolean reportsBadLink(final int node) {
         return has(node, SELF);
     }
 
@@ -121,15 +121,15 @@ public final class NodeHealthTable extends RowTable {
      * Records that a node reports a degraded path to a peer, or its own link if both are the same. Reports beyond
      * {@link #PEERS} are ignored.
      */
-    public void complain(final int node, final int of, final long activeMs) {
-        makeRow(node);
+    public void addComplaint(final int node, final int peer, final long activeMs) {
+        ensureRow(node);
         final int offset = offset(node);
         buffer.putLong(offset + SINCE, activeMs);
         final int count = complaints(node);
-        if (of == node) {
+        if (peer == node) {
             set(node, SELF, true);
         } else if (count < PEERS) {
-            buffer.putInt(offset + ACCUSED + count * Integer.BYTES, of);
+            buffer.putInt(offset + REPORTED_PEERS + count * Integer.BYTES, peer);
             buffer.putInt(offset + COMPLAINTS, count + 1);
         }
     }
@@ -143,9 +143,9 @@ public final class NodeHealthTable extends RowTable {
     }
 
     /** Returns whether the first node reports a degraded path to the second. */
-    public boolean complainsOf(final int node, final int of) {
+    public boolean reportsBadPathTo(final int node, final int peer) {
         for (int i = complaints(node) - 1; i >= 0; i--) {
-            if (buffer.getInt(offset(node) + ACCUSED + i * Integer.BYTES) == of) {
+            if (buffer.getInt(offset(node) + REPORTED_PEERS + i * Integer.BYTES) == peer) {
                 return true;
             }
         }
@@ -155,24 +155,24 @@ public final class NodeHealthTable extends RowTable {
     /** Returns whether neither node reports the path as degraded, and it crosses no degraded uplink. */
     public boolean isPathGood(final NodeTable nodes, final int from, final int to) {
         return from == to
-                || (!complainsOf(from, to)
-                        && !complainsOf(to, from)
+                || (!reportsBadPathTo(from, to)
+                        && !reportsBadPathTo(to, from)
                         && (nodes.rack(from) == nodes.rack(to) || !(isBehindUplink(from) || isBehindUplink(to))));
     }
 
     /** Returns the number of consecutive periods in which the node's network was rated bad. */
     public int badPeriods(final int node) {
-        return figure(node, BAD);
+        return unsignedShort(node, BAD);
     }
 
     /** Returns the number of consecutive periods in which almost no prober reported the node. */
     public int goodPeriods(final int node) {
-        return figure(node, GOOD);
+        return unsignedShort(node, GOOD);
     }
 
     public void periods(final int node, final int bad, final int good) {
         if (bad != badPeriods(node) || good != goodPeriods(node)) {
-            makeRow(node);
+            ensureRow(node);
             buffer.putShort(offset(node) + BAD, (short) Math.min(bad, 0xFFFF));
             buffer.putShort(offset(node) + GOOD, (short) Math.min(good, 0xFFFF));
         }
@@ -180,19 +180,19 @@ public final class NodeHealthTable extends RowTable {
 
     /** Returns how often the node has been isolated. */
     public int isolations(final int node) {
-        return figure(node, ISOLATIONS);
+        return unsignedShort(node, ISOLATIONS);
     }
 
     public void isolations(final int node, final int count) {
         buffer.putShort(offset(node) + ISOLATIONS, (short) Math.min(count, 0xFFFF));
     }
 
-    private int figure(final int node, final int at) {
+    private int unsignedShort(final int node, final int at) {
         return node < highWater() ? buffer.getShort(offset(node) + at) & 0xFFFF : 0;
     }
 
     /** Clears the row of a removed node. */
-    public void forget(final int node) {
+    public void clearRow(final int node) {
         if (node < highWater()) {
             buffer.setMemory(offset(node), STRIDE, (byte) 0);
         }

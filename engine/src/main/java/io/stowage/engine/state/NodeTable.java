@@ -26,8 +26,8 @@ public final class NodeTable extends RowTable {
     private static final int IP_HIGH = BRICK + Integer.BYTES;
     private static final int IP_LOW = IP_HIGH + Long.BYTES;
     private static final int CHUNKS = IP_LOW + Long.BYTES;
-    private static final int SILENT = CHUNKS + Integer.BYTES;
-    private static final int MAINTENANCE = SILENT + Integer.BYTES;
+    private static final int UNRESPONSIVE = CHUNKS + Integer.BYTES;
+    private static final int MAINTENANCE = UNRESPONSIVE + Integer.BYTES;
     private static final int PLACED = MAINTENANCE + Integer.BYTES;
     private static final int MAINTENANCE_UNTIL = PLACED + Integer.BYTES;
     private static final int FIRST_CHUNK = MAINTENANCE_UNTIL + Long.BYTES;
@@ -65,7 +65,7 @@ public final class NodeTable extends RowTable {
     }
 
     public int create(final int id, final long ipHigh, final long ipLow) {
-        final int row = take();
+        final int row = allocateRow();
         final int offset = offset(row);
         buffer.putInt(offset + ID, id);
         buffer.putLong(offset + IP_HIGH, ipHigh);
@@ -78,7 +78,7 @@ public final class NodeTable extends RowTable {
     public void remove(final int row) {
         byId.remove(id(row), row);
         byIp.remove(ipHash(ipHigh(row), ipLow(row)), row);
-        give(row);
+        freeRow(row);
     }
 
     /** Changes a node's data IP address. */
@@ -118,7 +118,7 @@ public final class NodeTable extends RowTable {
     /**
      * Returns whether the name is the node's current one, or the former one that its daemons still send after a rename.
      */
-    public boolean answersTo(final int row, final DirectBuffer name, final int nameOffset) {
+    public boolean hasCurrentOrFormerName(final int row, final DirectBuffer name, final int nameOffset) {
         return hasName(row, name, nameOffset) || buffer.getInt(offset(row) + FORMER_NAME) == nameHash(name, nameOffset);
     }
 
@@ -140,7 +140,7 @@ public final class NodeTable extends RowTable {
         }
     }
 
-    public void forgetFormerName(final int row) {
+    public void clearFormerName(final int row) {
         buffer.putInt(offset(row) + FORMER_NAME, 0);
     }
 
@@ -203,12 +203,12 @@ public final class NodeTable extends RowTable {
     }
 
     /** Returns the number of DISCONNECTED and LOST chunks on the node. */
-    public int silentChunks(final int row) {
-        return buffer.getInt(offset(row) + SILENT);
+    public int unresponsiveChunks(final int row) {
+        return buffer.getInt(offset(row) + UNRESPONSIVE);
     }
 
-    public void addSilentChunks(final int row, final int delta) {
-        buffer.putInt(offset(row) + SILENT, silentChunks(row) + delta);
+    public void addUnresponsiveChunks(final int row, final int delta) {
+        buffer.putInt(offset(row) + UNRESPONSIVE, unresponsiveChunks(row) + delta);
     }
 
     /** Returns whether the node is in maintenance, which isolates its chunks. */

@@ -28,10 +28,10 @@ public final class OpenReportTable extends RowTable {
     private static final int FAULT_EXPECTED = CHECKSUM + Long.BYTES;
     private static final int FAULT_FOUND = FAULT_EXPECTED + Long.BYTES;
     private static final int FIRST_STAGED = FAULT_FOUND + Long.BYTES;
-    private static final int PLACE = FIRST_STAGED + Long.BYTES;
-    private static final int BEGUN_AT = PLACE + Long.BYTES;
+    private static final int QUEUE_POSITION = FIRST_STAGED + Long.BYTES;
+    private static final int BEGUN_AT = QUEUE_POSITION + Long.BYTES;
     private static final int STRIDE = BEGUN_AT + Long.BYTES;
-    private static final int[] ROW_LENGTHS = {PLACE, STRIDE};
+    private static final int[] ROW_LENGTHS = {QUEUE_POSITION, STRIDE};
 
     /** Allocates the table for up to {@code capacity} extent managers. */
     public OpenReportTable(final TableMemory memory, final int capacity) {
@@ -45,7 +45,7 @@ public final class OpenReportTable extends RowTable {
      */
     public void fill() {
         while (!isFull()) {
-            take();
+            allocateRow();
         }
     }
 
@@ -109,12 +109,12 @@ public final class OpenReportTable extends RowTable {
     /**
      * Returns the extent manager's position in the queue for staging rows. Lower is earlier, and 0 means not queued.
      */
-    public long place(final int em) {
-        return buffer.getLong(offset(em) + PLACE);
+    public long queuePosition(final int em) {
+        return buffer.getLong(offset(em) + QUEUE_POSITION);
     }
 
-    public void place(final int em, final long place) {
-        buffer.putLong(offset(em) + PLACE, place);
+    public void queuePosition(final int em, final long queuePosition) {
+        buffer.putLong(offset(em) + QUEUE_POSITION, queuePosition);
     }
 
     public long begunAtMs(final int em) {
@@ -128,9 +128,9 @@ public final class OpenReportTable extends RowTable {
     /** Clears the open report. If it was refused for lack of rows, its queue position is kept for the retry. */
     public void close(final int em) {
         if (version(em) != 0) {
-            final long place = faultReason(em) == Reason.LIMIT_REACHED.value() ? place(em) : 0;
+            final long queuePosition = faultReason(em) == Reason.LIMIT_REACHED.value() ? queuePosition(em) : 0;
             buffer.setMemory(offset(em), STRIDE, (byte) 0);
-            place(em, place);
+            queuePosition(em, queuePosition);
         }
     }
 }

@@ -84,12 +84,12 @@ public final class PlanTable extends RowTable {
     }
 
     public void set(final int chunk, final OfChunk field, final long value) {
-        reach(chunk);
+        ensureRow(chunk);
         buffer.putLong(offset(chunk) + field.ordinal() * Long.BYTES, value);
     }
 
     public void set(final int chunk, final int tier, final OfTier field, final long value) {
-        reach(chunk);
+        ensureRow(chunk);
         buffer.putLong(at(chunk, tier, field), value);
     }
 
@@ -98,7 +98,7 @@ public final class PlanTable extends RowTable {
     }
 
     public void set(final int chunk, final int tier, final Correction field, final long value) {
-        reach(chunk);
+        ensureRow(chunk);
         buffer.putLong(at(chunk, tier, field), value);
     }
 
@@ -112,7 +112,7 @@ public final class PlanTable extends RowTable {
     }
 
     /** Clears the row of a removed chunk. */
-    public void forgetChunk(final int chunk) {
+    public void clearRow(final int chunk) {
         if (chunk < highWater()) {
             buffer.setMemory(offset(chunk), STRIDE, (byte) 0);
         }
@@ -125,9 +125,9 @@ public final class PlanTable extends RowTable {
         }
     }
 
-    private void reach(final int chunk) {
+    private void ensureRow(final int chunk) {
         while (chunk >= highWater()) {
-            take();
+            allocateRow();
         }
     }
 

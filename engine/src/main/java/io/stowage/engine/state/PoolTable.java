@@ -111,15 +111,15 @@ public final class PoolTable extends RowTable {
     /**
      * Returns the row of the pool with this name, or {@link #NONE}. Pools are few, so the search is linear.
      *
-     * @param isTyped whether to ignore surrounding spaces if there is no exact match.
+     * @param trimsSpaces whether to ignore surrounding spaces if there is no exact match.
      */
-    public int findByName(final DirectBuffer name, final int nameOffset, final boolean isTyped) {
+    public int findByName(final DirectBuffer name, final int nameOffset, final boolean trimsSpaces) {
         int alike = NONE;
         for (int row = highWater() - 1; row >= 0; row--) {
             if (isUsed(row) && Names.equal(buffer, offset(row) + NAME, name, nameOffset)) {
                 return row;
             }
-            if (isTyped && isUsed(row) && Names.equalTrimmed(buffer, offset(row) + NAME, name, nameOffset)) {
+            if (trimsSpaces && isUsed(row) && Names.equalTrimmed(buffer, offset(row) + NAME, name, nameOffset)) {
                 alike = row;
             }
         }
@@ -137,7 +137,7 @@ public final class PoolTable extends RowTable {
     }
 
     public int create(final int id, final DirectBuffer name, final int nameOffset) {
-        final int row = take();
+        final int row = allocateRow();
         buffer.putInt(offset(row) + ID, id);
         buffer.putBytes(offset(row) + NAME, name, nameOffset, Names.LENGTH);
         byId.add(id, row);
@@ -146,7 +146,7 @@ public final class PoolTable extends RowTable {
 
     public void remove(final int row) {
         byId.remove(id(row), row);
-        give(row);
+        freeRow(row);
     }
 
     public void rebuildIndex() {

@@ -49,7 +49,7 @@ public final class ProbeRings {
         int count = 0;
         for (int node = 0; node < nodes.highWater(); node++) {
             if (nodes.isUsed(node) && nodes.chunks(node) > 0) {
-                ring[count++] = (place(nodes.id(node), number) << Integer.SIZE) | node;
+                ring[count++] = (ringHash(nodes.id(node), number) << Integer.SIZE) | node;
             }
         }
         Arrays.sort(ring, 0, count);
@@ -74,7 +74,7 @@ public final class ProbeRings {
         return (int) (entry & ROW_MASK);
     }
 
-    private static long place(final int id, final int number) {
+    private static long ringHash(final int id, final int number) {
         long mixed = (id * (long) RINGS + number + 1) * MIXER;
         mixed = (mixed ^ (mixed >>> 32)) * MIXER;
         return mixed >>> 32;

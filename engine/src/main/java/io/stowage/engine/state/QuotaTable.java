@@ -55,12 +55,12 @@ public final class QuotaTable extends LinkedRowTable {
      * Returns the key of a shared limit: a command kind on a chunk, or on the whole cluster if the chunk is
      * {@link #NONE}.
      */
-    private static long slots(final int chunk, final int kind) {
+    private static long limitKey(final int chunk, final int kind) {
         return (long) (chunk + 1) << KIND_BITS | kind;
     }
 
     private static long key(final int em, final int chunk, final int kind) {
-        return (long) em << (CHUNK_BITS + KIND_BITS) | slots(chunk, kind);
+        return (long) em << (CHUNK_BITS + KIND_BITS) | limitKey(chunk, kind);
     }
 
     public int find(final int em, final int chunk, final int kind) {
@@ -72,7 +72,7 @@ public final class QuotaTable extends LinkedRowTable {
      * {@link #nextSharing}.
      */
     public int firstSharing(final int chunk, final int kind) {
-        return heads.find(slots(chunk, kind));
+        return heads.find(limitKey(chunk, kind));
     }
 
     public int nextSharing(final int row) {
@@ -80,7 +80,7 @@ public final class QuotaTable extends LinkedRowTable {
     }
 
     public int create(final ExtentManagerTable ems, final int em, final int chunk, final int kind) {
-        final int row = take();
+        final int row = allocateRow();
         final int offset = offset(row);
         buffer.putInt(offset + EM, em);
         buffer.putInt(offset + KIND, kind);
@@ -90,9 +90,9 @@ public final class QuotaTable extends LinkedRowTable {
         final int head = firstSharing(chunk, kind);
         sharing.link(row, head);
         if (head != NONE) {
-            heads.remove(slots(chunk, kind), head);
+            heads.remove(limitKey(chunk, kind), head);
         }
-        heads.add(slots(chunk, kind), row);
+        heads.add(limitKey(chunk, kind), row);
         byKey.add(key(em, chunk, kind), row);
         return row;
     }
@@ -103,13 +103,13 @@ public final class QuotaTable extends LinkedRowTable {
         }
         final int next = sharing.next(row);
         if (sharing.unlink(row)) {
-            heads.remove(slots(chunk(row), kind(row)), row);
+            heads.remove(limitKey(chunk(row), kind(row)), row);
             if (next != NONE) {
-                heads.add(slots(chunk(row), kind(row)), next);
+                heads.add(limitKey(chunk(row), kind(row)), next);
             }
         }
         byKey.remove(key(em(row), chunk(row), kind(row)), row);
-        give(row);
+        freeRow(row);
     }
 
     /** Compacts the table by moving rows into gaps, and updates their links. */
@@ -129,7 +129,7 @@ public final class QuotaTable extends LinkedRowTable {
             for (int row = ems.isUsed(em) ? ems.firstQuota(em) : NONE; row != NONE; row = next(row)) {
                 byKey.add(key(em, chunk(row), kind(row)), row);
                 if (sharing.previous(row) == NONE) {
-                    heads.add(slots(chunk(row), kind(row)), row);
+                    heads.add(limitKey(chunk(row), kind(row)), row);
                 }
             }
         }
@@ -167,20 +167,20 @@ public final class QuotaTable extends LinkedRowTable {
      * Returns the most commands that the extent manager can be running, whichever allowance messages it has received.
      */
     public int bound(final int row) {
-        return figure(row, BOUND);
+        return unsignedShort(row, BOUND);
     }
 
     public void bound(final int row, final int commands) {
-        figure(row, BOUND, commands);
+        unsignedShort(row, BOUND, commands);
     }
 
     /** Returns how many commands the extent manager may run once it has received the last change. */
     public int allowance(final int row) {
-        return figure(row, ALLOWANCE);
+        return unsignedShort(row, ALLOWANCE);
     }
 
     public void allowance(final int row, final int commands, final long change) {
-        figure(row, ALLOWANCE, commands);
+        unsignedShort(row, ALLOWANCE, commands);
         buffer.putLong(offset(row) + CHANGE, change);
     }
 
@@ -188,23 +188,23 @@ public final class QuotaTable extends LinkedRowTable {
      * Lowers the allowance to what the extent manager has voluntarily kept. This needs no change number or
      * notification.
      */
-    public void givenUp(final int row, final int commands) {
-        figure(row, ALLOWANCE, commands);
+    public void lowerAllowance(final int row, final int commands) {
+        unsignedShort(row, ALLOWANCE, commands);
     }
 
     /** Returns the running commands in the extent manager's last heartbeat. */
     public int runs(final int row) {
-        return figure(row, RUNS);
+        return unsignedShort(row, RUNS);
     }
 
     /** Returns the commands waiting for a slot in the extent manager's last heartbeat. */
     public int waits(final int row) {
-        return figure(row, WAITS);
+        return unsignedShort(row, WAITS);
     }
 
     public void reported(final int row, final int runs, final int waits) {
-        figure(row, RUNS, runs);
-        figure(row, WAITS, waits);
+        unsignedShort(row, RUNS, runs);
+        unsignedShort(row, WAITS, waits);
     }
 
     public long sinceMs(final int row) {
@@ -215,11 +215,11 @@ public final class QuotaTable extends LinkedRowTable {
         buffer.putLong(offset(row) + SINCE, timestampMs);
     }
 
-    private int figure(final int row, final int at) {
+    private int unsignedShort(final int row, final int at) {
         return buffer.getShort(offset(row) + at) & 0xFFFF;
     }
 
-    private void figure(final int row, final int at, final int value) {
+    private void unsignedShort(final int row, final int at, final int value) {
         buffer.putShort(offset(row) + at, (short) value);
     }
 }

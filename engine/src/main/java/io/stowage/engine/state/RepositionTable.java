@@ -51,10 +51,10 @@ public final class RepositionTable extends LinkedRowTable {
         return byNumber.find(number);
     }
 
-    /** Creates a row without sources. Add them with {@link #add}, then take the slots with {@link #countSlots}. */
+    /** Creates a row without sources. Add them with {@link #addSource}, then take the slots with {@link #countSlots}. */
     public int create(
             final ExtentManagerTable ems, final int em, final long number, final long version, final int destination) {
-        final int row = take();
+        final int row = allocateRow();
         final int offset = offset(row);
         buffer.putLong(offset + NUMBER, number);
         buffer.putLong(offset + VERSION, version);
@@ -68,7 +68,7 @@ public final class RepositionTable extends LinkedRowTable {
     }
 
     /** Adds a source chunk to a reposition. */
-    public void add(final int row, final int source) {
+    public void addSource(final int row, final int source) {
         final int offset = offset(row);
         final int count = sourceCount(row);
         buffer.putInt(offset + SOURCES + count * Integer.BYTES, source);
@@ -81,7 +81,7 @@ public final class RepositionTable extends LinkedRowTable {
         }
         byNumber.remove(number(row), row);
         counts[em(row)]--;
-        give(row);
+        freeRow(row);
     }
 
     /** Compacts the table by moving rows into gaps, and updates their links. */

@@ -40,7 +40,7 @@ public final class ReservationTable extends LinkedRowTable {
 
     /** Creates a row at the head of a version's list. The caller must store it as the new head. */
     public int create(final int em, final int slot, final int chunk, final int spaceClass, final int head) {
-        final int row = take();
+        final int row = allocateRow();
         final int offset = offset(row);
         buffer.putInt(offset + EM, em);
         buffer.putInt(offset + SLOT, slot);
@@ -57,7 +57,7 @@ public final class ReservationTable extends LinkedRowTable {
         unlink(row);
         byKey.remove(SpaceIndex.key(
                 buffer.getInt(offset(row) + EM), buffer.getInt(offset(row) + SLOT), chunk(row), spaceClass(row)));
-        give(row);
+        freeRow(row);
         return row == head ? next : head;
     }
 

@@ -26,11 +26,11 @@ public final class ReservedSpaceTable extends RowTable {
     }
 
     public int create() {
-        return take();
+        return allocateRow();
     }
 
     public void remove(final int chunk) {
-        give(chunk);
+        freeRow(chunk);
     }
 
     public long allocated(final int chunk, final int priority) {

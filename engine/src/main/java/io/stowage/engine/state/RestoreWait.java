@@ -20,7 +20,7 @@ public final class RestoreWait {
     }
 
     public void onRestore() {
-        if (cluster.level() >= RulesLevel.V0_5) {
+        if (cluster.level() >= FeatureLevel.V0_5) {
             cluster.restoreWait(NOT_STARTED);
         }
     }

@@ -102,6 +102,6 @@ public final class SafetyVersion {
     }
 
     private boolean isOn() {
-        return cluster.level() >= RulesLevel.V0_4;
+        return cluster.level() >= FeatureLevel.V0_4;
     }
 }

@@ -50,43 +50,43 @@ public enum Setting {
     /** The number of random candidates compared for each segment. */
     PLACEMENT_CHOICES(ConfigKey.PLACEMENT_CHOICES, 2, 1, 8),
     /** The longest that a mass failure postpones the recovery delay. */
-    MASS_FAILURE_HOLD_MS(ConfigKey.MASS_FAILURE_HOLD_MS, 1_800_000, 0, 30L * 86_400_000, RulesLevel.V0_2),
+    MASS_FAILURE_HOLD_MS(ConfigKey.MASS_FAILURE_HOLD_MS, 1_800_000, 0, 30L * 86_400_000, FeatureLevel.V0_2),
     /** Maximum concurrent sinks per lease owner. */
-    SINK_LIMIT_PER_CHUNK(ConfigKey.SINK_LIMIT_PER_CHUNK, 8, 0, 65_535, RulesLevel.V0_2),
+    SINK_LIMIT_PER_CHUNK(ConfigKey.SINK_LIMIT_PER_CHUNK, 8, 0, 65_535, FeatureLevel.V0_2),
     /** Maximum share of the nodes that may be isolated for a degraded network. */
-    SUBHEALTH_SHARE_PPM(ConfigKey.SUBHEALTH_SHARE_PPM, 20_000, 0, 1_000_000, RulesLevel.V0_2),
+    SUBHEALTH_SHARE_PPM(ConfigKey.SUBHEALTH_SHARE_PPM, 20_000, 0, 1_000_000, FeatureLevel.V0_2),
     /**
      * The cap on the rebuild headroom, as a share of the pool. 0 means 10 % for a chunk, and no cap for larger domains.
      */
-    REBUILD_HEADROOM_MAX_PPM(ConfigKey.REBUILD_HEADROOM_MAX_PPM, 0, 0, 1_000_000, RulesLevel.V0_3),
+    REBUILD_HEADROOM_MAX_PPM(ConfigKey.REBUILD_HEADROOM_MAX_PPM, 0, 0, 1_000_000, FeatureLevel.V0_3),
     /** Time without contact after which an extent manager must stop all work that holds slots. */
-    EM_SESSION_TIMEOUT_MS(ConfigKey.EM_SESSION_TIMEOUT_MS, 30_000, 100, 3_600_000, RulesLevel.V0_3),
+    EM_SESSION_TIMEOUT_MS(ConfigKey.EM_SESSION_TIMEOUT_MS, 30_000, 100, 3_600_000, FeatureLevel.V0_3),
     /** The longest that a copy keeps running after its extent manager's session has timed out. */
-    COPY_DEADLINE_MS(ConfigKey.COPY_DEADLINE_MS, 120_000, 0, 7L * 86_400_000, RulesLevel.V0_3),
+    COPY_DEADLINE_MS(ConfigKey.COPY_DEADLINE_MS, 120_000, 0, 7L * 86_400_000, FeatureLevel.V0_3),
     /** A move starts only on chunks with fewer running repositions than this. */
-    MOVE_SLOTS_PER_CHUNK(ConfigKey.MOVE_SLOTS_PER_CHUNK, 8, 0, 65_535, RulesLevel.V0_3),
+    MOVE_SLOTS_PER_CHUNK(ConfigKey.MOVE_SLOTS_PER_CHUNK, 8, 0, 65_535, FeatureLevel.V0_3),
     /** Time between two balance plans. */
-    BALANCE_PERIOD_MS(ConfigKey.BALANCE_PERIOD_MS, 60_000, 100, 3_600_000, RulesLevel.V0_3),
+    BALANCE_PERIOD_MS(ConfigKey.BALANCE_PERIOD_MS, 60_000, 100, 3_600_000, FeatureLevel.V0_3),
     /** Balance starts when a chunk deviates from its target by this share of its capacity. */
-    BALANCE_START_PPM(ConfigKey.BALANCE_START_PPM, 50_000, 0, 1_000_000, RulesLevel.V0_3),
+    BALANCE_START_PPM(ConfigKey.BALANCE_START_PPM, 50_000, 0, 1_000_000, FeatureLevel.V0_3),
     /** Balance ends when every chunk is within this share of its target. */
-    BALANCE_END_PPM(ConfigKey.BALANCE_END_PPM, 10_000, 0, 1_000_000, RulesLevel.V0_3),
+    BALANCE_END_PPM(ConfigKey.BALANCE_END_PPM, 10_000, 0, 1_000_000, FeatureLevel.V0_3),
     /** Minimum time after a mode change before the mode may relax. */
-    MODE_STAY_MS(ConfigKey.MODE_STAY_MS, 60_000, 0, 86_400_000, RulesLevel.V0_3),
+    MODE_STAY_MS(ConfigKey.MODE_STAY_MS, 60_000, 0, 86_400_000, FeatureLevel.V0_3),
     /** Share of the chunks that may have a lowered health score, or be emptied as failing, at the same time. */
-    DISK_HEALTH_SHARE_PPM(ConfigKey.DISK_HEALTH_SHARE_PPM, 200_000, 0, 1_000_000, RulesLevel.V0_3),
+    DISK_HEALTH_SHARE_PPM(ConfigKey.DISK_HEALTH_SHARE_PPM, 200_000, 0, 1_000_000, FeatureLevel.V0_3),
     /** 1: balance moves nothing in a pool while rebuilds can make progress there. */
-    BALANCE_WAITS_FOR_RECOVERY(ConfigKey.BALANCE_WAITS_FOR_RECOVERY, 1, 0, 1, RulesLevel.V0_4),
+    BALANCE_WAITS_FOR_RECOVERY(ConfigKey.BALANCE_WAITS_FOR_RECOVERY, 1, 0, 1, FeatureLevel.V0_4),
     /** Usage of a pool's PERFORMANCE tier, excluding pinned data, at which sink mode SLOW starts. */
-    SINK_SLOW_PPM(ConfigKey.SINK_SLOW_PPM, 300_000, 0, 1_000_000, RulesLevel.V0_4),
+    SINK_SLOW_PPM(ConfigKey.SINK_SLOW_PPM, 300_000, 0, 1_000_000, FeatureLevel.V0_4),
     /** Usage of a pool's PERFORMANCE tier, excluding pinned data, at which sink mode NORMAL starts. */
-    SINK_NORMAL_PPM(ConfigKey.SINK_NORMAL_PPM, 600_000, 0, 1_000_000, RulesLevel.V0_4),
+    SINK_NORMAL_PPM(ConfigKey.SINK_NORMAL_PPM, 600_000, 0, 1_000_000, FeatureLevel.V0_4),
     /** Usage of a pool's PERFORMANCE tier, including pinned data, at which sink mode FAST starts. */
-    SINK_FAST_PPM(ConfigKey.SINK_FAST_PPM, 800_000, 0, 1_000_000, RulesLevel.V0_4),
+    SINK_FAST_PPM(ConfigKey.SINK_FAST_PPM, 800_000, 0, 1_000_000, FeatureLevel.V0_4),
     /** Usage of a pool's PERFORMANCE tier up to which extents are elevated. */
-    ELEVATE_LOAD_PPM(ConfigKey.ELEVATE_LOAD_PPM, 700_000, 0, 1_000_000, RulesLevel.V0_4),
+    ELEVATE_LOAD_PPM(ConfigKey.ELEVATE_LOAD_PPM, 700_000, 0, 1_000_000, FeatureLevel.V0_4),
     /** The longest that reservations wait for space reports after a restore, milliseconds. */
-    RESTORE_WAIT_MS(ConfigKey.RESTORE_WAIT_MS, 60_000, 0, 86_400_000, RulesLevel.V0_5);
+    RESTORE_WAIT_MS(ConfigKey.RESTORE_WAIT_MS, 60_000, 0, 86_400_000, FeatureLevel.V0_5);
 
     private static final Setting[] BY_CODE = byCode();
 
@@ -97,7 +97,7 @@ public enum Setting {
     private final int since;
 
     Setting(final ConfigKey key, final long defaultValue, final long minimum, final long maximum) {
-        this(key, defaultValue, minimum, maximum, RulesLevel.V0_1);
+        this(key, defaultValue, minimum, maximum, FeatureLevel.V0_1);
     }
 
     Setting(final ConfigKey key, final long defaultValue, final long minimum, final long maximum, final int since) {

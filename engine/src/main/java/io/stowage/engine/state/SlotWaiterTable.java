@@ -13,10 +13,10 @@ import io.stowage.engine.table.TableMemory;
  */
 public final class SlotWaiterTable extends RowTable {
     /** The queue's capacity. An extent manager that does not fit retries later without a notification. */
-    private static final int PLACES = 8;
+    private static final int MAX_WAITERS = 8;
 
-    private static final int PLACE = Integer.BYTES;
-    private static final int STRIDE = PLACES * PLACE;
+    private static final int ENTRY_LENGTH = Integer.BYTES;
+    private static final int STRIDE = MAX_WAITERS * ENTRY_LENGTH;
 
     /** Row length by feature level. The table was added at level 2. */
     private static final int[] ROW_LENGTHS = {0, STRIDE};
@@ -34,30 +34,30 @@ public final class SlotWaiterTable extends RowTable {
      */
     public void add(final int chunk, final int em, final int urgency) {
         while (chunk >= highWater()) {
-            take();
+            allocateRow();
         }
-        final int there = placeOf(chunk, em);
-        if (there != NONE) {
-            if (urgency(chunk, there) >= urgency) {
+        final int existing = indexOf(chunk, em);
+        if (existing != NONE) {
+            if (urgency(chunk, existing) >= urgency) {
                 return;
             }
-            removeAt(chunk, there);
+            removeAt(chunk, existing);
         }
-        int place = PLACES - 1;
-        if (em(chunk, place) != NONE && urgency(chunk, place) >= urgency) {
+        int index = MAX_WAITERS - 1;
+        if (em(chunk, index) != NONE && urgency(chunk, index) >= urgency) {
             return;
         }
-        while (place > 0 && (em(chunk, place - 1) == NONE || urgency(chunk, place - 1) < urgency)) {
-            buffer.putInt(at(chunk, place), buffer.getInt(at(chunk, place - 1)));
-            place--;
+        while (index > 0 && (em(chunk, index - 1) == NONE || urgency(chunk, index - 1) < urgency)) {
+            buffer.putInt(at(chunk, index), buffer.getInt(at(chunk, index - 1)));
+            index--;
         }
-        buffer.putInt(at(chunk, place), (em + 1) << Short.SIZE | urgency);
+        buffer.putInt(at(chunk, index), (em + 1) << Short.SIZE | urgency);
     }
 
-    private int placeOf(final int chunk, final int em) {
-        for (int place = 0; place < PLACES; place++) {
-            if (em(chunk, place) == em) {
-                return place;
+    private int indexOf(final int chunk, final int em) {
+        for (int index = 0; index < MAX_WAITERS; index++) {
+            if (em(chunk, index) == em) {
+                return index;
             }
         }
         return NONE;
@@ -80,24 +80,24 @@ public final class SlotWaiterTable extends RowTable {
         return first;
     }
 
-    private void removeAt(final int chunk, final int place) {
-        for (int i = place; i < PLACES; i++) {
-            buffer.putInt(at(chunk, i), i + 1 < PLACES ? buffer.getInt(at(chunk, i + 1)) : 0);
+    private void removeAt(final int chunk, final int index) {
+        for (int i = index; i < MAX_WAITERS; i++) {
+            buffer.putInt(at(chunk, i), i + 1 < MAX_WAITERS ? buffer.getInt(at(chunk, i + 1)) : 0);
         }
     }
 
     /** Removes an extent manager from all queues. */
-    public void forgetExtentManager(final int em) {
+    public void removeExtentManager(final int em) {
         for (int chunk = 0; chunk < highWater(); chunk++) {
-            final int place = placeOf(chunk, em);
-            if (place != NONE) {
-                removeAt(chunk, place);
+            final int index = indexOf(chunk, em);
+            if (index != NONE) {
+                removeAt(chunk, index);
             }
         }
     }
 
     /** Clears the queue of a removed chunk. */
-    public void forgetChunk(final int chunk) {
+    public void clearRow(final int chunk) {
         if (chunk < highWater()) {
             buffer.setMemory(offset(chunk), STRIDE, (byte) 0);
         }
@@ -111,15 +111,15 @@ public final class SlotWaiterTable extends RowTable {
     }
 
     /** Returns the extent manager row at a queue index, or {@link #NONE}. */
-    private int em(final int chunk, final int place) {
-        return (buffer.getInt(at(chunk, place)) >>> Short.SIZE) - 1;
+    private int em(final int chunk, final int index) {
+        return (buffer.getInt(at(chunk, index)) >>> Short.SIZE) - 1;
     }
 
-    private int urgency(final int chunk, final int place) {
-        return buffer.getInt(at(chunk, place)) & 0xFFFF;
+    private int urgency(final int chunk, final int index) {
+        return buffer.getInt(at(chunk, index)) & 0xFFFF;
     }
 
-    private int at(final int chunk, final int place) {
-        return offset(chunk) + place * PLACE;
+    private int at(final int chunk, final int index) {
+        return offset(chunk) + index * ENTRY_LENGTH;
     }
 }

@@ -83,22 +83,22 @@ public final class SpaceLimits {
      *
      * @param protects whether the segment protects existing data, like a rebuild or a temporary replica.
      */
-    public long room(final int chunk, final int spaceClass, final boolean protects) {
+    public long freeBytes(final int chunk, final int spaceClass, final boolean protects) {
         final int tier = SpaceClass.tier(spaceClass);
         final int offset = offset(chunk, tier);
         final long allocated = space.allocated(chunk, tier);
-        long room = buffer.getLong(offset + (protects ? PROTECTING : NEW)) - allocated;
+        long free = buffer.getLong(offset + (protects ? PROTECTING : NEW)) - allocated;
         if (SpaceClass.isThin(spaceClass) && !protects) {
-            room = Math.min(room, thinRoom(chunk, tier));
+            free = Math.min(free, thinFreeBytes(chunk, tier));
         }
         if (tier == SpaceClass.PERFORMANCE && SpaceClass.priority(spaceClass) == SpaceClass.PRIORITIZED) {
-            room = Math.min(room, prioritizedRoom(chunk));
+            free = Math.min(free, prioritizedFreeBytes(chunk));
         }
-        return room;
+        return free;
     }
 
-    /** Like {@link #room}, but as if the given allocated, prioritized and nominal bytes had been freed. */
-    public long roomWithout(
+    /** Like {@link #freeBytes}, but as if the given allocated, prioritized and nominal bytes had been freed. */
+    public long freeBytesWithout(
             final int chunk,
             final int spaceClass,
             final boolean protects,
@@ -107,15 +107,15 @@ public final class SpaceLimits {
             final long nominalBytes) {
         final int tier = SpaceClass.tier(spaceClass);
         final long allocated = space.allocated(chunk, tier) - allocatedBytes;
-        long room = limit(chunk, tier, protects) - allocated;
+        long free = limit(chunk, tier, protects) - allocated;
         if (SpaceClass.isThin(spaceClass) && !protects) {
-            room = Math.min(room, buffer.getLong(offset(chunk, tier) + WATERMARK) - allocated);
-            room = Math.min(room, nominalLimit(chunk, tier) - nominal(chunk, tier) + nominalBytes);
+            free = Math.min(free, buffer.getLong(offset(chunk, tier) + WATERMARK) - allocated);
+            free = Math.min(free, nominalLimit(chunk, tier) - nominal(chunk, tier) + nominalBytes);
         }
         if (tier == SpaceClass.PERFORMANCE && SpaceClass.priority(spaceClass) == SpaceClass.PRIORITIZED) {
-            room = Math.min(room, prioritizedRoom(chunk) + prioritizedBytes);
+            free = Math.min(free, prioritizedFreeBytes(chunk) + prioritizedBytes);
         }
-        return room;
+        return free;
     }
 
     /**
@@ -127,21 +127,21 @@ public final class SpaceLimits {
         final long slack = Math.min(
                 buffer.getLong(offset + LEAST) - space.allocated(chunk, tier),
                 buffer.getLong(offset + OVERSUBSCRIPTION) - nominal(chunk, tier));
-        return tier == SpaceClass.PERFORMANCE ? Math.min(slack, prioritizedRoom(chunk)) : slack;
+        return tier == SpaceClass.PERFORMANCE ? Math.min(slack, prioritizedFreeBytes(chunk)) : slack;
     }
 
     /**
      * Returns the bytes left under the thin watermark and the oversubscription limit, ignoring other limits. May be
      * negative.
      */
-    public long thinRoom(final int chunk, final int tier) {
+    public long thinFreeBytes(final int chunk, final int tier) {
         return Math.min(
                 buffer.getLong(offset(chunk, tier) + WATERMARK) - space.allocated(chunk, tier),
                 nominalLimit(chunk, tier) - nominal(chunk, tier));
     }
 
     /** Returns the bytes left of the PERFORMANCE tier's prioritized share, ignoring other limits. May be negative. */
-    public long prioritizedRoom(final int chunk) {
+    public long prioritizedFreeBytes(final int chunk) {
         return prioritizedLimit(chunk) - space.allocated(chunk, SpaceClass.PERFORMANCE, SpaceClass.PRIORITIZED);
     }
 
@@ -193,7 +193,7 @@ public final class SpaceLimits {
      * @param protects whether it protects existing data, like a rebuild or a temporary replica.
      */
     public boolean fits(final int chunk, final int spaceClass, final long bytes, final boolean protects) {
-        return bytes <= room(chunk, spaceClass, protects);
+        return bytes <= freeBytes(chunk, spaceClass, protects);
     }
 
     /** Checks the chunk's precomputed limits for new data and oversubscription. */

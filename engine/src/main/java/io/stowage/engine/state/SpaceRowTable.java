@@ -61,7 +61,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         if (found != NONE) {
             return found;
         }
-        final int row = take();
+        final int row = allocateRow();
         if (row == NONE) {
             return NONE;
         }
@@ -84,7 +84,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         }
         byKey.remove(key(em(row), chunk(row), spaceClass(row)));
         deriveLocal(row, -1);
-        give(row);
+        freeRow(row);
     }
 
     /** Compacts the table by moving rows into gaps, and updates their links. */
@@ -217,7 +217,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         return buffer.getInt(offset(row) + RX_SEGMENTS);
     }
 
-    public void inForce(final int row, final long bytes, final long rxBytes, final int segments, final int rxSegments) {
+    public void setCounts(final int row, final long bytes, final long rxBytes, final int segments, final int rxSegments) {
         final int offset = offset(row);
         buffer.putLong(offset + BYTES, bytes);
         buffer.putLong(offset + RX_BYTES, rxBytes);
@@ -225,7 +225,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         buffer.putInt(offset + RX_SEGMENTS, rxSegments);
     }
 
-    public boolean isInForce(final int row) {
+    public boolean hasCounts(final int row) {
         final int offset = offset(row);
         return (buffer.getLong(offset + BYTES)
                         | buffer.getLong(offset + RX_BYTES)

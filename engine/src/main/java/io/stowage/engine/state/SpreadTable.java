@@ -57,7 +57,7 @@ public final class SpreadTable extends RowTable {
 
     /** {@return a new row with all counts zero; the table must not be full} */
     public int create(final int em, final int poolId, final int tier) {
-        final int row = take();
+        final int row = allocateRow();
         buffer.putInt(offset(row) + EM, em);
         buffer.putInt(offset(row) + POOL, poolId);
         buffer.putInt(offset(row) + TIER, tier);
@@ -68,7 +68,7 @@ public final class SpreadTable extends RowTable {
     public void removeAll(final int em) {
         for (int row = highWater() - 1; row >= 0; row--) {
             if (poolId(row) != 0 && em(row) == em) {
-                give(row);
+                freeRow(row);
             }
         }
     }

@@ -50,7 +50,7 @@ public final class StagedRowTable extends RowTable {
             final long rxBytes,
             final int segments,
             final int rxSegments) {
-        final int row = take();
+        final int row = allocateRow();
         final int offset = offset(row);
         buffer.putInt(offset + NEXT, reports.firstStaged(em) + 1);
         buffer.putInt(offset + EM, em);
@@ -70,7 +70,7 @@ public final class StagedRowTable extends RowTable {
         while (row != NONE) {
             final int next = next(row);
             byKey.remove(SpaceRowTable.key(em, chunk(row), spaceClass(row)));
-            give(row);
+            freeRow(row);
             row = next;
         }
         reports.firstStaged(em, NONE);

@@ -67,7 +67,7 @@ public final class SteeringTable extends RowTable {
 
     public void set(final Field field, final long value) {
         if (count() == 0) {
-            take();
+            allocateRow();
         }
         buffer.putLong(offset(0) + field.ordinal() * Long.BYTES, value);
     }

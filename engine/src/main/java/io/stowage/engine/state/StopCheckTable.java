@@ -32,7 +32,7 @@ public final class StopCheckTable extends RowTable {
         OWNER,
         DEADLINE,
         /** When the check got its current set of nodes, or began to hold them. */
-        ASKED_AT,
+        REQUESTED_AT,
         /** The lowest safety version on which a valid answer may be based. */
         VALID_FROM,
         /** Whether the check keeps its nodes in maintenance. */
@@ -55,7 +55,7 @@ public final class StopCheckTable extends RowTable {
 
     public void set(final int check, final Field field, final long value) {
         while (check >= highWater()) {
-            take();
+            allocateRow();
         }
         buffer.putLong(offset(check) + field.ordinal() * Long.BYTES, value);
     }

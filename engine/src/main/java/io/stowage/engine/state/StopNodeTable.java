@@ -45,7 +45,7 @@ public final class StopNodeTable extends RowTable {
 
     public void add(final int node, final int check) {
         while (node >= highWater()) {
-            take();
+            allocateRow();
         }
         buffer.putInt(offset(node) + CHECKS, checks(node) | (1 << check));
     }
@@ -67,7 +67,7 @@ public final class StopNodeTable extends RowTable {
     }
 
     /** Clears the row of a removed node. */
-    public void forget(final int node) {
+    public void clearRow(final int node) {
         buffer.setMemory(offset(node), STRIDE, (byte) 0);
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Owns all tables of the engine. The state hash covers {@link #facts}; the tables of partly received reports are in
+ * Owns all tables of the engine. The state hash covers {@link #hashed}; the tables of partly received reports are in
  * snapshots but are not hashed.
  *
  * <p>Handlers copy the tables that they use into their own final fields, which saves one load on the hot path.
@@ -26,7 +26,7 @@ public final class Tables implements AutoCloseable {
     private static final int POOLS_PER_EXTENT_MANAGER = 16;
 
     public final TableMemory memory = new TableMemory();
-    public final Troubles troubles = new Troubles();
+    public final Troubles faults = new Troubles();
     public final ClusterTable cluster;
     public final ConfigTable config;
     public final MemberListTable members;
@@ -38,7 +38,7 @@ public final class Tables implements AutoCloseable {
     public final ExtentManagerTable ems;
     public final SpaceRowTable spaceRows;
     public final ReservationTable reservations;
-    public final TakenChangeTable takenChanges;
+    public final AppliedChangeTable appliedChanges;
     public final RepositionTable repositions;
     public final SlotWaiterTable slotWaiters;
     public final QuotaTable quotas;
@@ -56,7 +56,7 @@ public final class Tables implements AutoCloseable {
     public final StagedRowTable stagedRows;
     public final SpaceLimits limits;
     public final ChunkLoads loads;
-    public final List<RowTable> facts;
+    public final List<RowTable> hashed;
     public final List<RowTable> all;
 
     public Tables(final Limits limit) {
@@ -71,7 +71,7 @@ public final class Tables implements AutoCloseable {
         ems = new ExtentManagerTable(memory, limit.extentManagers());
         spaceRows = new SpaceRowTable(memory, limit.spaceRows(), limit.chunks(), limit.extentManagers());
         reservations = new ReservationTable(memory, limit.reservationRows());
-        takenChanges = new TakenChangeTable(memory, limit.extentManagers());
+        appliedChanges = new AppliedChangeTable(memory, limit.extentManagers());
         repositions = new RepositionTable(memory, limit.chunks() * REPOSITIONS_PER_CHUNK, limit.extentManagers());
         slotWaiters = new SlotWaiterTable(memory, limit.chunks());
         quotas = new QuotaTable(memory, limit.extentManagers() + limit.chunks() * QUOTAS_PER_CHUNK);
@@ -92,14 +92,14 @@ public final class Tables implements AutoCloseable {
         stagedRows = new StagedRowTable(memory, limit.stagedRows());
         limits = new SpaceLimits(memory, config, chunkSpace);
         loads = new ChunkLoads(chunkSpace, plan);
-        facts = Stream.of(
+        hashed = Stream.of(
                         List.of(cluster, config, members, domains, nodes, pools, chunks, chunkSpace),
                         chunkSpace.parts(),
                         List.of(
                                 ems,
                                 spaceRows,
                                 reservations,
-                                takenChanges,
+                                appliedChanges,
                                 repositions,
                                 slotWaiters,
                                 nodeHealth,
@@ -113,7 +113,7 @@ public final class Tables implements AutoCloseable {
                                 stopNodes))
                 .<RowTable>flatMap(List::stream)
                 .toList();
-        all = Stream.concat(facts.stream(), Stream.of(openReports, stagedRows)).toList();
+        all = Stream.concat(hashed.stream(), Stream.of(openReports, stagedRows)).toList();
     }
 
     /**
@@ -123,9 +123,9 @@ public final class Tables implements AutoCloseable {
     public long hash() {
         final int level = cluster.level();
         long hash = 0;
-        for (int i = 0; i < facts.size(); i++) {
-            final RowTable table = facts.get(i);
-            if (table.isPartOf(level)) {
+        for (int i = 0; i < hashed.size(); i++) {
+            final RowTable table = hashed.get(i);
+            if (table.existsAt(level)) {
                 hash = table.hash(hash, level);
             }
         }
@@ -134,7 +134,7 @@ public final class Tables implements AutoCloseable {
 
     /** Returns the tables in a snapshot of the given feature level, in order. */
     public List<RowTable> savedAt(final int level) {
-        return all.stream().filter(table -> table.isPartOf(level)).toList();
+        return all.stream().filter(table -> table.existsAt(level)).toList();
     }
 
     /**
@@ -144,13 +144,13 @@ public final class Tables implements AutoCloseable {
      * @param other the source, which is compacted in place.
      * @throws TooManyRowsException if the state does not fit; it lists all limits that are too low.
      */
-    public void takeOver(final Tables other) {
+    public void loadCompacted(final Tables other) {
         other.spaceRows.pack(other.ems);
         other.reservations.pack(other.ems);
         other.repositions.pack(other.ems);
         other.quotas.pack(other.ems);
-        other.facts.forEach(RowTable::trim);
-        other.takenChanges.trimTo(other.ems.highWater());
+        other.hashed.forEach(RowTable::trim);
+        other.appliedChanges.trimTo(other.ems.highWater());
         other.slotWaiters.trimTo(other.chunks.highWater());
         other.plan.trimTo(other.chunks.highWater());
         other.disks.trimTo(other.chunks.highWater());
@@ -169,8 +169,8 @@ public final class Tables implements AutoCloseable {
         if (!tooLow.isEmpty()) {
             throw new TooManyRowsException(tooLow);
         }
-        for (int i = 0; i < facts.size(); i++) {
-            facts.get(i).copyFrom(other.facts.get(i));
+        for (int i = 0; i < hashed.size(); i++) {
+            hashed.get(i).copyFrom(other.hashed.get(i));
         }
         openReports.wipe();
         stagedRows.wipe();

@@ -41,8 +41,8 @@ public final class Troubles {
     /** Records a fault, replacing any with the same kind and subject. The caller fills in the returned entry. */
     public Trouble note(final TroubleKind kind, final int subject, final long nowMs) {
         final int known = indexOf(kind, subject);
-        final Trouble trouble = all[known >= 0 ? known : count < CAPACITY ? count++ : oldest()];
-        return reset(trouble, kind, subject, nowMs);
+        final Trouble fault = all[known >= 0 ? known : count < CAPACITY ? count++ : oldest()];
+        return reset(fault, kind, subject, nowMs);
     }
 
     /** Adds a fault even if one with the same kind and subject exists. The caller fills in the returned entry. */
@@ -54,18 +54,18 @@ public final class Troubles {
         count = 0;
     }
 
-    private static Trouble reset(final Trouble trouble, final TroubleKind kind, final int subject, final long nowMs) {
-        Arrays.fill(trouble.text, (byte) 0);
-        trouble.kind = kind;
-        trouble.subject = subject;
-        trouble.toldAtMs = nowMs;
-        trouble.reason = Reason.NONE;
-        trouble.expected = 0;
-        trouble.found = 0;
-        trouble.ipHigh = 0;
-        trouble.ipLow = 0;
-        trouble.port = 0;
-        return trouble;
+    private static Trouble reset(final Trouble fault, final TroubleKind kind, final int subject, final long nowMs) {
+        Arrays.fill(fault.text, (byte) 0);
+        fault.kind = kind;
+        fault.subject = subject;
+        fault.toldAtMs = nowMs;
+        fault.reason = Reason.NONE;
+        fault.expected = 0;
+        fault.found = 0;
+        fault.ipHigh = 0;
+        fault.ipLow = 0;
+        fault.port = 0;
+        return fault;
     }
 
     /**
@@ -74,11 +74,11 @@ public final class Troubles {
      */
     public void noteSecondDisk(
             final int chunkId, final long nowMs, final long ipHigh, final long ipLow, final int port) {
-        final Trouble trouble = note(TroubleKind.REGISTRATION_REFUSED, chunkId, nowMs);
-        trouble.reason = Reason.CHUNK_ELSEWHERE;
-        trouble.ipHigh = ipHigh;
-        trouble.ipLow = ipLow;
-        trouble.port = port;
+        final Trouble fault = note(TroubleKind.REGISTRATION_REFUSED, chunkId, nowMs);
+        fault.reason = Reason.CHUNK_ELSEWHERE;
+        fault.ipHigh = ipHigh;
+        fault.ipLow = ipLow;
+        fault.port = port;
     }
 
     /**
@@ -87,11 +87,11 @@ public final class Troubles {
      */
     public void noteFullDisk(
             final int member, final long nowMs, final byte[] directory, final long neededBytes, final long freeBytes) {
-        final Trouble trouble = note(TroubleKind.SERVER_DISK_FULL, member, nowMs);
-        trouble.reason = Reason.DISK_FULL;
-        trouble.expected = neededBytes;
-        trouble.found = freeBytes;
-        System.arraycopy(directory, 0, trouble.text, 0, Math.min(directory.length, trouble.text.length));
+        final Trouble fault = note(TroubleKind.SERVER_DISK_FULL, member, nowMs);
+        fault.reason = Reason.DISK_FULL;
+        fault.expected = neededBytes;
+        fault.found = freeBytes;
+        System.arraycopy(directory, 0, fault.text, 0, Math.min(directory.length, fault.text.length));
     }
 
     /** Removes the fault with this kind and subject, if any. */
@@ -128,16 +128,16 @@ public final class Troubles {
     private int oldest() {
         int oldest = 0;
         for (int i = 1; i < count; i++) {
-            final int weight = Boolean.compare(isSlight(all[oldest]), isSlight(all[i]));
+            final int weight = Boolean.compare(isMinor(all[oldest]), isMinor(all[i]));
             oldest = weight < 0 || (weight == 0 && all[i].toldAtMs < all[oldest].toldAtMs) ? i : oldest;
         }
         return oldest;
     }
 
-    private static boolean isSlight(final Trouble trouble) {
-        return trouble.kind == TroubleKind.SEGMENTS_STALE
-                || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN
-                || trouble.kind == TroubleKind.POLICY_NOT_APPLIED
-                || trouble.kind == TroubleKind.CAPACITY_UNLICENSED;
+    private static boolean isMinor(final Trouble fault) {
+        return fault.kind == TroubleKind.SEGMENTS_STALE
+                || fault.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || fault.kind == TroubleKind.POLICY_NOT_APPLIED
+                || fault.kind == TroubleKind.CAPACITY_UNLICENSED;
     }
 }

@@ -10,10 +10,10 @@ public final class UnknownLevelException extends RuntimeException {
     /**
      * Creates an exception that names the required version.
      *
-     * @param release the first release that supports the level, as returned by {@link RulesLevel#release}.
+     * @param release the first release that supports the level, as returned by {@link FeatureLevel#release}.
      */
     public UnknownLevelException(final int level, final int release) {
-        super("this log is at feature level " + level + ", and this program knows levels up to " + RulesLevel.NEWEST
-                + ": start Stowage " + RulesLevel.releaseText(release) + " or newer");
+        super("this log is at feature level " + level + ", and this program knows levels up to " + FeatureLevel.NEWEST
+                + ": start Stowage " + FeatureLevel.releaseText(release) + " or newer");
     }
 }

@@ -97,7 +97,7 @@ public final class StopCommands {
             if (own != RowTable.NONE && own != check) {
                 end(command, own);
             }
-            ask(command, check, mode == StopMode.HOLD);
+            startOrRenew(command, check, mode == StopMode.HOLD);
             answer(command, check);
         }
     }
@@ -160,7 +160,7 @@ public final class StopCommands {
                 || (nodes.brick(node) != RowTable.NONE && domains.id(nodes.brick(node)) == id);
     }
 
-    private void ask(final CommandContext command, final int check, final boolean holds) {
+    private void startOrRenew(final CommandContext command, final int check, final boolean holds) {
         boolean isNew = !checks.is(check, Field.OWNER) || holds != checks.is(check, Field.IS_HOLDING);
         for (int node = 0; node < nodes.highWater(); node++) {
             isNew |= isNamed[node] != sets.isIn(node, check);
@@ -175,7 +175,7 @@ public final class StopCommands {
                     sets.add(node, check);
                 }
             }
-            checks.set(check, Field.ASKED_AT, command.timestampMs());
+            checks.set(check, Field.REQUESTED_AT, command.timestampMs());
             checks.set(check, Field.VALID_FROM, safety.current());
         }
         if (holds) {
@@ -184,11 +184,11 @@ public final class StopCommands {
     }
 
     private void answer(final CommandContext command, final int check) {
-        final StopAnswer answer = verdict.judge(check, command.timestampMs());
+        final StopAnswer answer = verdict.evaluate(check, command.timestampMs());
         if (isUnconfirmed(check) && answer == StopAnswer.YES) {
             checks.set(check, Field.IS_CONFIRMED, 1);
         } else if (isUnconfirmed(check) && answer != StopAnswer.PENDING) {
-            giveUp(command);
+            abandonHold(command);
         }
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
@@ -202,12 +202,12 @@ public final class StopCommands {
     }
 
     /** Ends a hold that was not confirmed. Its owner keeps the lock just long enough to retry. */
-    private void giveUp(final CommandContext command) {
+    private void abandonHold(final CommandContext command) {
         maintenance.undo(command);
         checks.set(
                 LOCK,
                 Field.DEADLINE,
-                Math.min(checks.get(LOCK, Field.DEADLINE), command.timestampMs() + StopVerdict.PATIENCE_MS));
+                Math.min(checks.get(LOCK, Field.DEADLINE), command.timestampMs() + StopVerdict.ANSWER_TIMEOUT_MS));
     }
 
     /** Ends expired checks and unconfirmed holds. It must run before the tick ends any maintenance. */
@@ -219,8 +219,8 @@ public final class StopCommands {
             }
         }
         // The grace period lets the owner read NOT_KNOWN before its next HOLD starts a new check.
-        if (isUnconfirmed(LOCK) && nowMs - checks.get(LOCK, Field.ASKED_AT) >= StopVerdict.PATIENCE_MS + GRACE_MS) {
-            giveUp(command);
+        if (isUnconfirmed(LOCK) && nowMs - checks.get(LOCK, Field.REQUESTED_AT) >= StopVerdict.ANSWER_TIMEOUT_MS + GRACE_MS) {
+            abandonHold(command);
         }
     }
 

@@ -43,7 +43,7 @@ final class StopInference {
     }
 
     /** Scans an extent manager's rows, and returns whether it has segments or reservations on the check's nodes. */
-    boolean survey(final int em, final int check) {
+    boolean scan(final int em, final int check) {
         Arrays.fill(stoppingChunk, RowTable.NONE);
         Arrays.fill(hasUnavailable, false);
         holdsAny = false;
@@ -54,43 +54,43 @@ final class StopInference {
         for (int row = ems.firstSpaceRow(em);
                 row != RowTable.NONE && !(endsAtFirst && holdsAny);
                 row = rows.next(row)) {
-            note(em, check, rows.chunk(row), rows.spaceClass(row));
+            visit(em, check, rows.chunk(row), rows.spaceClass(row));
         }
         final ReservationTable reserved = tables.reservations;
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             for (int row = ems.firstReservation(em, slot);
                     row != RowTable.NONE && !(endsAtFirst && holdsAny);
                     row = reserved.next(row)) {
-                note(em, check, reserved.chunk(row), reserved.spaceClass(row));
+                visit(em, check, reserved.chunk(row), reserved.spaceClass(row));
             }
         }
         return holdsAny;
     }
 
-    private void note(final int em, final int check, final int chunk, final int spaceClass) {
-        final int place = chunks.pool(chunk) * SpaceClass.TIERS + SpaceClass.tier(spaceClass);
+    private void visit(final int em, final int check, final int chunk, final int spaceClass) {
+        final int poolTier = chunks.pool(chunk) * SpaceClass.TIERS + SpaceClass.tier(spaceClass);
         final int health = chunks.health(chunk);
         if (!tables.stopNodes.isIn(chunks.node(chunk), check) || health == Health.LOST.value()) {
-            hasUnavailable[place] |= health != Health.HEALTHY.value() || chunks.isolation(chunk) != 0;
+            hasUnavailable[poolTier] |= health != Health.HEALTHY.value() || chunks.isolation(chunk) != 0;
             return;
         }
-        final int other = stoppingChunk[place];
+        final int other = stoppingChunk[poolTier];
         final boolean mayShareNode = tables.config.value(Setting.MIN_SPREAD) == 0 || ems.is(em, Safety.MAY_SHARE_NODES);
         mayHaveSeveral |=
                 other != RowTable.NONE && other != chunk && (mayShareNode || chunks.node(other) != chunks.node(chunk));
-        stoppingChunk[place] = chunk;
+        stoppingChunk[poolTier] = chunk;
         holdsAny = true;
     }
 
-    /** Returns what can be inferred for the extent manager last passed to {@link #survey}. */
+    /** Returns what can be inferred for the extent manager last passed to {@link #scan}. */
     StopBasis conclude(final int em) {
         if (mayHaveSeveral) {
             return StopBasis.SEVERAL_SEGMENTS;
         }
-        for (int place = 0; place < stoppingChunk.length; place++) {
-            if (stoppingChunk[place] != RowTable.NONE && hasUnavailable[place]) {
+        for (int poolTier = 0; poolTier < stoppingChunk.length; poolTier++) {
+            if (stoppingChunk[poolTier] != RowTable.NONE && hasUnavailable[poolTier]) {
                 return StopBasis.OTHERS_UNAVAILABLE;
-            } else if (stoppingChunk[place] != RowTable.NONE && mayHaveSingleSegments(em, place)) {
+            } else if (stoppingChunk[poolTier] != RowTable.NONE && mayHaveSingleSegments(em, poolTier)) {
                 return StopBasis.SINGLE_SEGMENTS;
             }
         }
@@ -103,9 +103,9 @@ final class StopInference {
         return ems.is(em, Safety.HAS_HEARTBEAT) ? StopBasis.INFERRED : StopBasis.AWAITED;
     }
 
-    private boolean mayHaveSingleSegments(final int em, final int place) {
+    private boolean mayHaveSingleSegments(final int em, final int poolTier) {
         final ExtentWidthTable widths = tables.extentWidths;
-        final int row = widths.find(em, place / SpaceClass.TIERS, place % SpaceClass.TIERS);
+        final int row = widths.find(em, poolTier / SpaceClass.TIERS, poolTier % SpaceClass.TIERS);
         return row == RowTable.NONE || widths.narrowest(row) < 2;
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StopVerdict {
     /** How long extent managers have to answer. */
-    static final long PATIENCE_MS = 30_000;
+    static final long ANSWER_TIMEOUT_MS = 30_000;
 
     private final ExtentManagerTable ems;
     private final StopCheckTable checks;
@@ -28,7 +28,7 @@ final class StopVerdict {
     /** The evidence for each extent manager row, or null if it has no data on the nodes. */
     private final @Nullable StopBasis[] bases;
 
-    private int concerned;
+    private int affectedCount;
 
     StopVerdict(final Tables tables) {
         ems = tables.ems;
@@ -38,11 +38,11 @@ final class StopVerdict {
         bases = new StopBasis[ems.capacity()];
     }
 
-    StopAnswer judge(final int check, final long nowMs) {
+    StopAnswer evaluate(final int check, final long nowMs) {
         boolean isAwaited = false;
         boolean isUnknown = false;
         boolean isRefuted = false;
-        concerned = 0;
+        affectedCount = 0;
         for (int em = 0; em < ems.highWater(); em++) {
             final StopBasis basis = ems.isUsed(em) ? basisOf(em, check, nowMs) : null;
             bases[em] = basis;
@@ -54,11 +54,11 @@ final class StopVerdict {
             } else {
                 isUnknown |= basis != null && basis != StopBasis.INFERRED;
             }
-            concerned += basis == null ? 0 : 1;
+            affectedCount += basis == null ? 0 : 1;
         }
         if (isRefuted) {
             return StopAnswer.NO;
-        } else if (isAwaited && nowMs - checks.get(check, Field.ASKED_AT) < PATIENCE_MS) {
+        } else if (isAwaited && nowMs - checks.get(check, Field.REQUESTED_AT) < ANSWER_TIMEOUT_MS) {
             return StopAnswer.PENDING;
         }
         return isAwaited || isUnknown ? StopAnswer.NOT_KNOWN : StopAnswer.YES;
@@ -70,7 +70,7 @@ final class StopVerdict {
             return StopBasis.COUNTED;
         } else if (ems.lacksSpaceReport(em)) {
             return StopBasis.NO_SPACE_REPORT;
-        } else if (!inference.survey(em, check)) {
+        } else if (!inference.scan(em, check)) {
             return null;
         } else if (reports.isUnresponsive(em, nowMs)) {
             return StopBasis.UNRESPONSIVE;
@@ -80,7 +80,7 @@ final class StopVerdict {
 
     /** Appends each affected extent manager's evidence for the last verdict to the reply. */
     void encode(final CheckStopReplyEncoder reply, final int check) {
-        final CheckStopReplyEncoder.EmsEncoder rows = reply.emsCount(concerned);
+        final CheckStopReplyEncoder.EmsEncoder rows = reply.emsCount(affectedCount);
         for (int em = 0; em < ems.highWater(); em++) {
             final StopBasis basis = bases[em];
             if (basis != null) {

@@ -12,12 +12,12 @@ public final class Invariant {
     /**
      * Checks a condition that the engine's own code guarantees.
      *
-     * @param law a short description of the invariant.
+     * @param invariant a short description of the invariant.
      * @throws InvariantViolation if the condition is false.
      */
-    public static void check(final boolean condition, final String law) {
+    public static void check(final boolean condition, final String invariant) {
         if (!condition) {
-            throw new InvariantViolation(law);
+            throw new InvariantViolation(invariant);
         }
     }
 
@@ -26,9 +26,9 @@ public final class Invariant {
      *
      * @throws InvariantViolation if they differ.
      */
-    public static void checkEquals(final long expected, final long actual, final String law, final int row) {
+    public static void checkEquals(final long expected, final long actual, final String invariant, final int row) {
         if (expected != actual) {
-            throw new InvariantViolation(law + ": row " + row + " holds " + actual + ", recomputed " + expected);
+            throw new InvariantViolation(invariant + ": row " + row + " holds " + actual + ", recomputed " + expected);
         }
     }
 }

@@ -92,7 +92,7 @@ public abstract class RowTable {
     }
 
     /** Allocates a zeroed row and returns its index, or {@link #NONE} if the table is full. */
-    protected final int take() {
+    protected final int allocateRow() {
         final int freeHead = buffer.getInt(FREE_HEAD_OFFSET) - 1;
         final int row;
         if (freeHead != NONE) {
@@ -112,11 +112,11 @@ public abstract class RowTable {
 
     /**
      * Frees and zeroes a row. If it is the highest row and the free list is empty, the high-water mark is lowered
-     * instead of listing it. This exactly undoes {@link #take()}, because the first row put on the free list is never
+     * instead of listing it. This exactly undoes {@link #allocateRow()}, because the first row put on the free list is never
      * the highest. Freeing rows in reverse order of allocation therefore restores the table byte for byte, and a
      * rolled-back attempt leaves no trace in the state.
      */
-    protected final void give(final int row) {
+    protected final void freeRow(final int row) {
         buffer.setMemory(offset(row), stride, (byte) 0);
         if (row == highWater() - 1 && buffer.getInt(FREE_HEAD_OFFSET) == 0) {
             buffer.putInt(HIGH_WATER_OFFSET, row);
@@ -142,7 +142,7 @@ public abstract class RowTable {
     }
 
     /** Returns whether the table exists at a feature level. */
-    public final boolean isPartOf(final int level) {
+    public final boolean existsAt(final int level) {
         return rowLength(level) != 0;
     }
 
@@ -169,15 +169,15 @@ public abstract class RowTable {
     public final long hash(final long seed, final int level, final int offset, final int length) {
         return rowLength(level) == stride
                 ? LongHashFunction.xx3(seed).hashMemory(buffer.addressOffset() + offset, length)
-                : earlier(level).hash(buffer, offset, length, seed);
+                : legacyLayout(level).hash(buffer, offset, length, seed);
     }
 
     /** Writes the used bytes to a snapshot, in a feature level's layout. */
-    public final void handTo(final SnapshotSink sink, final int level) {
+    public final void writeTo(final SnapshotSink sink, final int level) {
         if (rowLength(level) == stride) {
             sink.onBytes(buffer, 0, usedLength(level));
         } else {
-            earlier(level).handTo(buffer, highWater(), sink);
+            legacyLayout(level).writeTo(buffer, highWater(), sink);
         }
     }
 
@@ -185,8 +185,8 @@ public abstract class RowTable {
         return rowLengths[Math.min(level, rowLengths.length) - 1];
     }
 
-    private EarlierRows earlier(final int level) {
-        return new EarlierRows(HEADER_LENGTH, rowLength(level), stride);
+    private LegacyRowLayout legacyLayout(final int level) {
+        return new LegacyRowLayout(HEADER_LENGTH, rowLength(level), stride);
     }
 
     /** Zeroes the whole table, which removes all rows. */
@@ -200,7 +200,7 @@ public abstract class RowTable {
      *
      * @param moves updates the references to each moved row; null if rows must not move.
      */
-    protected final void pack(final @Nullable Moves moves) {
+    protected final void pack(final @Nullable MoveListener moves) {
         final BitSet free = new BitSet(highWater());
         for (int row = buffer.getInt(FREE_HEAD_OFFSET) - 1; row != NONE; row = buffer.getInt(offset(row)) - 1) {
             free.set(row);
@@ -231,7 +231,7 @@ public abstract class RowTable {
 
     /** Is notified of rows moved by compaction. */
     @FunctionalInterface
-    protected interface Moves {
+    protected interface MoveListener {
         /** Called after a row has been copied to the index {@code row}. */
         void moved(int row);
     }
@@ -267,7 +267,7 @@ public abstract class RowTable {
         if (rowLength(level) == stride) {
             buffer.putBytes(0, source, offset, length);
         } else {
-            earlier(level).copy(source, offset, rows, buffer);
+            legacyLayout(level).copy(source, offset, rows, buffer);
         }
     }
 }

@@ -15,7 +15,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
@@ -28,9 +28,9 @@ public final class NodeCommands {
     private final NodeTable nodes;
     private final ChunkTable chunks;
     private final Renumbering renumbering;
-    private final Troubles troubles;
+    private final Troubles faults;
     private final Replies replies;
-    private final PlaceNames names = new PlaceNames();
+    private final LocationNames names = new LocationNames();
     private final RegisterNodeDecoder registerNode = new RegisterNodeDecoder();
     private final MoveNodeDecoder moveNode = new MoveNodeDecoder();
     private final RenameNodeDecoder renameNode = new RenameNodeDecoder();
@@ -42,7 +42,7 @@ public final class NodeCommands {
         cluster = tables.cluster;
         nodes = tables.nodes;
         chunks = tables.chunks;
-        troubles = tables.troubles;
+        faults = tables.faults;
         this.topology = topology;
         this.renumbering = renumbering;
         this.replies = replies;
@@ -55,7 +55,7 @@ public final class NodeCommands {
         final long ipHigh = registerNode.dataIp().high();
         final long ipLow = registerNode.dataIp().low();
         if (!isWellFormed(command.buffer(), name)
-                || !readPlace(
+                || !readLocation(
                         command,
                         RegisterNodeDecoder.zoneEncodingOffset(),
                         RegisterNodeDecoder.rackEncodingOffset(),
@@ -63,13 +63,13 @@ public final class NodeCommands {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_NAME, 0, 0);
             return;
         }
-        names.read(PlaceNames.NODE, command.buffer(), name, isTrimmed());
-        if ((ipHigh | ipLow) == 0 || (cluster.level() >= RulesLevel.V0_2 && !IpAddresses.isHost(ipHigh, ipLow))) {
+        names.read(LocationNames.NODE, command.buffer(), name, isTrimmed());
+        if ((ipHigh | ipLow) == 0 || (cluster.level() >= FeatureLevel.V0_2 && !IpAddresses.isHost(ipHigh, ipLow))) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_ADDRESS, 0, 0);
             return;
         }
-        if (!renumbering.follow(command, names, ipHigh, ipLow)) {
-            troubles.noteSecondDisk((int) command.header().sender(), command.timestampMs(), ipHigh, ipLow, 0);
+        if (!renumbering.updateAddress(command, names, ipHigh, ipLow)) {
+            faults.noteSecondDisk((int) command.header().sender(), command.timestampMs(), ipHigh, ipLow, 0);
             replies.send(
                     command,
                     ResultCode.CONFLICT,
@@ -80,10 +80,10 @@ public final class NodeCommands {
         }
         final int known = nodes.findByIp(ipHigh, ipLow);
         if (known != RowTable.NONE && nodes.isPlaced(known)) {
-            if (command.header().role() == Role.CHUNK && nodes.hasName(known, names.buffer, PlaceNames.NODE)) {
-                nodes.forgetFormerName(known);
+            if (command.header().role() == Role.CHUNK && nodes.hasName(known, names.buffer, LocationNames.NODE)) {
+                nodes.clearFormerName(known);
             }
-            if (nodes.answersTo(known, names.buffer, PlaceNames.NODE) && topology.standsAt(known, names)) {
+            if (nodes.hasCurrentOrFormerName(known, names.buffer, LocationNames.NODE) && topology.isLocatedAt(known, names)) {
                 reply(command, known);
             } else {
                 replies.send(command, ResultCode.CONFLICT, Reason.NODE_DIFFERS, nodes.id(known), 0);
@@ -96,19 +96,19 @@ public final class NodeCommands {
                     Reason.CHUNK_REMOVED,
                     0,
                     command.header().sender());
-        } else if (!isLookalike(command)) {
+        } else if (!refuseIfLookalike(command)) {
             if (known == RowTable.NONE) {
                 create(command, ipHigh, ipLow);
-            } else if (cluster.level() >= RulesLevel.V0_5
-                    && !topology.standsAt(known, names)
-                    && !topology.hasRoomForPlace()) {
+            } else if (cluster.level() >= FeatureLevel.V0_5
+                    && !topology.isLocatedAt(known, names)
+                    && !topology.hasRowsForLocation()) {
                 replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, 0, 0);
             } else {
                 if (nodes.hasFormerName(known)) {
                     // An operator has already renamed the node, so that name stays.
-                    nodes.formerName(known, names.buffer, PlaceNames.NODE);
+                    nodes.formerName(known, names.buffer, LocationNames.NODE);
                 } else {
-                    nodes.name(known, names.buffer, PlaceNames.NODE);
+                    nodes.name(known, names.buffer, LocationNames.NODE);
                 }
                 move(command, known);
                 reply(command, known);
@@ -118,7 +118,7 @@ public final class NodeCommands {
 
     private boolean isOfRemovedChunk(final CommandContext command) {
         final int sender = (int) command.header().sender();
-        return cluster.level() >= RulesLevel.V0_3
+        return cluster.level() >= FeatureLevel.V0_3
                 && command.header().role() == Role.CHUNK
                 && sender != 0
                 && chunks.findById(sender) == RowTable.NONE
@@ -130,11 +130,11 @@ public final class NodeCommands {
     }
 
     private boolean isTrimmed() {
-        return cluster.level() >= RulesLevel.V0_2;
+        return cluster.level() >= FeatureLevel.V0_2;
     }
 
     /** Reads the zone, rack and brick names at the given message offsets. Returns false if any is malformed. */
-    private boolean readPlace(final CommandContext command, final int zone, final int rack, final int brick) {
+    private boolean readLocation(final CommandContext command, final int zone, final int rack, final int brick) {
         final DirectBuffer buffer = command.buffer();
         final int message = command.messageOffset();
         if (!isWellFormed(buffer, message + zone)
@@ -142,13 +142,13 @@ public final class NodeCommands {
                 || !isWellFormed(buffer, message + brick)) {
             return false;
         }
-        names.read(PlaceNames.ZONE, buffer, message + zone, isTrimmed());
-        names.read(PlaceNames.RACK, buffer, message + rack, isTrimmed());
-        names.read(PlaceNames.BRICK, buffer, message + brick, isTrimmed());
+        names.read(LocationNames.ZONE, buffer, message + zone, isTrimmed());
+        names.read(LocationNames.RACK, buffer, message + rack, isTrimmed());
+        names.read(LocationNames.BRICK, buffer, message + brick, isTrimmed());
         return true;
     }
 
-    private boolean isLookalike(final CommandContext command) {
+    private boolean refuseIfLookalike(final CommandContext command) {
         final int other = topology.findLookalike(names);
         if (other != 0) {
             replies.send(command, ResultCode.CONFLICT, Reason.SIMILAR_NAME, other, 0);
@@ -182,15 +182,15 @@ public final class NodeCommands {
         final int node = nodes.findById((int) moveNode.node());
         if (node == RowTable.NONE) {
             replies.send(command, ResultCode.UNKNOWN_NODE, Reason.NONE, 0, moveNode.node());
-        } else if (!readPlace(
+        } else if (!readLocation(
                 command,
                 MoveNodeDecoder.zoneEncodingOffset(),
                 MoveNodeDecoder.rackEncodingOffset(),
                 MoveNodeDecoder.brickEncodingOffset())) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_NAME, 0, 0);
-        } else if (!topology.hasRoomForPlace()) {
+        } else if (!topology.hasRowsForLocation()) {
             replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, 0, 0);
-        } else if (topology.standsAt(node, names) || !isLookalike(command)) {
+        } else if (topology.isLocatedAt(node, names) || !refuseIfLookalike(command)) {
             move(command, node);
             replies.send(command, ResultCode.OK);
         }
@@ -206,19 +206,19 @@ public final class NodeCommands {
         } else if (!isWellFormed(command.buffer(), name)) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_NAME, 0, 0);
         } else {
-            names.read(PlaceNames.NODE, command.buffer(), name, isTrimmed());
-            if (cluster.level() >= RulesLevel.V0_3) {
+            names.read(LocationNames.NODE, command.buffer(), name, isTrimmed());
+            if (cluster.level() >= FeatureLevel.V0_3) {
                 nodes.keepNameAsFormer(node);
             }
-            nodes.name(node, names.buffer, PlaceNames.NODE);
+            nodes.name(node, names.buffer, LocationNames.NODE);
             cluster.raiseNodeMapVersion();
             replies.send(command, ResultCode.OK);
         }
     }
 
     private void move(final CommandContext command, final int node) {
-        if (!topology.standsAt(node, names)) {
-            topology.displace(node);
+        if (!topology.isLocatedAt(node, names)) {
+            topology.leaveDomains(node);
             topology.place(node, names);
             topology.changed(command);
         }

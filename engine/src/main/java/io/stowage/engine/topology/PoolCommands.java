@@ -11,7 +11,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.PoolTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.nio.charset.StandardCharsets;
@@ -46,17 +46,17 @@ public final class PoolCommands {
     public void createPool(final CommandContext command) {
         createPool.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int name = command.messageOffset() + CreatePoolDecoder.nameEncodingOffset();
-        final boolean isTyped = cluster.level() >= RulesLevel.V0_2;
+        final boolean normalizesNames = cluster.level() >= FeatureLevel.V0_2;
         if (Names.isEmpty(command.buffer(), name)
-                || (cluster.level() >= RulesLevel.V0_5 && Names.isBlank(command.buffer(), name))
+                || (cluster.level() >= FeatureLevel.V0_5 && Names.isBlank(command.buffer(), name))
                 || !Names.isWellFormed(command.buffer(), name)
-                || (isTyped && !Names.isPrintable(command.buffer(), name))) {
+                || (normalizesNames && !Names.isPrintable(command.buffer(), name))) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_NAME, 0, 0);
             return;
         }
-        int pool = pools.findByName(command.buffer(), name, isTyped);
+        int pool = pools.findByName(command.buffer(), name, normalizesNames);
         if (pool == RowTable.NONE) {
-            final int similar = isTyped ? pools.findSimilar(command.buffer(), name) : RowTable.NONE;
+            final int similar = normalizesNames ? pools.findSimilar(command.buffer(), name) : RowTable.NONE;
             if (similar != RowTable.NONE) {
                 replies.send(command, ResultCode.CONFLICT, Reason.SIMILAR_NAME, pools.id(similar), 0);
                 return;
@@ -65,7 +65,7 @@ public final class PoolCommands {
                 replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, pools.capacity(), pools.count());
                 return;
             }
-            if (isTyped) {
+            if (normalizesNames) {
                 Names.copyTrimmed(command.buffer(), name, trimmed, 0);
             } else {
                 trimmed.putBytes(0, command.buffer(), name, Names.LENGTH);

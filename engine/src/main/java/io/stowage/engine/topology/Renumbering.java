@@ -5,7 +5,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -22,20 +22,20 @@ public final class Renumbering {
     private final NodeTable nodes;
     private final ChunkTable chunks;
     private final Topology topology;
-    private final IntConsumer voidClaims;
+    private final IntConsumer revokeClaims;
 
     /**
      * Creates the handler. It takes a callback because this package may not depend on the one that changes chunks.
      *
-     * @param voidClaims revokes the claims on a node's chunks, given the node's row.
+     * @param revokeClaims revokes the claims on a node's chunks, given the node's row.
      */
-    public Renumbering(final Tables tables, final Topology topology, final IntConsumer voidClaims) {
+    public Renumbering(final Tables tables, final Topology topology, final IntConsumer revokeClaims) {
         cluster = tables.cluster;
         config = tables.config;
         nodes = tables.nodes;
         chunks = tables.chunks;
         this.topology = topology;
-        this.voidClaims = voidClaims;
+        this.revokeClaims = revokeClaims;
     }
 
     /**
@@ -43,52 +43,52 @@ public final class Renumbering {
      *
      * @return false if the change must wait, because chunks at the old or new address have not timed out yet.
      */
-    boolean follow(final CommandContext command, final PlaceNames names, final long ipHigh, final long ipLow) {
-        final int chunk = cluster.level() >= RulesLevel.V0_3
+    boolean updateAddress(final CommandContext command, final LocationNames names, final long ipHigh, final long ipLow) {
+        final int chunk = cluster.level() >= FeatureLevel.V0_3
                 ? chunks.findById((int) command.header().sender())
                 : RowTable.NONE;
         if (chunk == RowTable.NONE) {
             return true;
         }
         final int node = chunks.node(chunk);
-        final int there = nodes.findByIp(ipHigh, ipLow);
-        if (!isCalled(node, names) || isCalled(there, names) || wentOnWithout(node, chunk)) {
+        final int occupant = nodes.findByIp(ipHigh, ipLow);
+        if (!hasName(node, names) || hasName(occupant, names) || hasOutlivedChunk(node, chunk)) {
             return true;
         }
-        if (speaks(node) || speaks(there)) {
+        if (isResponsive(node) || isResponsive(occupant)) {
             return false;
         }
-        if (there != RowTable.NONE) {
+        if (occupant != RowTable.NONE) {
             // The node that had this address gets the old one, until it registers its own.
-            nodes.ip(there, nodes.ipHigh(node), nodes.ipLow(node));
-            voidClaims.accept(there);
+            nodes.ip(occupant, nodes.ipHigh(node), nodes.ipLow(node));
+            revokeClaims.accept(occupant);
         }
         nodes.ip(node, ipHigh, ipLow);
-        voidClaims.accept(node);
+        revokeClaims.accept(node);
         cluster.raiseNodeMapVersion();
         topology.changed(command);
         return true;
     }
 
-    private boolean isCalled(final int node, final PlaceNames names) {
-        return node != RowTable.NONE && nodes.answersTo(node, names.buffer, PlaceNames.NODE);
+    private boolean hasName(final int node, final LocationNames names) {
+        return node != RowTable.NONE && nodes.hasCurrentOrFormerName(node, names.buffer, LocationNames.NODE);
     }
 
     /**
      * Returns whether another chunk of the node was still responsive after this one timed out. If so, the disk has
      * moved to another machine with the same name.
      */
-    private boolean wentOnWithout(final int node, final int chunk) {
-        final long silentAtMs = chunks.aliveAtMs(chunk) + config.value(Setting.CHUNK_SESSION_TIMEOUT_MS);
+    private boolean hasOutlivedChunk(final int node, final int chunk) {
+        final long timedOutAtMs = chunks.aliveAtMs(chunk) + config.value(Setting.CHUNK_SESSION_TIMEOUT_MS);
         for (int other = nodes.firstChunk(node); other != RowTable.NONE; other = chunks.nextOnNode(other)) {
-            if (chunks.isPresent(other) && chunks.aliveAtMs(other) > silentAtMs) {
+            if (chunks.isPresent(other) && chunks.aliveAtMs(other) > timedOutAtMs) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean speaks(final int node) {
+    private boolean isResponsive(final int node) {
         int chunk = node == RowTable.NONE ? RowTable.NONE : nodes.firstChunk(node);
         while (chunk != RowTable.NONE && !chunks.isPresent(chunk)) {
             chunk = chunks.nextOnNode(chunk);

@@ -12,7 +12,7 @@ import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
@@ -53,15 +53,15 @@ public final class Topology {
      * @return its row, or {@link RowTable#NONE} if a table is full.
      */
     public int createUnplaced(final long ipHigh, final long ipLow) {
-        return create(ipHigh, ipLow, PlaceNames.DEFAULT);
+        return create(ipHigh, ipLow, LocationNames.DEFAULT);
     }
 
-    int create(final long ipHigh, final long ipLow, final PlaceNames names) {
-        if (nodes.isFull() || !hasRoomForPlace()) {
+    int create(final long ipHigh, final long ipLow, final LocationNames names) {
+        if (nodes.isFull() || !hasRowsForLocation()) {
             return RowTable.NONE;
         }
         final int node = nodes.create(cluster.nextNodeId(), ipHigh, ipLow);
-        nodes.name(node, names.buffer, PlaceNames.NODE);
+        nodes.name(node, names.buffer, LocationNames.NODE);
         place(node, names);
         cluster.raiseNodeMapVersion();
         return node;
@@ -75,19 +75,19 @@ public final class Topology {
     }
 
     void remove(final int node) {
-        displace(node);
-        paths.forget(node);
-        stopNodes.forget(node);
+        leaveDomains(node);
+        paths.clearRow(node);
+        stopNodes.clearRow(node);
         nodes.remove(node);
         cluster.raiseNodeMapVersion();
     }
 
     /** Returns whether the domain table has rows for a new location, which needs at most three. */
-    boolean hasRoomForPlace() {
+    boolean hasRowsForLocation() {
         return domains.count() + DomainTable.BRICK + 1 <= domains.capacity();
     }
 
-    void place(final int node, final PlaceNames names) {
+    void place(final int node, final LocationNames names) {
         final int zone = findOrCreate(DomainTable.ZONE, RowTable.NONE, names);
         final int rack = findOrCreate(DomainTable.RACK, zone, names);
         final int brick = names.hasBrick() ? findOrCreate(DomainTable.BRICK, rack, names) : RowTable.NONE;
@@ -95,22 +95,22 @@ public final class Topology {
         nodes.place(node, zone, rack, brick);
     }
 
-    void displace(final int node) {
+    void leaveDomains(final int node) {
         final int brick = nodes.brick(node);
         domains.addNodes(brick == RowTable.NONE ? nodes.rack(node) : brick, -1);
     }
 
-    boolean standsAt(final int node, final PlaceNames names) {
+    boolean isLocatedAt(final int node, final LocationNames names) {
         final int brick = nodes.brick(node);
-        return (brick == RowTable.NONE ? !names.hasBrick() : isCalled(brick, names))
-                && isCalled(nodes.zone(node), names)
-                && isCalled(nodes.rack(node), names);
+        return (brick == RowTable.NONE ? !names.hasBrick() : hasName(brick, names))
+                && hasName(nodes.zone(node), names)
+                && hasName(nodes.rack(node), names);
     }
 
-    private boolean isCalled(final int domain, final PlaceNames names) {
-        final int offset = PlaceNames.offset(domains.level(domain));
-        return cluster.level() >= RulesLevel.V0_2
-                ? domains.isCalled(domain, names.buffer, offset)
+    private boolean hasName(final int domain, final LocationNames names) {
+        final int offset = LocationNames.offset(domains.level(domain));
+        return cluster.level() >= FeatureLevel.V0_2
+                ? domains.hasTrimmedName(domain, names.buffer, offset)
                 : domains.hasName(domain, names.buffer, offset);
     }
 
@@ -151,31 +151,31 @@ public final class Topology {
         }
     }
 
-    private int findOrCreate(final int level, final int parent, final PlaceNames names) {
-        final int offset = PlaceNames.offset(level);
-        final PlaceNames source = Names.isEmpty(names.buffer, offset) ? PlaceNames.DEFAULT : names;
+    private int findOrCreate(final int level, final int parent, final LocationNames names) {
+        final int offset = LocationNames.offset(level);
+        final LocationNames source = Names.isEmpty(names.buffer, offset) ? LocationNames.DEFAULT : names;
         final int found = find(level, parent, source);
         return found != RowTable.NONE
                 ? found
                 : domains.create(cluster.nextDomainId(), level, parent, source.buffer, offset);
     }
 
-    private int find(final int level, final int parent, final PlaceNames names) {
-        final int offset = PlaceNames.offset(level);
+    private int find(final int level, final int parent, final LocationNames names) {
+        final int offset = LocationNames.offset(level);
         final int found = domains.find(level, parent, names.buffer, offset);
-        if (found != RowTable.NONE || cluster.level() < RulesLevel.V0_2) {
+        if (found != RowTable.NONE || cluster.level() < FeatureLevel.V0_2) {
             return found;
         }
         final int similar = domains.findSimilar(level, parent, names.buffer, offset);
-        return similar != RowTable.NONE && domains.isCalled(similar, names.buffer, offset) ? similar : RowTable.NONE;
+        return similar != RowTable.NONE && domains.hasTrimmedName(similar, names.buffer, offset) ? similar : RowTable.NONE;
     }
 
     /**
      * Returns the ID of an existing domain whose name differs only in spaces and letter case from one that this
      * location would create, or 0. People would confuse the two.
      */
-    int findLookalike(final PlaceNames names) {
-        if (cluster.level() < RulesLevel.V0_2) {
+    int findLookalike(final LocationNames names) {
+        if (cluster.level() < FeatureLevel.V0_2) {
             return 0;
         }
         int parent = RowTable.NONE;
@@ -185,7 +185,7 @@ public final class Topology {
             final int known = find(level, parent, names);
             if (known == RowTable.NONE) {
                 // Lower levels need no check, because a new domain has no children.
-                final int similar = domains.findSimilar(level, parent, names.buffer, PlaceNames.offset(level));
+                final int similar = domains.findSimilar(level, parent, names.buffer, LocationNames.offset(level));
                 return similar == RowTable.NONE ? 0 : domains.id(similar);
             }
             parent = known;

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class GuideTableTest {
-    private static final int HEAVIEST = (int) (Limits.MAX_BYTES >> CandidateBlocks.MIB_SHIFT);
+    private static final int MAX_WEIGHT = (int) (Limits.MAX_BYTES >> CandidateBlocks.MIB_SHIFT);
 
     @Test
     void shouldFindEachPositionByItsFirstAndLastWeight() {
@@ -17,32 +17,32 @@ class GuideTableTest {
             final SplittableRandom random = new SplittableRandom(seed);
             final int[] weights = new int[random.nextInt(1, 60)];
             final int sparseness = random.nextInt(1, 10);
-            final int mostBits = random.nextInt(1, 29);
-            Arrays.setAll(weights, i -> random.nextInt(sparseness) > 0 ? 0 : 1 << random.nextInt(mostBits));
+            final int maxBits = random.nextInt(1, 29);
+            Arrays.setAll(weights, i -> random.nextInt(sparseness) > 0 ? 0 : 1 << random.nextInt(maxBits));
             weights[random.nextInt(weights.length)]++;
 
-            assertThat(wronglyFound(weights)).as("seed %d", seed).isZero();
+            assertThat(countWrongLookups(weights)).as("seed %d", seed).isZero();
         }
     }
 
     @Test
-    void shouldHoldAsManyAndAsLargeChunksAsThereCanBe() {
+    void shouldSupportTheMaximumChunkCountAndSize() {
         final int[] weights = new int[Limits.MAX_CHUNKS];
-        Arrays.fill(weights, HEAVIEST);
+        Arrays.fill(weights, MAX_WEIGHT);
 
-        assertThat(wronglyFound(weights)).isZero();
+        assertThat(countWrongLookups(weights)).isZero();
     }
 
-    private static int wronglyFound(final int[] weights) {
+    private static int countWrongLookups(final int[] weights) {
         try (TableMemory memory = new TableMemory()) {
             final GuideTable table = new GuideTable(memory, weights.length);
             table.add(0, 7);
-            table.close();
+            table.finishBuild();
             table.clear();
             for (int position = 0; position < weights.length; position++) {
                 table.add(position, weights[position]);
             }
-            table.close();
+            table.finishBuild();
 
             int wrong = 0;
             long before = 0;

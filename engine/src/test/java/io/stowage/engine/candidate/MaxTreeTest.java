@@ -20,7 +20,7 @@ class MaxTreeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 15, 16, 17, 255, 256, 257, 4_096, 5_000})
-    void shouldFindTheFirstOfTheLargest(final int positions) {
+    void shouldFindTheFirstMaximum(final int positions) {
         final SplittableRandom random = new SplittableRandom(positions);
         try (TableMemory memory = new TableMemory()) {
             final MaxTree tree = new MaxTree(memory, PLANES, positions);
@@ -36,11 +36,11 @@ class MaxTreeTest {
                         .as("step %d, from %d to %d", step, from, to)
                         .isEqualTo(first);
                 assertThat(tree.max(PLANE, from, to)).isEqualTo(first == RowTable.NONE ? 0 : values[first]);
-                final long least = random.nextLong(1, 9);
-                assertThat(tree.countAtLeast(PLANE, from, to, least))
-                        .as("step %d, from %d to %d, at least %d", step, from, to, least)
+                final long threshold = random.nextLong(1, 9);
+                assertThat(tree.countAtLeast(PLANE, from, to, threshold))
+                        .as("step %d, from %d to %d, at least %d", step, from, to, threshold)
                         .isEqualTo((int) Arrays.stream(values, from, to)
-                                .filter(value -> value >= least)
+                                .filter(value -> value >= threshold)
                                 .count());
             }
             assertThat(tree.max(0, 0, positions)).isZero();
@@ -50,7 +50,7 @@ class MaxTreeTest {
     /** A bulk load must give the same results as single updates, even when it overwrites earlier values. */
     @ParameterizedTest
     @ValueSource(ints = {1, 15, 16, 17, 256, 257, 4_097})
-    void shouldFindWhatWasCollected(final int positions) {
+    void shouldFindTheMaximumAfterABulkLoad(final int positions) {
         final SplittableRandom random = new SplittableRandom(positions);
         try (TableMemory memory = new TableMemory()) {
             final MaxTree tree = new MaxTree(memory, PLANES, positions + 100);
@@ -60,7 +60,7 @@ class MaxTreeTest {
                     values[i] = random.nextInt(4);
                     tree.collect(PLANE, i, values[i]);
                 }
-                tree.raise(PLANE, positions);
+                tree.buildMaxima(PLANE, positions);
                 for (int from = 0; from < positions; from += 1 + positions / 64) {
                     final int first = firstOfLargest(values, from, positions);
                     assertThat(tree.positionOfMax(PLANE, from, positions)).isEqualTo(first);

@@ -47,9 +47,9 @@ class WeightTreeTest {
         for (int block = 0; block < weights.length; block++) {
             assertThat(tree.before(PLANE, block)).as("before block %d", block).isEqualTo(before);
             if (weights[block] > 0) {
-                finds(tree, block, before, 0);
-                finds(tree, block, before, weights[block] - 1);
-                finds(tree, block, before, random.nextLong(weights[block]));
+                assertFinds(tree, block, before, 0);
+                assertFinds(tree, block, before, weights[block] - 1);
+                assertFinds(tree, block, before, random.nextLong(weights[block]));
             }
             before += weights[block];
         }
@@ -57,7 +57,7 @@ class WeightTreeTest {
         assertThat(tree.total(PLANE)).isEqualTo(before);
     }
 
-    private static void finds(final WeightTree tree, final int block, final long before, final long within) {
+    private static void assertFinds(final WeightTree tree, final int block, final long before, final long within) {
         assertThat(tree.find(PLANE, before + within)).isEqualTo(block);
         assertThat(tree.remainder()).isEqualTo(within);
     }

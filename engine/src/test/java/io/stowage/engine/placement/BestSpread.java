@@ -17,7 +17,7 @@ record BestSpread(long zones, long racks, long bricks) {
      * Returns the best spread achievable by adding {@code segments} segments on the candidates to those already placed.
      */
     static BestSpread reachable(
-            final TwinCluster cluster, final List<Chunk> candidates, final List<Integer> placed, final int segments) {
+            final ClusterState cluster, final List<Chunk> candidates, final List<Integer> placed, final int segments) {
         return new BestSpread(
                 reachable(cluster, candidates, placed, segments, Place::zone),
                 reachable(cluster, candidates, placed, segments, Place::rack),
@@ -25,7 +25,7 @@ record BestSpread(long zones, long racks, long bricks) {
     }
 
     private static long reachable(
-            final TwinCluster cluster,
+            final ClusterState cluster,
             final List<Chunk> candidates,
             final List<Integer> placed,
             final int segments,
@@ -40,7 +40,7 @@ record BestSpread(long zones, long racks, long bricks) {
     }
 
     /** Returns the spread of an extent with segments on the given chunks. */
-    static BestSpread of(final TwinCluster cluster, final List<Integer> placed) {
+    static BestSpread of(final ClusterState cluster, final List<Integer> placed) {
         return new BestSpread(
                 domains(cluster, placed, Place::zone).size(),
                 domains(cluster, placed, Place::rack).size(),
@@ -48,7 +48,7 @@ record BestSpread(long zones, long racks, long bricks) {
     }
 
     private static Set<Integer> domains(
-            final TwinCluster cluster, final List<Integer> placed, final ToIntFunction<Place> domain) {
+            final ClusterState cluster, final List<Integer> placed, final ToIntFunction<Place> domain) {
         final Set<Integer> domains = new HashSet<>();
         placed.forEach(id -> domains.add(domain.applyAsInt(cluster.chunk(id).place())));
         return domains;

@@ -19,26 +19,26 @@ import java.util.TreeMap;
  * model checks them.
  */
 final class ClusterReader {
-    private final PlacementWire wire;
+    private final PlacementFixture fixture;
     private final Map<Integer, Place> places = new HashMap<>();
     private final List<Integer> zones = new ArrayList<>();
 
-    ClusterReader(final PlacementWire wire) {
-        this.wire = wire;
+    ClusterReader(final PlacementFixture fixture) {
+        this.fixture = fixture;
         readPlaces();
     }
 
-    TwinCluster read() {
+    ClusterState read() {
         final Map<Integer, Space[]> spaces = spaces();
         final Map<Integer, Integer> scores = new HashMap<>();
-        wire.query(
+        fixture.query(
                         new DisksQueryEncoder(),
                         query -> query.after(0).pageSize(0).onlyAiling(BooleanType.TRUE),
                         new DisksReplyDecoder())
                 .rows()
                 .forEach(row -> scores.put((int) row.chunk(), (int) row.score()));
         final SequencedMap<Integer, Chunk> chunks = new TreeMap<>();
-        for (final ChunksReplyDecoder.RowsDecoder row : wire.query(
+        for (final ChunksReplyDecoder.RowsDecoder row : fixture.query(
                         new ChunksQueryEncoder(), query -> query.after(0).pageSize(0), new ChunksReplyDecoder())
                 .rows()) {
             final int id = (int) row.chunk();
@@ -55,14 +55,14 @@ final class ClusterReader {
                             (int) row.running(),
                             space[0],
                             space[1],
-                            scores.getOrDefault(id, Chunk.SOUND)));
+                            scores.getOrDefault(id, Chunk.FULL_SCORE)));
         }
-        return new TwinCluster(settings(), chunks, zones, Map.copyOf(wire.widths));
+        return new ClusterState(settings(), chunks, zones, Map.copyOf(fixture.widths));
     }
 
     Settings settings() {
         final Map<ConfigKey, Long> values = new EnumMap<>(ConfigKey.class);
-        wire.query(new ConfigQueryEncoder(), query -> {}, new ConfigReplyDecoder())
+        fixture.query(new ConfigQueryEncoder(), query -> {}, new ConfigReplyDecoder())
                 .rows()
                 .forEach(row -> values.put(row.key(), row.value()));
         return new Settings(values);
@@ -70,7 +70,7 @@ final class ClusterReader {
 
     private Map<Integer, Space[]> spaces() {
         final Map<Integer, Space[]> spaces = new HashMap<>();
-        for (final SpaceReplyDecoder.RowsDecoder row : wire.query(
+        for (final SpaceReplyDecoder.RowsDecoder row : fixture.query(
                         new SpaceQueryEncoder(),
                         query -> query.chunk(0).after(0).pageSize(0),
                         new SpaceReplyDecoder())
@@ -104,7 +104,7 @@ final class ClusterReader {
 
     private void readPlaces() {
         final Map<List<Object>, Integer> domains = new HashMap<>();
-        for (final TopologyReplyDecoder.RowsDecoder row : wire.query(
+        for (final TopologyReplyDecoder.RowsDecoder row : fixture.query(
                         new TopologyQueryEncoder(), query -> query.after(0).pageSize(0), new TopologyReplyDecoder())
                 .rows()) {
             final int id = (int) row.domain();
@@ -113,7 +113,7 @@ final class ClusterReader {
                 zones.add(id);
             }
         }
-        for (final NodesReplyDecoder.RowsDecoder row : wire.query(
+        for (final NodesReplyDecoder.RowsDecoder row : fixture.query(
                         new NodesQueryEncoder(), query -> query.after(0).pageSize(0), new NodesReplyDecoder())
                 .rows()) {
             final int zone = Objects.requireNonNull(domains.get(List.of(DomainLevel.ZONE, 0, row.zone())));

@@ -13,60 +13,60 @@ import org.junit.jupiter.api.Test;
 /** Tests placement with extreme failure domains: a single node, a rack of 5,000 nodes and a zone of 100,000 chunks. */
 class PlacementFanOutTest {
     private static final long CAPACITY = 1L << 40;
-    private static final int CHUNKS_A_NODE = 4;
+    private static final int CHUNKS_PER_NODE = 4;
 
     @Test
     void shouldPlaceInOneRackOfFiveThousandNodes() {
-        try (PlacementWire wire = new PlacementWire(limitsOf(5_000, 8), 1)) {
+        try (PlacementFixture fixture = new PlacementFixture(limitsOf(5_000, 8), 1)) {
             for (int node = 1; node <= 5_000; node++) {
-                wire.chunk(node, "z", "r", CAPACITY);
+                fixture.chunk(node, "z", "r", CAPACITY);
             }
 
-            separate(wire, 3);
-            separate(wire, 32);
-            wire.engine.verify();
+            assertDistinctChunks(fixture, 3);
+            assertDistinctChunks(fixture, 32);
+            fixture.engine.verify();
         }
     }
 
     @Test
     void shouldPlaceInOneZoneOfAHundredThousandChunks() {
-        final int nodes = 100_000 / CHUNKS_A_NODE;
-        try (PlacementWire wire = new PlacementWire(limitsOf(100_000, 1_024), 2)) {
+        final int nodes = 100_000 / CHUNKS_PER_NODE;
+        try (PlacementFixture fixture = new PlacementFixture(limitsOf(100_000, 1_024), 2)) {
             for (int number = 0; number < 100_000; number++) {
                 final int node = 1 + number % nodes;
-                chunk(wire, node, 1 + number / nodes, "r" + node % 1_000);
+                chunk(fixture, node, 1 + number / nodes, "r" + node % 1_000);
             }
 
-            separate(wire, 3);
-            separate(wire, 32);
+            assertDistinctChunks(fixture, 3);
+            assertDistinctChunks(fixture, 32);
         }
     }
 
     @Test
-    void shouldPlaceOnASingleNodeWhatMayShareIt() {
-        try (PlacementWire wire = new PlacementWire(limitsOf(64, 8), 3)) {
+    void shouldPlaceOnASingleNodeOnlyIfMinSpreadAllows() {
+        try (PlacementFixture fixture = new PlacementFixture(limitsOf(64, 8), 3)) {
             for (int number = 0; number < 8; number++) {
-                chunk(wire, 1, 1 + number, "r");
+                chunk(fixture, 1, 1 + number, "r");
             }
-            assertThat(wire.reserve(TwinRequest.replicas(3, 1)).result()).isEqualTo(ResultCode.NO_DOMAIN);
+            assertThat(fixture.reserve(AllocationSpec.replicas(3, 1)).result()).isEqualTo(ResultCode.NO_DOMAIN);
 
-            wire.set(TwinSettings.MIN_SPREAD, 0);
+            fixture.set(SettingCodes.MIN_SPREAD, 0);
 
-            separate(wire, 8);
-            assertThat(wire.reserve(TwinRequest.replicas(9, 1)).result()).isEqualTo(ResultCode.NO_DOMAIN);
+            assertDistinctChunks(fixture, 8);
+            assertThat(fixture.reserve(AllocationSpec.replicas(9, 1)).result()).isEqualTo(ResultCode.NO_DOMAIN);
         }
     }
 
-    private static void chunk(final PlacementWire wire, final int node, final int port, final String rack) {
+    private static void chunk(final PlacementFixture fixture, final int node, final int port, final String rack) {
         if (port == 1) {
-            wire.registerNode(node, "z", rack, "");
+            fixture.registerNode(node, "z", rack, "");
         }
-        final int chunk = wire.registerChunk(node, port, "");
-        wire.keepAlive(chunk, -1, Map.of(SpaceClass.CAPACITY, new long[] {CAPACITY, 0}), false);
+        final int chunk = fixture.registerChunk(node, port, "");
+        fixture.keepAlive(chunk, -1, Map.of(SpaceClass.CAPACITY, new long[] {CAPACITY, 0}), false);
     }
 
-    private static void separate(final PlacementWire wire, final int replicas) {
-        final TwinOutcome outcome = wire.reserve(TwinRequest.replicas(replicas, 1));
+    private static void assertDistinctChunks(final PlacementFixture fixture, final int replicas) {
+        final AllocationOutcome outcome = fixture.reserve(AllocationSpec.replicas(replicas, 1));
         assertThat(outcome.result()).isEqualTo(ResultCode.OK);
         final List<Integer> chunks = outcome.chunks();
         assertThat(new HashSet<>(chunks)).hasSize(replicas);

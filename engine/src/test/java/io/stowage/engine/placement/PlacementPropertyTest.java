@@ -3,7 +3,7 @@ package io.stowage.engine.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.placement.Finding.Rule;
+import io.stowage.engine.placement.PlacementViolation.Rule;
 import io.stowage.model.placement.Chunk;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ class PlacementPropertyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 300, 600, 900, 1_200, 1_500, 1_800, 2_100, 2_400, 2_700})
-    void shouldFollowTheRulesInTheirOrderOnOddTopologies(final long firstSeed) {
+    void shouldMatchTheModelOnRandomTopologies(final long firstSeed) {
         final long only = Long.getLong("stowage.placement.seed", -1);
         if (only >= 0) {
             tryOne(only);
@@ -45,15 +45,15 @@ class PlacementPropertyTest {
     @Test
     void shouldPlaceExtentsTogetherAsItPlacesThemOneByOne() {
         for (long seed = 0; seed < TOPOLOGIES; seed++) {
-            try (PlacementWire together = new PlacementWire(PlacementWire.LITTLE, seed);
-                    PlacementWire apart = new PlacementWire(PlacementWire.LITTLE, seed)) {
-                OddTopology.build(together, new SplittableRandom(seed));
-                OddTopology.build(apart, new SplittableRandom(seed));
+            try (PlacementFixture together = new PlacementFixture(PlacementFixture.SMALL_LIMITS, seed);
+                    PlacementFixture apart = new PlacementFixture(PlacementFixture.SMALL_LIMITS, seed)) {
+                RandomTopology.build(together, new SplittableRandom(seed));
+                RandomTopology.build(apart, new SplittableRandom(seed));
                 final SplittableRandom random = new SplittableRandom(seed);
                 boolean isPartial = false;
                 for (int i = 0; i < REQUESTS && !isPartial; i++) {
-                    final TwinRequest request = OddRequest.make(new ClusterReader(together).read(), random);
-                    final TwinOutcome outcome = together.reserve(request.times(EXTENTS));
+                    final AllocationSpec request = RandomRequest.make(new ClusterReader(together).read(), random);
+                    final AllocationOutcome outcome = together.reserve(request.times(EXTENTS));
 
                     assertThat(outcome.chunks())
                             .as("seed %d, request %d: %s", seed, i, request)
@@ -69,11 +69,11 @@ class PlacementPropertyTest {
         }
     }
 
-    private static List<Integer> oneByOne(final PlacementWire wire, final TwinRequest request) {
+    private static List<Integer> oneByOne(final PlacementFixture fixture, final AllocationSpec request) {
         final List<Integer> chunks = new ArrayList<>();
         for (int extent = 0; extent < EXTENTS; extent++) {
-            wire.engine.speculate();
-            chunks.addAll(wire.reserve(request.times(1)).chunks());
+            fixture.engine.speculate();
+            chunks.addAll(fixture.reserve(request.times(1)).chunks());
         }
         return chunks;
     }
@@ -88,51 +88,51 @@ class PlacementPropertyTest {
 
     private static void tryRequests(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
-        try (PlacementWire wire = new PlacementWire(PlacementWire.LITTLE, seed)) {
-            OddTopology.build(wire, random);
-            final ClusterReader reader = new ClusterReader(wire);
-            TwinCluster before = reader.read();
+        try (PlacementFixture fixture = new PlacementFixture(PlacementFixture.SMALL_LIMITS, seed)) {
+            RandomTopology.build(fixture, random);
+            final ClusterReader reader = new ClusterReader(fixture);
+            ClusterState before = reader.read();
             for (int i = 0; i < REQUESTS; i++) {
-                final TwinRequest request = OddRequest.make(before, random);
-                final TwinOutcome outcome = wire.reserve(request);
-                final TwinCluster after = reader.read();
-                final List<Finding> findings = findings(before, request, outcome, after);
-                if (!findings.isEmpty()) {
-                    throw new AssertionError(describe(seed, i, before, request, outcome, findings));
+                final AllocationSpec request = RandomRequest.make(before, random);
+                final AllocationOutcome outcome = fixture.reserve(request);
+                final ClusterState after = reader.read();
+                final List<PlacementViolation> violations = violations(before, request, outcome, after);
+                if (!violations.isEmpty()) {
+                    throw new AssertionError(describe(seed, i, before, request, outcome, violations));
                 }
                 before = after;
             }
             if (seed % VERIFY_EVERY == 0) {
-                wire.engine.verify();
+                fixture.engine.verify();
             }
         }
     }
 
-    static List<Finding> findings(
-            final TwinCluster before, final TwinRequest request, final TwinOutcome outcome, final TwinCluster after) {
-        final PlacementJudge.Verdict verdict = PlacementJudge.judge(before, request, outcome);
-        if (!verdict.findings().isEmpty() || verdict.after().chunks().equals(after.chunks())) {
-            return verdict.findings();
+    static List<PlacementViolation> violations(
+            final ClusterState before, final AllocationSpec request, final AllocationOutcome outcome, final ClusterState after) {
+        final PlacementChecker.Verdict verdict = PlacementChecker.check(before, request, outcome);
+        if (!verdict.violations().isEmpty() || verdict.after().chunks().equals(after.chunks())) {
+            return verdict.violations();
         }
         final String differing = after.chunks().values().stream()
                 .filter(chunk -> !chunk.equals(verdict.after().chunk(chunk.id())))
                 .map(Chunk::toString)
                 .collect(Collectors.joining("\n"));
-        return List.of(new Finding(Rule.STATE, "not as the picks leave it:\n" + differing));
+        return List.of(new PlacementViolation(Rule.STATE, "not as the picks leave it:\n" + differing));
     }
 
     private static String describe(
             final long seed,
             final int number,
-            final TwinCluster before,
-            final TwinRequest request,
-            final TwinOutcome outcome,
-            final List<Finding> findings) {
+            final ClusterState before,
+            final AllocationSpec request,
+            final AllocationOutcome outcome,
+            final List<PlacementViolation> violations) {
         return "seed %d, request %d%n%s%n%n%s%n%n%s%n%s%n"
                 .formatted(
                         seed,
                         number,
-                        findings.stream().map(Finding::toString).collect(Collectors.joining("\n")),
+                        violations.stream().map(PlacementViolation::toString).collect(Collectors.joining("\n")),
                         before,
                         request,
                         outcome);

@@ -15,15 +15,15 @@ class PlainExtentTest {
     private static final int REQUESTS = 16;
 
     @Test
-    void shouldLeaveTheSameStateAsAllSteps() {
+    void shouldLeaveTheSameStateAsTheFullAlgorithm() {
         for (long seed = 0; seed < TOPOLOGIES; seed++) {
             final SplittableRandom random = new SplittableRandom(seed);
-            try (PlacementWire serving = odd(seed);
-                    PlacementWire explaining = odd(seed)) {
+            try (PlacementFixture serving = randomCluster(seed);
+                    PlacementFixture explaining = randomCluster(seed)) {
                 for (int i = 0; i < REQUESTS; i++) {
-                    final TwinRequest request = TwinRequest.replicas(random.nextInt(1, 5), random.nextInt(1, 4))
+                    final AllocationSpec request = AllocationSpec.replicas(random.nextInt(1, 5), random.nextInt(1, 4))
                             .of(Purpose.NEW, random.nextInt(4))
-                            .with(random.nextBoolean(), random.nextInt(4) == 0);
+                            .withPartialAndStrict(random.nextBoolean(), random.nextInt(4) == 0);
                     serving.reserve(request);
                     explaining.explain(request);
 
@@ -35,10 +35,10 @@ class PlainExtentTest {
         }
     }
 
-    private static PlacementWire odd(final long seed) {
-        final PlacementWire wire = new PlacementWire(PlacementWire.LITTLE, seed);
-        OddTopology.build(seed % 2 == 0 ? wire.atTheNewestLevel() : wire, new SplittableRandom(seed));
-        wire.set(TwinSettings.PLACEMENT_CHOICES, 2);
-        return wire;
+    private static PlacementFixture randomCluster(final long seed) {
+        final PlacementFixture fixture = new PlacementFixture(PlacementFixture.SMALL_LIMITS, seed);
+        RandomTopology.build(seed % 2 == 0 ? fixture.atTheNewestLevel() : fixture, new SplittableRandom(seed));
+        fixture.set(SettingCodes.PLACEMENT_CHOICES, 2);
+        return fixture;
     }
 }

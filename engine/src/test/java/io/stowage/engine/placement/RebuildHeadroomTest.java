@@ -12,39 +12,39 @@ import org.junit.jupiter.api.Test;
 class RebuildHeadroomTest {
     private static final long EXTENT = 256L << 20;
     private static final int CHUNKS = 4;
-    private static final int EXTENTS_A_CHUNK = 3;
+    private static final int EXTENTS_PER_CHUNK = 3;
 
     /** Far more attempts than it takes to trigger a full recalculation of the headroom. */
     private static final int ATTEMPTS = 4_000;
 
-    private final PlacementWire wire = new PlacementWire(PlacementWire.LITTLE, 1);
+    private final PlacementFixture fixture = new PlacementFixture(PlacementFixture.SMALL_LIMITS, 1);
 
     @BeforeEach
     void fourChunksOfWhichOneIsKeptFree() {
-        wire.set(TwinSettings.HEADROOM_NEW_PPM, 0);
-        wire.set(TwinSettings.HEADROOM_PROTECT_PPM, 0);
-        wire.set(TwinSettings.REBUILD_HEADROOM, 1);
+        fixture.set(SettingCodes.HEADROOM_NEW_PPM, 0);
+        fixture.set(SettingCodes.HEADROOM_PROTECT_PPM, 0);
+        fixture.set(SettingCodes.REBUILD_HEADROOM, 1);
         for (int number = 1; number <= CHUNKS; number++) {
-            wire.chunk(number, "z", "r", EXTENTS_A_CHUNK * EXTENT);
+            fixture.chunk(number, "z", "r", EXTENTS_PER_CHUNK * EXTENT);
         }
     }
 
     @AfterEach
     void verifyAndClose() {
-        wire.engine.verify();
-        wire.close();
+        fixture.engine.verify();
+        fixture.close();
     }
 
     @Test
-    void shouldRefuseTheExtentThatEatsIntoItEveryTime() {
-        assertThat(wire.reserve(TwinRequest.replicas(1, 7)).result()).isEqualTo(ResultCode.OK);
+    void shouldAlwaysRefuseAnExtentThatWouldUseTheHeadroom() {
+        assertThat(fixture.reserve(AllocationSpec.replicas(1, 7)).result()).isEqualTo(ResultCode.OK);
 
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            final TwinOutcome outcome = wire.reserve(TwinRequest.replicas(3, 1));
+            final AllocationOutcome outcome = fixture.reserve(AllocationSpec.replicas(3, 1));
 
             assertThat(outcome.result()).as("attempt %d", attempt).isEqualTo(ResultCode.NO_SPACE);
             assertThat(outcome.reason()).isEqualTo(Reason.REBUILD_HEADROOM.value());
         }
-        assertThat(wire.reserve(TwinRequest.replicas(2, 1)).result()).isEqualTo(ResultCode.OK);
+        assertThat(fixture.reserve(AllocationSpec.replicas(2, 1)).result()).isEqualTo(ResultCode.OK);
     }
 }

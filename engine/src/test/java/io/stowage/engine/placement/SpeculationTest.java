@@ -13,49 +13,49 @@ import org.junit.jupiter.api.Test;
 class SpeculationTest {
     private static final int TOPOLOGIES = 300;
     private static final int REQUESTS = 24;
-    private static final TwinRequest THREE = TwinRequest.replicas(3, 1);
+    private static final AllocationSpec THREE = AllocationSpec.replicas(3, 1);
 
     @Test
-    void shouldChooseOnceAfterAReservationAndChangeNothing() {
-        try (PlacementWire wire = threeZones()) {
-            assertThat(wire.engine.speculate()).as("nobody has asked yet").isFalse();
-            wire.reserve(THREE);
-            final long hash = wire.engine.stateHash();
+    void shouldSpeculateOncePerReservationWithoutChangingState() {
+        try (PlacementFixture fixture = threeZones()) {
+            assertThat(fixture.engine.speculate()).as("nobody has asked yet").isFalse();
+            fixture.reserve(THREE);
+            final long hash = fixture.engine.stateHash();
 
-            assertThat(wire.engine.speculate()).isTrue();
-            assertThat(wire.engine.speculate()).as("chosen already").isFalse();
-            assertThat(wire.engine.stateHash()).isEqualTo(hash);
+            assertThat(fixture.engine.speculate()).isTrue();
+            assertThat(fixture.engine.speculate()).as("chosen already").isFalse();
+            assertThat(fixture.engine.stateHash()).isEqualTo(hash);
         }
     }
 
     @Test
-    void shouldForgetWhatItChoseWhenAnotherCommandComes() {
-        try (PlacementWire wire = threeZones();
-                PlacementWire other = threeZones()) {
-            wire.reserve(THREE);
+    void shouldDiscardTheSpeculationOnAnotherCommand() {
+        try (PlacementFixture fixture = threeZones();
+                PlacementFixture other = threeZones()) {
+            fixture.reserve(THREE);
             other.reserve(THREE);
             final int chosen = other.reserve(THREE).chunks().getFirst();
-            wire.engine.speculate();
-            wire.isolate(chosen);
+            fixture.engine.speculate();
+            fixture.isolate(chosen);
 
-            assertThat(wire.reserve(THREE).chunks()).hasSize(3).doesNotContain(chosen);
+            assertThat(fixture.reserve(THREE).chunks()).hasSize(3).doesNotContain(chosen);
         }
     }
 
     @Test
-    void shouldGrantTheSameAsAnEngineThatHasNoTime() {
-        int chosenAhead = 0;
+    void shouldGrantTheSameWithAndWithoutSpeculation() {
+        int speculations = 0;
         for (long seed = 0; seed < TOPOLOGIES; seed++) {
             final SplittableRandom random = new SplittableRandom(seed);
-            try (PlacementWire idle = new PlacementWire(PlacementWire.LITTLE, seed);
-                    PlacementWire busy = new PlacementWire(PlacementWire.LITTLE, seed)) {
-                OddTopology.build(idle, new SplittableRandom(seed));
-                OddTopology.build(busy, new SplittableRandom(seed));
-                TwinRequest request = THREE;
+            try (PlacementFixture idle = new PlacementFixture(PlacementFixture.SMALL_LIMITS, seed);
+                    PlacementFixture busy = new PlacementFixture(PlacementFixture.SMALL_LIMITS, seed)) {
+                RandomTopology.build(idle, new SplittableRandom(seed));
+                RandomTopology.build(busy, new SplittableRandom(seed));
+                AllocationSpec request = THREE;
                 for (int i = 0; i < REQUESTS; i++) {
-                    chosenAhead += idle.engine.speculate() ? 1 : 0;
-                    request = random.nextInt(3) > 0 ? request : anyOf(idle, random);
-                    final TwinOutcome outcome = idle.reserve(request);
+                    speculations += idle.engine.speculate() ? 1 : 0;
+                    request = random.nextInt(3) > 0 ? request : randomRequest(idle, random);
+                    final AllocationOutcome outcome = idle.reserve(request);
 
                     assertThat(outcome)
                             .as("seed %d, request %d: %s", seed, i, request)
@@ -64,24 +64,24 @@ class SpeculationTest {
                 }
             }
         }
-        assertThat(chosenAhead).as("extents chosen ahead").isGreaterThan(TOPOLOGIES);
+        assertThat(speculations).as("extents chosen ahead").isGreaterThan(TOPOLOGIES);
     }
 
     /** Returns a random request, usually without preferences or exclusions so that speculation applies. */
-    private static TwinRequest anyOf(final PlacementWire wire, final SplittableRandom random) {
+    private static AllocationSpec randomRequest(final PlacementFixture fixture, final SplittableRandom random) {
         return random.nextInt(4) == 0
-                ? OddRequest.make(new ClusterReader(wire).read(), random)
-                : TwinRequest.replicas(random.nextInt(1, 4), random.nextInt(1, 3))
+                ? RandomRequest.make(new ClusterReader(fixture).read(), random)
+                : AllocationSpec.replicas(random.nextInt(1, 4), random.nextInt(1, 3))
                         .of(random.nextInt(8) == 0 ? Purpose.TEMPORARY : Purpose.NEW, random.nextInt(4))
-                        .with(random.nextBoolean(), random.nextInt(4) == 0)
-                        .beside(List.of(), List.of());
+                        .withPartialAndStrict(random.nextBoolean(), random.nextInt(4) == 0)
+                        .withExcludedAndExisting(List.of(), List.of());
     }
 
-    private static PlacementWire threeZones() {
-        final PlacementWire wire = new PlacementWire(PlacementWire.LITTLE, 1);
+    private static PlacementFixture threeZones() {
+        final PlacementFixture fixture = new PlacementFixture(PlacementFixture.SMALL_LIMITS, 1);
         for (int number = 1; number <= 12; number++) {
-            wire.chunk(number, "z" + number % 3, "r" + number % 6, 1L << 40);
+            fixture.chunk(number, "z" + number % 3, "r" + number % 6, 1L << 40);
         }
-        return wire;
+        return fixture;
     }
 }

@@ -19,30 +19,30 @@ class SpaceIndexTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void shouldFindWhatItsTwinFinds(final long seed) {
+    void shouldMatchAHashMap(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int capacity = random.nextInt(1, 200);
         // Few distinct keys, so that probe sequences often merge and are split again by removals.
         final int chunks = 1 + capacity / 4;
-        final Map<Long, Integer> twin = new HashMap<>();
+        final Map<Long, Integer> model = new HashMap<>();
         try (TableMemory memory = new TableMemory()) {
             final SpaceIndex index = new SpaceIndex(memory, capacity);
             for (int row = 0; row < 20_000; row++) {
                 final long key = anyKey(random, chunks);
-                if (twin.containsKey(key)) {
+                if (model.containsKey(key)) {
                     if (random.nextBoolean()) {
                         index.remove(key);
-                        twin.remove(key);
+                        model.remove(key);
                     }
-                } else if (twin.size() < capacity) {
+                } else if (model.size() < capacity) {
                     index.add(key, row);
-                    twin.put(key, row);
+                    model.put(key, row);
                 }
                 final long probe = anyKey(random, chunks);
-                assertThat(index.find(probe)).isEqualTo(twin.getOrDefault(probe, RowTable.NONE));
+                assertThat(index.find(probe)).isEqualTo(model.getOrDefault(probe, RowTable.NONE));
             }
             index.clear();
-            twin.keySet().forEach(key -> assertThat(index.find(key)).isEqualTo(RowTable.NONE));
+            model.keySet().forEach(key -> assertThat(index.find(key)).isEqualTo(RowTable.NONE));
         }
     }
 
@@ -51,7 +51,7 @@ class SpaceIndexTest {
     }
 
     @Test
-    void shouldTellTheLargestFromAllOthers() {
+    void shouldDistinguishTheLargestKeyFromItsNeighbours() {
         final int em = Limits.MAX_EXTENT_MANAGERS - 1;
         final int slot = Limits.VERSIONS_IN_FLIGHT - 1;
         final int chunk = Limits.MAX_CHUNKS - 1;

@@ -12,30 +12,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LongIndexTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void shouldFindWhatItsTwinFinds(final long seed) {
+    void shouldMatchAHashMap(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int capacity = random.nextInt(1, 200);
         // Few distinct keys, so that probe sequences often merge and are split again by removals.
         final int keys = capacity * 2;
-        final Map<Long, Integer> twin = new HashMap<>();
+        final Map<Long, Integer> model = new HashMap<>();
         try (TableMemory memory = new TableMemory()) {
             final LongIndex index = new LongIndex(memory, capacity);
             for (int i = 0; i < 20_000; i++) {
                 final long key = random.nextInt(keys) * (seed % 2 == 0 ? 1L : 1L << 40);
-                if (twin.containsKey(key)) {
+                if (model.containsKey(key)) {
                     if (random.nextBoolean()) {
-                        index.remove(key, twin.get(key));
-                        twin.remove(key);
+                        index.remove(key, model.get(key));
+                        model.remove(key);
                     }
-                } else if (twin.size() < capacity) {
+                } else if (model.size() < capacity) {
                     index.add(key, i);
-                    twin.put(key, i);
+                    model.put(key, i);
                 }
                 final long probe = random.nextInt(keys) * (seed % 2 == 0 ? 1L : 1L << 40);
-                assertThat(index.find(probe)).isEqualTo(twin.getOrDefault(probe, RowTable.NONE));
+                assertThat(index.find(probe)).isEqualTo(model.getOrDefault(probe, RowTable.NONE));
             }
             index.clear();
-            twin.keySet().forEach(key -> assertThat(index.find(key)).isEqualTo(RowTable.NONE));
+            model.keySet().forEach(key -> assertThat(index.find(key)).isEqualTo(RowTable.NONE));
         }
     }
 }

@@ -54,8 +54,8 @@ final class Daemons implements TieredDisks {
     }
 
     /** Returns the generation of the segment that was read. */
-    static long generation(final HttpResponse<byte[]> answer) {
-        return answer.headers().firstValueAsLong("Generation").orElseThrow();
+    static long generation(final HttpResponse<byte[]> response) {
+        return response.headers().firstValueAsLong("Generation").orElseThrow();
     }
 
     CompletableFuture<?> write(
@@ -97,7 +97,7 @@ final class Daemons implements TieredDisks {
     @Override
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
         return send(request(chunk, tier, ""))
-                .thenApply(answer -> text(answer)
+                .thenApply(response -> text(response)
                         .lines()
                         .map(line -> line.split(" ", -1))
                         .map(words -> new StoredSegment(
@@ -122,19 +122,19 @@ final class Daemons implements TieredDisks {
                 .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .whenComplete((_, failure) -> {
                     if (failure != null) {
-                        Errors.endIfOutOfMemory(failure);
+                        Errors.haltIfOutOfMemory(failure);
                         // Otherwise a request to a hung daemon would keep its body in memory.
                         sent.cancel(true);
                     }
                 })
-                .thenApply(answer -> switch (answer.statusCode()) {
-                    case HttpURLConnection.HTTP_OK -> answer;
+                .thenApply(response -> switch (response.statusCode()) {
+                    case HttpURLConnection.HTTP_OK -> response;
                     case HttpURLConnection.HTTP_CONFLICT -> throw new StaleException();
-                    default -> throw new IllegalStateException(text(answer).strip());
+                    default -> throw new IllegalStateException(text(response).strip());
                 });
     }
 
-    private static String text(final HttpResponse<byte[]> answer) {
-        return new String(answer.body(), StandardCharsets.UTF_8);
+    private static String text(final HttpResponse<byte[]> response) {
+        return new String(response.body(), StandardCharsets.UTF_8);
     }
 }

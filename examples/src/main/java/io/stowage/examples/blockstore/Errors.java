@@ -8,16 +8,16 @@ final class Errors {
     private Errors() {}
 
     /** Installs a handler that prints uncaught exceptions, and halts the process if a thread runs out of memory. */
-    static void watchThreads() {
+    static void installUncaughtHandler() {
         Thread.setDefaultUncaughtExceptionHandler((_, error) -> {
-            endIfOutOfMemory(error);
+            haltIfOutOfMemory(error);
             error.printStackTrace();
         });
     }
 
     /** Prints the error of an operation that will be retried. Halts instead if memory ran out. */
-    static void tell(final Throwable error) {
-        endIfOutOfMemory(error);
+    static void report(final Throwable error) {
+        haltIfOutOfMemory(error);
         System.err.println(error.getMessage());
     }
 
@@ -25,7 +25,7 @@ final class Errors {
      * Halts the process if the error or any of its causes is an {@link OutOfMemoryError}. Causes matter because futures
      * wrap the error.
      */
-    static void endIfOutOfMemory(final Throwable error) {
+    static void haltIfOutOfMemory(final Throwable error) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
                 try {

@@ -16,7 +16,7 @@ final class Http {
      * response.
      */
     interface Handler {
-        byte[] answer(HttpExchange request) throws IOException, InterruptedException;
+        byte[] handle(HttpExchange request) throws IOException, InterruptedException;
     }
 
     private Http() {}
@@ -33,10 +33,10 @@ final class Http {
             int status = HttpURLConnection.HTTP_OK;
             byte[] body;
             try {
-                body = handler.answer(request);
+                body = handler.handle(request);
             } catch (final IllegalArgumentException | IllegalStateException | StowageException refused) {
-                final boolean isWrong = refused instanceof IllegalArgumentException;
-                status = isWrong ? HttpURLConnection.HTTP_BAD_REQUEST : HttpURLConnection.HTTP_CONFLICT;
+                final boolean isInvalid = refused instanceof IllegalArgumentException;
+                status = isInvalid ? HttpURLConnection.HTTP_BAD_REQUEST : HttpURLConnection.HTTP_CONFLICT;
                 body = text(refused.getMessage() + "\n");
             } catch (final IOException | InterruptedException failure) {
                 status = HttpURLConnection.HTTP_INTERNAL_ERROR;

@@ -57,7 +57,7 @@ final class NbdServer {
         try (socket) {
             final NbdServer server = new NbdServer(socket, volumes);
             final Volume volume = new NbdHandshake(volumes, server.in, server.out).negotiate();
-            while (volume != null && server.answer(volume)) {
+            while (volume != null && server.serveRequest(volume)) {
                 server.out.flush();
             }
         } catch (final IOException | InterruptedException _) {
@@ -66,7 +66,7 @@ final class NbdServer {
     }
 
     /** Reads and serves one request. Returns false if the connection must be closed. */
-    private boolean answer(final Volume volume) throws IOException, InterruptedException {
+    private boolean serveRequest(final Volume volume) throws IOException, InterruptedException {
         final int magic = in.readInt();
         final int command = in.readInt() & 0xFFFF;
         final long cookie = in.readLong();

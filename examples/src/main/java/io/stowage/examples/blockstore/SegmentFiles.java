@@ -70,14 +70,14 @@ final class SegmentFiles {
      */
     void create(final String name, final int thickBytes, final int offset, final byte[] data, final long generation)
             throws IOException {
-        final Path folder = Files.createDirectories(directory.resolve(thickBytes > 0 ? "thick" : "thin"));
+        final Path subdirectory = Files.createDirectories(directory.resolve(thickBytes > 0 ? "thick" : "thin"));
         final Path next = directory.resolve("next");
         try (FileChannel file = FileChannel.open(next, CREATE, WRITE, TRUNCATE_EXISTING)) {
             put(file, HEADER_BYTES, ByteBuffer.allocate(thickBytes));
             write(file, offset, data, generation);
         }
-        Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel names = FileChannel.open(folder, READ)) {
+        Files.move(next, subdirectory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel names = FileChannel.open(subdirectory, READ)) {
             names.force(true);
         }
     }
@@ -100,8 +100,8 @@ final class SegmentFiles {
                 .sum();
     }
 
-    private Stream<File> files(final String folder) {
-        final File[] files = directory.resolve(folder).toFile().listFiles();
+    private Stream<File> files(final String subdirectory) {
+        final File[] files = directory.resolve(subdirectory).toFile().listFiles();
         return files == null ? Stream.empty() : Stream.of(files);
     }
 

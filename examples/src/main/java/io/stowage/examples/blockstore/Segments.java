@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * marked stale in the table.
  */
 final class Segments {
-    private static final int SEGMENTS_FOR_A_WRITE = 2;
+    private static final int WRITE_QUORUM = 2;
 
     private final Table table;
     private final Daemons daemons;
@@ -50,8 +50,8 @@ final class Segments {
         if (extent.generation() == 0) {
             return new byte[length];
         }
-        final var answer = daemons.read(chunk, extent, offset, length);
-        return succeeds(answer, extent, chunk) ? Arrays.copyOf(answer.join().body(), length) : null;
+        final var response = daemons.read(chunk, extent, offset, length);
+        return succeeds(response, extent, chunk) ? Arrays.copyOf(response.join().body(), length) : null;
     }
 
     /** Writes to every current segment the data given for its chunk. Returns false if fewer than two writes succeed. */
@@ -68,7 +68,7 @@ final class Segments {
                 missed.remove(Integer.valueOf(write.getKey().id()));
             }
         }
-        if (extent.currentChunks().size() - missed.size() < SEGMENTS_FOR_A_WRITE) {
+        if (extent.currentChunks().size() - missed.size() < WRITE_QUORUM) {
             return false;
         }
         final Extent written = Objects.requireNonNull(table.extent(extent.id())).withGeneration(generation);
@@ -76,7 +76,7 @@ final class Segments {
             // Persist the first generation: from now on, a segment without a file is missing rather than unwritten.
             table.save(written);
         } else {
-            table.raise(written);
+            table.updateGeneration(written);
         }
         for (final int chunk : missed) {
             keeper.markStale(extent.id(), chunk);
@@ -93,10 +93,10 @@ final class Segments {
                 .toList();
     }
 
-    private boolean succeeds(final CompletableFuture<?> answer, final Extent extent, final Chunk chunk)
+    private boolean succeeds(final CompletableFuture<?> response, final Extent extent, final Chunk chunk)
             throws IOException {
         try {
-            answer.join();
+            response.join();
             return true;
         } catch (final CompletionException failure) {
             if (failure.getCause() instanceof Daemons.StaleException) {

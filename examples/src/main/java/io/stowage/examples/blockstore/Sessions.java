@@ -18,7 +18,7 @@ final class Sessions {
                 .channel(channel)
                 .secretsFile(Path.of(secretsFile))
                 .incarnation(System.currentTimeMillis())
-                .errorHandler(Errors::tell);
+                .errorHandler(Errors::report);
         final String ca = System.getProperty("tlsCa");
         return ca == null ? session : session.tls(new TlsConnector(new TlsFiles(Path.of(ca), null, null)));
     }

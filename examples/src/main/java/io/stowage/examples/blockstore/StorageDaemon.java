@@ -58,7 +58,7 @@ public final class StorageDaemon implements AutoCloseable {
                 .directory(directory)
                 .probe(this::measure));
         chunk = client.chunk();
-        http = Http.serve(args[5], port, this::answer);
+        http = Http.serve(args[5], port, this::handle);
         System.out.println("chunk " + chunk + " serves " + directory);
     }
 
@@ -71,7 +71,7 @@ public final class StorageDaemon implements AutoCloseable {
             System.err.println("usage: StorageDaemon CHANNEL SECRETS DIRECTORY SIZE NODE IP PORT [RACK]");
             System.exit(2);
         }
-        Errors.watchThreads();
+        Errors.installUncaughtHandler();
         try {
             new StorageDaemon(System.getProperty("fastTier", ""), args).keepAlive();
         } catch (final StowageException | IOException | IllegalArgumentException failure) {
@@ -104,7 +104,7 @@ public final class StorageDaemon implements AutoCloseable {
         }
     }
 
-    private synchronized byte[] answer(final HttpExchange request) throws IOException {
+    private synchronized byte[] handle(final HttpExchange request) throws IOException {
         final Matcher path = PATH.matcher(request.getRequestURI().getPath());
         if (!path.matches() || !path.group(1).equals(String.valueOf(chunk))) {
             throw new IllegalArgumentException("this is chunk " + chunk + ": ask for /" + chunk + "/MANAGER/EXTENT");
@@ -112,15 +112,15 @@ public final class StorageDaemon implements AutoCloseable {
         final boolean isFast =
                 Tier.PERFORMANCE.name().equals(request.getRequestHeaders().getFirst("Tier"));
         final SegmentFiles files = isFast ? fastFiles : capacityFiles;
-        final String ofManager = path.group(2) + "-";
+        final String managerPrefix = path.group(2) + "-";
         if (path.group(3).isEmpty()) {
-            return list(files, ofManager);
+            return list(files, managerPrefix);
         }
         // The name includes the chunk ID, so that a disk that registers again under a new ID keeps its old files.
-        final String name = ofManager + chunk + "-" + path.group(3);
+        final String name = managerPrefix + chunk + "-" + path.group(3);
         final long generation = files.generation(name);
-        final long wanted = header(request, "Generation");
-        if (generation < wanted) {
+        final long minGeneration = header(request, "Generation");
+        if (generation < minGeneration) {
             throw new IllegalStateException("segment " + name + " is stale");
         }
         final int offset = (int) header(request, "Offset");
@@ -132,7 +132,7 @@ public final class StorageDaemon implements AutoCloseable {
             case "PUT" -> {
                 final byte[] data = request.getRequestBody().readAllBytes();
                 final long next = header(request, "Next-Generation");
-                if (wanted == 0) {
+                if (minGeneration == 0) {
                     files.create(name, (int) header(request, "Thick"), offset, data, next);
                 } else {
                     files.write(name, offset, data, next);
@@ -144,12 +144,12 @@ public final class StorageDaemon implements AutoCloseable {
         return new byte[0];
     }
 
-    private static byte[] list(final SegmentFiles files, final String ofManager) throws IOException {
+    private static byte[] list(final SegmentFiles files, final String managerPrefix) throws IOException {
         final StringBuilder lines = new StringBuilder();
         for (final String name : files.names()) {
-            if (name.matches(ofManager + "\\d+-\\d+")) {
+            if (name.matches(managerPrefix + "\\d+-\\d+")) {
                 lines.append(
-                        name.substring(ofManager.length()).replace('-', ' ') + " " + files.generation(name) + "\n");
+                        name.substring(managerPrefix.length()).replace('-', ' ') + " " + files.generation(name) + "\n");
             }
         }
         return Http.text(lines.toString());

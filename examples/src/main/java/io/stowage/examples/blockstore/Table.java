@@ -68,7 +68,7 @@ final class Table implements ExtentTable {
      * least the saved generation. A tiered extent is saved, because the keeper never deletes segments that are newer
      * than the table, and each conversion leaves some behind.
      */
-    void raise(final Extent written) throws IOException {
+    void updateGeneration(final Extent written) throws IOException {
         final ExtentPolicy policy = policy(written);
         if (policy.performance() != null && policy.capacity() != null) {
             save(written);

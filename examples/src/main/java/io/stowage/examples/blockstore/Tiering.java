@@ -77,9 +77,9 @@ final class Tiering {
         final AtomicLong generation = new AtomicLong();
         return CompletableFuture.allOf(sources.stream()
                         .map(chunk -> daemons.read(chunk, extent, 0, Volume.EXTENT_BYTES)
-                                .thenAccept(answer -> {
-                                    segments.put(extent.indexOf(chunk.id()), answer.body());
-                                    generation.accumulateAndGet(Daemons.generation(answer), Math::max);
+                                .thenAccept(response -> {
+                                    segments.put(extent.indexOf(chunk.id()), response.body());
+                                    generation.accumulateAndGet(Daemons.generation(response), Math::max);
                                 }))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> new Sources(segments, generation.get()));

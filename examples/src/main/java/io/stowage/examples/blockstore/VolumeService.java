@@ -31,13 +31,13 @@ public final class VolumeService {
             System.err.println("usage: VolumeService CHANNEL SECRETS ID TABLE NBD-PORT HTTP-PORT");
             System.exit(2);
         }
-        Errors.watchThreads();
+        Errors.installUncaughtHandler();
         try {
             final SessionContext session =
                     Sessions.to(args[0], args[1]).embeddedDriver(true).senderId(Integer.parseInt(args[2]));
             final Volumes volumes = new Volumes(session, new Table(Path.of(args[3])));
             NbdServer.start(Integer.parseInt(args[4]), volumes);
-            Http.serve("127.0.0.1", Integer.parseInt(args[5]), request -> answer(volumes, request));
+            Http.serve("127.0.0.1", Integer.parseInt(args[5]), request -> handle(volumes, request));
             System.out.println("serves nbd://127.0.0.1:" + args[4]);
             volumes.run();
         } catch (final StowageException | IOException | IllegalArgumentException failure) {
@@ -46,7 +46,7 @@ public final class VolumeService {
         System.exit(1);
     }
 
-    private static byte[] answer(final Volumes volumes, final HttpExchange request)
+    private static byte[] handle(final Volumes volumes, final HttpExchange request)
             throws IOException, InterruptedException {
         final String[] words = request.getRequestURI().getPath().substring(1).split("/", -1);
         final String method = request.getRequestMethod();
@@ -79,12 +79,12 @@ public final class VolumeService {
         request.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
         final PrintStream progress = new PrintStream(request.getResponseBody(), true, StandardCharsets.UTF_8);
         progress.println(volume.name() + " has its space, and can be used; its segments are being written");
-        long toldTenths = 0;
+        long printedTenths = 0;
         for (long offset = 0; offset < volume.bytes(); offset += Volume.EXTENT_BYTES) {
             volumes.write(volume, offset, new byte[0]);
             final long tenths = 10 * offset / volume.bytes();
-            if (tenths > toldTenths) {
-                toldTenths = tenths;
+            if (tenths > printedTenths) {
+                printedTenths = tenths;
                 progress.println(10 * tenths + " %");
             }
             // The lock is not fair: let other requests have it.

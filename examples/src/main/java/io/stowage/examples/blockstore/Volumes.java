@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A request releases the lock while it waits to retry.
  */
 final class Volumes implements AutoCloseable {
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(3);
 
     /**
      * Limits memory use. A copy passes through this process and needs about three times its segment size, so all copies
@@ -202,12 +202,12 @@ final class Volumes implements AutoCloseable {
     /** Allocates the extents from byte offset {@code from} up to {@code to} (exclusive), and waits for them. */
     private void allocate(final Volume volume, final long from, final long to, final long startNs)
             throws IOException, InterruptedException {
-        requireThere(volume);
-        final List<CompletableFuture<Extent>> asked = new ArrayList<>();
+        requireNotDeleted(volume);
+        final List<CompletableFuture<Extent>> requests = new ArrayList<>();
         for (long offset = from; offset < to; offset += Volume.EXTENT_BYTES) {
-            asked.add(keeper.allocate(volume.extentAt(offset), table.policy(volume.id())));
+            requests.add(keeper.allocate(volume.extentAt(offset), table.policy(volume.id())));
         }
-        final CompletableFuture<?> allocated = CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new));
+        final CompletableFuture<?> allocated = CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new));
         try {
             // A prefetched placement completes immediately. Otherwise poll here, because run() may sleep for 10 ms
             // before the request and again before the reply.
@@ -215,11 +215,11 @@ final class Volumes implements AutoCloseable {
                 pause(startNs);
             }
         } finally {
-            asked.forEach(each -> each.cancel(false));
+            requests.forEach(each -> each.cancel(false));
         }
         // The volume may have been deleted meanwhile.
         deleteExtents();
-        requireThere(volume);
+        requireNotDeleted(volume);
         if (allocated.isCompletedExceptionally()) {
             final Throwable cause =
                     allocated.handle((_, failure) -> failure.getCause()).join();
@@ -236,11 +236,11 @@ final class Volumes implements AutoCloseable {
      */
     private @Nullable Extent extent(final Volume volume, final long offset) throws IOException {
         keeper.poll();
-        requireThere(volume);
+        requireNotDeleted(volume);
         return table.extent(volume.extentAt(offset));
     }
 
-    private void requireThere(final Volume volume) throws IOException {
+    private void requireNotDeleted(final Volume volume) throws IOException {
         if (table.wasDeleted(volume.extentAt(0))) {
             throw new IOException("volume " + volume.name() + " was deleted");
         }
@@ -248,7 +248,7 @@ final class Volumes implements AutoCloseable {
 
     @SuppressWarnings("WaitNotInLoop") // Its callers loop.
     private void pause(final long startNs) throws IOException, InterruptedException {
-        if (System.nanoTime() - startNs > PATIENCE_NS) {
+        if (System.nanoTime() - startNs > TIMEOUT_NS) {
             throw new IOException("too few disks respond; see stowage health");
         }
         wait(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(1) ? 1 : 100);

@@ -74,7 +74,7 @@ class NbdServerTest {
     @Test
     void shouldAcknowledgeAbortAndClose() throws IOException {
         try (Client client = new Client(1)) {
-            assertThat(client.ask(ABORT, "")).isEqualTo(ACK);
+            assertThat(client.requestOption(ABORT, "")).isEqualTo(ACK);
             assertThat(client.in.read()).isNegative();
         }
     }
@@ -82,13 +82,13 @@ class NbdServerTest {
     @Test
     void shouldRefuseBadOptionsAndContinue() throws IOException {
         try (Client client = new Client(1)) {
-            assertThat(client.ask(99, "0102")).isEqualTo(ERR_UNSUP);
-            assertThat(client.ask(LIST, "00")).isEqualTo(ERR_INVALID);
-            assertThat(client.ask(GO, "00")).isEqualTo(ERR_INVALID);
-            assertThat(client.ask(GO, "7fffffff" + hex("disk") + "0000")).isEqualTo(ERR_INVALID);
-            assertThat(client.ask(GO, "00000004" + hex("disk") + "0001")).isEqualTo(ERR_INVALID);
-            assertThat(client.ask(GO, "00000004" + hex("none") + "0000")).isEqualTo(ERR_UNKNOWN);
-            assertThat(client.ask(ABORT, "")).isEqualTo(ACK);
+            assertThat(client.requestOption(99, "0102")).isEqualTo(ERR_UNSUP);
+            assertThat(client.requestOption(LIST, "00")).isEqualTo(ERR_INVALID);
+            assertThat(client.requestOption(GO, "00")).isEqualTo(ERR_INVALID);
+            assertThat(client.requestOption(GO, "7fffffff" + hex("disk") + "0000")).isEqualTo(ERR_INVALID);
+            assertThat(client.requestOption(GO, "00000004" + hex("disk") + "0001")).isEqualTo(ERR_INVALID);
+            assertThat(client.requestOption(GO, "00000004" + hex("none") + "0000")).isEqualTo(ERR_UNKNOWN);
+            assertThat(client.requestOption(ABORT, "")).isEqualTo(ACK);
         }
     }
 
@@ -149,7 +149,7 @@ class NbdServerTest {
         }
 
         /** Sends a handshake option with hex-encoded data, and returns the reply type. */
-        int ask(final int option, final String hex) throws IOException {
+        int requestOption(final int option, final String hex) throws IOException {
             send(option, hex);
             assertThat(in.readLong()).isEqualTo(0x3e889045565a9L);
             assertThat(in.readInt()).isEqualTo(option);

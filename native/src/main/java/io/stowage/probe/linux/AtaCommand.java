@@ -74,8 +74,8 @@ public enum AtaCommand {
         try (OpenFile file = OpenFile.open(device, OpenFlags.READ_ONLY | OpenFlags.NON_BLOCKING);
                 Arena arena = Arena.ofConfined()) {
             final MemorySegment sector = arena.allocate(readsSector ? SECTOR_BYTES : 0, SECTOR_BYTES);
-            final MemorySegment senseRoom = arena.allocate(SENSE_BYTES);
-            final MemorySegment header = header(arena, sector, senseRoom);
+            final MemorySegment senseBuffer = arena.allocate(SENSE_BYTES);
+            final MemorySegment header = header(arena, sector, senseBuffer);
             final String what = "ATA " + name() + " " + device;
             Ioctl.call(file, SgIoLayout.SG_IO, what, header);
 
@@ -84,7 +84,7 @@ public enum AtaCommand {
                 throw new IOException(what + ": the adapter does not reach the disk (host status " + hostStatus
                         + "); look in the kernel log");
             }
-            final byte[] sense = senseRoom
+            final byte[] sense = senseBuffer
                     .asSlice(0, header.get(JAVA_BYTE, SgIoLayout.SB_LEN_WR_OFFSET))
                     .toArray(JAVA_BYTE);
             if (!readsSector) {

@@ -48,17 +48,17 @@ public record BlockDeviceIoctl(long sizeBytes, int logicalBlockBytes, int physic
                 Arena arena = Arena.ofConfined()) {
             final MemorySegment answer = arena.allocate(Long.BYTES, Long.BYTES);
             final long sizeBytes =
-                    ask(file, BLKGETSIZE64, "BLKGETSIZE64", answer).get(JAVA_LONG, 0);
-            final int logicalBytes = ask(file, BLKSSZGET, "BLKSSZGET", answer).get(JAVA_INT, 0);
+                    query(file, BLKGETSIZE64, "BLKGETSIZE64", answer).get(JAVA_LONG, 0);
+            final int logicalBytes = query(file, BLKSSZGET, "BLKSSZGET", answer).get(JAVA_INT, 0);
             final int physicalBytes =
-                    ask(file, BLKPBSZGET, "BLKPBSZGET", answer).get(JAVA_INT, 0);
+                    query(file, BLKPBSZGET, "BLKPBSZGET", answer).get(JAVA_INT, 0);
             final boolean rotational =
-                    ask(file, BLKROTATIONAL, "BLKROTATIONAL", answer).get(JAVA_SHORT, 0) != 0;
+                    query(file, BLKROTATIONAL, "BLKROTATIONAL", answer).get(JAVA_SHORT, 0) != 0;
             return new BlockDeviceIoctl(sizeBytes, logicalBytes, physicalBytes, rotational);
         }
     }
 
-    private static MemorySegment ask(
+    private static MemorySegment query(
             final OpenFile file, final long request, final String name, final MemorySegment answer) throws IOException {
         answer.fill((byte) 0);
         Ioctl.call(file, request, name + " " + file, answer);

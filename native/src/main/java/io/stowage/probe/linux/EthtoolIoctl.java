@@ -44,7 +44,7 @@ public final class EthtoolIoctl {
         try (Arena arena = Arena.ofConfined()) {
             // The first call returns only the negated word count of a mask, which the second call must pass in.
             final MemorySegment header = arena.allocate(EthtoolLayout.LINK_SETTINGS_BYTES, Integer.BYTES);
-            ask(arena, card, EthtoolLayout.ETHTOOL_GLINKSETTINGS, "ETHTOOL_GLINKSETTINGS", header);
+            query(arena, card, EthtoolLayout.ETHTOOL_GLINKSETTINGS, "ETHTOOL_GLINKSETTINGS", header);
             final byte wordCount = (byte) -header.get(JAVA_BYTE, EthtoolLayout.LINK_MODE_MASKS_NWORDS_OFFSET);
             if (wordCount <= 0) {
                 throw new IOException("ioctl ETHTOOL_GLINKSETTINGS " + card + ": masks of " + wordCount + " words");
@@ -54,7 +54,7 @@ public final class EthtoolIoctl {
                             + (long) EthtoolLayout.LINK_MODE_MASK_COUNT * wordCount * Integer.BYTES,
                     Integer.BYTES);
             answer.set(JAVA_BYTE, EthtoolLayout.LINK_MODE_MASKS_NWORDS_OFFSET, wordCount);
-            ask(arena, card, EthtoolLayout.ETHTOOL_GLINKSETTINGS, "ETHTOOL_GLINKSETTINGS", answer);
+            query(arena, card, EthtoolLayout.ETHTOOL_GLINKSETTINGS, "ETHTOOL_GLINKSETTINGS", answer);
             return LinkSettings.in(answer);
         }
     }
@@ -67,7 +67,7 @@ public final class EthtoolIoctl {
     public static String driver(final String card) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             final MemorySegment answer = arena.allocate(EthtoolLayout.DRVINFO_BYTES, Integer.BYTES);
-            ask(arena, card, EthtoolLayout.ETHTOOL_GDRVINFO, "ETHTOOL_GDRVINFO", answer);
+            query(arena, card, EthtoolLayout.ETHTOOL_GDRVINFO, "ETHTOOL_GDRVINFO", answer);
             return driverIn(answer);
         }
     }
@@ -77,17 +77,17 @@ public final class EthtoolIoctl {
         return answer.getString(EthtoolLayout.DRIVER_OFFSET);
     }
 
-    private static void ask(
+    private static void query(
             final SegmentAllocator allocator,
             final String card,
             final int command,
             final String name,
-            final MemorySegment question)
+            final MemorySegment data)
             throws IOException {
         final MemorySegment request = allocator.allocate(EthtoolLayout.IFREQ_BYTES, Long.BYTES);
         request.setString(0, card);
-        request.set(ADDRESS, EthtoolLayout.IFR_DATA_OFFSET, question);
-        question.set(JAVA_INT, 0, command);
+        request.set(ADDRESS, EthtoolLayout.IFR_DATA_OFFSET, data);
+        data.set(JAVA_INT, 0, command);
         try (OpenFile socket = OpenFile.routeSocket()) {
             Ioctl.call(socket, EthtoolLayout.SIOCETHTOOL, name + " " + card, request);
         } catch (final SystemCallException e) {

@@ -15,7 +15,7 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
      * @param bytes the tail of a message, or the value of a nested attribute
      * @throws IOException if a length field is invalid
      */
-    static NetlinkAttributes in(final ByteBuffer bytes) throws IOException {
+    static NetlinkAttributes parse(final ByteBuffer bytes) throws IOException {
         final Map<Integer, ByteBuffer> values = new HashMap<>();
         int start = 0;
         while (bytes.capacity() - start >= NetlinkLayout.ATTRIBUTE_HEADER_BYTES) {
@@ -72,6 +72,6 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
      */
     NetlinkAttributes nested(final int type) throws IOException {
         final Optional<ByteBuffer> value = value(type, 0);
-        return value.isPresent() ? in(value.get()) : new NetlinkAttributes(Map.of());
+        return value.isPresent() ? parse(value.get()) : new NetlinkAttributes(Map.of());
     }
 }

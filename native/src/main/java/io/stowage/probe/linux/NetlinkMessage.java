@@ -19,7 +19,7 @@ record NetlinkMessage(int type, int flags, ByteBuffer body) {
      *
      * @throws IOException if a length field is invalid
      */
-    static List<NetlinkMessage> in(final byte[] datagram) throws IOException {
+    static List<NetlinkMessage> parse(final byte[] datagram) throws IOException {
         final ByteBuffer bytes = ByteBuffer.wrap(datagram).order(ByteOrder.nativeOrder());
         final List<NetlinkMessage> messages = new ArrayList<>();
         int start = 0;
@@ -47,7 +47,7 @@ record NetlinkMessage(int type, int flags, ByteBuffer body) {
         if (body.capacity() < headerBytes) {
             throw new IOException("netlink: a message of type " + type + " with only " + body.capacity() + " bytes");
         }
-        return NetlinkAttributes.in(slice(body, headerBytes, body.capacity() - headerBytes));
+        return NetlinkAttributes.parse(slice(body, headerBytes, body.capacity() - headerBytes));
     }
 
     /** Returns a slice of a buffer, in native byte order. */

@@ -19,7 +19,7 @@ public record NetworkAddress(int linkIndex, InetAddress address, int prefixLengt
      * @throws IOException if the call fails or the platform is not supported
      */
     public static List<NetworkAddress> all() throws IOException {
-        return in(RouteDump.of(NetlinkLayout.RTM_GETADDR));
+        return parse(RouteDump.of(NetlinkLayout.RTM_GETADDR));
     }
 
     /**
@@ -27,7 +27,7 @@ public record NetworkAddress(int linkIndex, InetAddress address, int prefixLengt
      *
      * @throws IOException if a message is malformed
      */
-    static List<NetworkAddress> in(final List<NetlinkMessage> messages) throws IOException {
+    static List<NetworkAddress> parse(final List<NetlinkMessage> messages) throws IOException {
         final List<NetworkAddress> addresses = new ArrayList<>();
         for (final NetlinkMessage message : messages) {
             if (message.type() != NetlinkLayout.RTM_NEWADDR) {

@@ -54,7 +54,7 @@ public record NetworkLink(
      * @throws IOException if the call fails or the platform is not supported
      */
     public static List<NetworkLink> all() throws IOException {
-        return in(RouteDump.of(NetlinkLayout.RTM_GETLINK));
+        return parse(RouteDump.of(NetlinkLayout.RTM_GETLINK));
     }
 
     /**
@@ -62,7 +62,7 @@ public record NetworkLink(
      *
      * @throws IOException if a message is malformed
      */
-    static List<NetworkLink> in(final List<NetlinkMessage> messages) throws IOException {
+    static List<NetworkLink> parse(final List<NetlinkMessage> messages) throws IOException {
         final List<NetworkLink> links = new ArrayList<>();
         for (final NetlinkMessage message : messages) {
             if (message.type() == NetlinkLayout.RTM_NEWLINK) {

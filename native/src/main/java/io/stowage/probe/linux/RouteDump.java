@@ -38,7 +38,7 @@ final class RouteDump {
      */
     static List<NetlinkMessage> of(final int request) throws IOException {
         for (int attempt = 1; ; attempt++) {
-            final List<NetlinkMessage> messages = ask(request);
+            final List<NetlinkMessage> messages = dumpOnce(request);
             // A dump may miss entries if interfaces change during it. Retry, but accept the last attempt if they keep
             // changing.
             if (attempt == ATTEMPT_LIMIT
@@ -48,16 +48,16 @@ final class RouteDump {
         }
     }
 
-    private static List<NetlinkMessage> ask(final int request) throws IOException {
+    private static List<NetlinkMessage> dumpOnce(final int request) throws IOException {
         try (OpenFile socket = OpenFile.routeSocket();
                 Arena arena = Arena.ofConfined()) {
             final MemorySegment callState = CallState.allocate(arena);
             final MemorySegment buffer = arena.allocate(BUFFER_BYTES, Long.BYTES);
-            final int questionBytes = NetlinkLayout.HEADER_BYTES + LinkLayout.HEADER_BYTES;
-            buffer.set(JAVA_INT, NetlinkLayout.NLMSG_LEN_OFFSET, questionBytes);
+            final int requestBytes = NetlinkLayout.HEADER_BYTES + LinkLayout.HEADER_BYTES;
+            buffer.set(JAVA_INT, NetlinkLayout.NLMSG_LEN_OFFSET, requestBytes);
             buffer.set(JAVA_SHORT, NetlinkLayout.NLMSG_TYPE_OFFSET, (short) request);
             buffer.set(JAVA_SHORT, NetlinkLayout.NLMSG_FLAGS_OFFSET, (short) NetlinkLayout.NLM_F_REQUEST_DUMP);
-            final long sent = (long) SEND.invokeExact(callState, socket.descriptor(), buffer, (long) questionBytes, 0);
+            final long sent = (long) SEND.invokeExact(callState, socket.descriptor(), buffer, (long) requestBytes, 0);
             if (sent < 0) {
                 throw new SystemCallException("ask netlink", CallState.errno(callState));
             }
@@ -86,7 +86,7 @@ final class RouteDump {
      * @throws IOException if the kernel reported an error or a length field is invalid
      */
     static boolean add(final byte[] datagram, final List<NetlinkMessage> messages) throws IOException {
-        for (final NetlinkMessage message : NetlinkMessage.in(datagram)) {
+        for (final NetlinkMessage message : NetlinkMessage.parse(datagram)) {
             if (message.type() == NetlinkLayout.NLMSG_DONE || message.type() == NetlinkLayout.NLMSG_ERROR) {
                 final int error = message.body().capacity() < Integer.BYTES
                         ? 0

@@ -51,16 +51,16 @@ final class KernelHeaderTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LINUX_X86_64", "LINUX_AARCH64"})
-    void shouldAgreeWithTheHeadersOf(final Platform platform) throws Exception {
+    void shouldMatchPlatformHeaders(final Platform platform) throws Exception {
         // given
         final String compiler = compilerOf(platform);
         assumeTrue(isOnPath(compiler), compiler + " is not installed: layouts not compared with the headers");
 
         // when
-        final String complaints = compile(compiler, assertionsOf(platform));
+        final String errors = compile(compiler, assertionsOf(platform));
 
         // then
-        assertThat(complaints).isEmpty();
+        assertThat(errors).isEmpty();
     }
 
     @Test
@@ -70,11 +70,11 @@ final class KernelHeaderTest {
         assumeTrue(isOnPath(compiler), compiler + " is not installed: layouts not compared with the headers");
 
         // when
-        final String complaints =
+        final String errors =
                 compile(compiler, Map.of("offsetof(struct statvfs, f_flag)", StatVfsLayout.F_FLAG_OFFSET + 8L));
 
         // then
-        assertThat(complaints).contains("offsetof(struct statvfs, f_flag)");
+        assertThat(errors).contains("offsetof(struct statvfs, f_flag)");
     }
 
     private static Map<String, Long> assertionsOf(final Platform platform) {
@@ -350,6 +350,6 @@ final class KernelHeaderTest {
 
     private static boolean isOnPath(final String program) {
         return Arrays.stream(String.valueOf(System.getenv("PATH")).split(File.pathSeparator, -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+                .anyMatch(pathEntry -> Files.isExecutable(Path.of(pathEntry, program)));
     }
 }

@@ -11,22 +11,22 @@ public final class NetlinkRecording {
 
     /** Parses the network interfaces in rtnetlink datagrams. */
     public static List<NetworkLink> links(final List<byte[]> datagrams) throws IOException {
-        return NetworkLink.in(messages(datagrams));
+        return NetworkLink.parse(messages(datagrams));
     }
 
     /** Parses the addresses in rtnetlink datagrams. */
     public static List<NetworkAddress> addresses(final List<byte[]> datagrams) throws IOException {
-        return NetworkAddress.in(messages(datagrams));
+        return NetworkAddress.parse(messages(datagrams));
     }
 
     /** Parses a response to {@code ETHTOOL_GLINKSETTINGS}. */
-    public static EthtoolIoctl.LinkSettings linkSettings(final byte[] answer) {
-        return EthtoolIoctl.LinkSettings.in(aligned(answer));
+    public static EthtoolIoctl.LinkSettings linkSettings(final byte[] response) {
+        return EthtoolIoctl.LinkSettings.in(aligned(response));
     }
 
     /** Returns the driver name in a response to {@code ETHTOOL_GDRVINFO}. */
-    public static String driver(final byte[] answer) {
-        return EthtoolIoctl.driverIn(aligned(answer));
+    public static String driver(final byte[] response) {
+        return EthtoolIoctl.driverIn(aligned(response));
     }
 
     private static List<NetlinkMessage> messages(final List<byte[]> datagrams) throws IOException {
@@ -38,8 +38,8 @@ public final class NetlinkRecording {
     }
 
     // Copies into an int array, because a segment over a byte array always fails alignment checks.
-    private static MemorySegment aligned(final byte[] answer) {
-        final int[] words = new int[answer.length / Integer.BYTES];
-        return MemorySegment.ofArray(words).copyFrom(MemorySegment.ofArray(answer));
+    private static MemorySegment aligned(final byte[] response) {
+        final int[] words = new int[response.length / Integer.BYTES];
+        return MemorySegment.ofArray(words).copyFrom(MemorySegment.ofArray(response));
     }
 }

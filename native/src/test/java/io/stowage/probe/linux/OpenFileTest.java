@@ -19,7 +19,7 @@ final class OpenFileTest {
     private Path directory;
 
     @Test
-    void shouldWriteWhatOthersReadAndReadWhatOthersWrote() throws Exception {
+    void shouldWriteAndReadAtAnOffset() throws Exception {
         // given
         final Path path = directory.resolve("ümlaut");
         final byte[] text = {1, 2, 3, 4, 5, 6, 7, 8};
@@ -43,7 +43,7 @@ final class OpenFileTest {
     }
 
     @Test
-    void shouldCreateForTheOwnerAlone() throws Exception {
+    void shouldCreateWithOwnerOnlyPermissions() throws Exception {
         // given
         final Path path = directory.resolve("mine");
 
@@ -57,7 +57,7 @@ final class OpenFileTest {
     }
 
     @Test
-    void shouldNotOpenWhatSomebodyElseCreated() throws Exception {
+    void shouldRefuseToCreateExistingFile() throws Exception {
         // given
         final Path path = Files.createFile(directory.resolve("theirs"));
 
@@ -68,7 +68,7 @@ final class OpenFileTest {
     }
 
     @Test
-    void shouldSayWhatIsMissing() {
+    void shouldReportMissingFile() {
         // given
         final Path path = directory.resolve("nowhere/file");
 

@@ -45,7 +45,7 @@ final class ClusterRequests implements AutoCloseable {
         this.backup = new OutgoingBackup(host.context().directory());
     }
 
-    Answer answer(final ClusterRoute route, final List<Role> roles, final RequestHead head, final Share.Place place) {
+    ApiResponse answer(final ClusterRoute route, final List<Role> roles, final RequestHead head, final RequestQuota.Permit permit) {
         try {
             if (roles.stream().noneMatch(route::isAllowed)) {
                 throw new Refused(
@@ -57,7 +57,7 @@ final class ClusterRequests implements AutoCloseable {
                 case MEMBERS -> members();
                 case SNAPSHOT -> snapshot();
                 case MAKE_BACKUP -> makeBackup();
-                case READ_BACKUP -> readBackup(head, place);
+                case READ_BACKUP -> readBackup(head, permit);
             };
         } catch (final Refused refused) {
             return refused.answer();
@@ -68,7 +68,7 @@ final class ClusterRequests implements AutoCloseable {
         }
     }
 
-    private Answer members() {
+    private ApiResponse members() {
         final MemberCensus census = host.context() instanceof ClusterMemberContext member
                 ? MemberCensus.take(
                         host.newSession(Role.OPERATOR),
@@ -86,18 +86,18 @@ final class ClusterRequests implements AutoCloseable {
                     .put("leader", each.leader())
                     .put("term", each.term());
         }
-        return Answer.of(HttpResponseStatus.OK, reply);
+        return ApiResponse.of(HttpResponseStatus.OK, reply);
     }
 
-    private Answer snapshot() {
+    private ApiResponse snapshot() {
         if (!(host.context() instanceof ClusterMemberContext)) {
             throw conflict("this is a standalone server; run 'stowage snapshot' on its machine");
         }
         LeaderSnapshot.take(host.context().directory());
-        return Answer.of(HttpResponseStatus.OK, ok());
+        return ApiResponse.of(HttpResponseStatus.OK, ok());
     }
 
-    private Answer makeBackup() {
+    private ApiResponse makeBackup() {
         if (host.context() instanceof ClusterMemberContext member && !member.isJournalOn()) {
             throw conflict("a backup over TLS is made from the leader's journal, and cluster.journal is false there;"
                     + " run 'stowage cluster backup' on a member instead");
@@ -115,19 +115,19 @@ final class ClusterRequests implements AutoCloseable {
         final ObjectNode sizes = reply.putObject("limits");
         final HostConfig values = new HostConfig().limits(used);
         Key.ofSection("limits").forEach(key -> sizes.put(key.path(), values.number(key)));
-        return Answer.of(HttpResponseStatus.OK, reply);
+        return ApiResponse.of(HttpResponseStatus.OK, reply);
     }
 
-    private Answer readBackup(final RequestHead head, final Share.Place place) {
+    private ApiResponse readBackup(final RequestHead head, final RequestQuota.Permit permit) {
         final long position = head.number("position");
         final long offset = head.number("offset");
-        place.hold(PIECE_BYTES);
+        permit.hold(PIECE_BYTES);
         final byte[] piece = backup.read(position, offset, PIECE_BYTES);
         if (piece == null) {
             throw conflict("this server has no byte " + offset + " of a backup at position " + position
                     + "; another backup or a failover may have replaced it, so start again");
         }
-        return Answer.ofBytes(piece);
+        return ApiResponse.ofBytes(piece);
     }
 
     private static ObjectNode ok() {

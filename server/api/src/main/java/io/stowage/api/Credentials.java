@@ -33,9 +33,9 @@ final class Credentials {
     private static final Pattern BEARER = Pattern.compile("(?i)bearer +(?:[a-z_]+ *= *)?([0-9a-f]+)");
 
     /** The claim under which authentication attempts are logged, because a wrong secret identifies no role. */
-    private static final ClientClaim NOBODY = new ClientClaim(Protocol.VERSION, 0, 0, Role.NULL_VAL, 0, 0);
+    private static final ClientClaim ANONYMOUS = new ClientClaim(Protocol.VERSION, 0, 0, Role.NULL_VAL, 0, 0);
 
-    private static final String HOW =
+    private static final String USAGE_HINT =
             "send 'Authorization: Bearer SECRET', with the secret exactly as in your role's secrets file";
 
     private final Supplier<Secrets> secrets;
@@ -59,29 +59,29 @@ final class Credentials {
                     "the request has an Origin header, and web pages may not use this API");
         }
         final Secrets known = secrets.get();
-        final String told = headers.get(HttpHeaderNames.AUTHORIZATION);
+        final String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
         final List<Role> roles;
         if (known.isEmpty() && address.isLoopbackAddress()) {
             roles = ROLES;
-        } else if (known.isEmpty() || told == null) {
+        } else if (known.isEmpty() || authorization == null) {
             roles = ROLES.stream().filter(certified::contains).toList();
         } else {
-            final byte[] secret = secretIn(told);
-            roles = ROLES.stream().filter(role -> isOf(role, secret, known)).toList();
+            final byte[] secret = secretIn(authorization);
+            roles = ROLES.stream().filter(role -> isSecretOf(role, secret, known)).toList();
         }
         if (roles.isEmpty()) {
-            throw refuse(address, known.isEmpty(), told != null);
+            throw refuse(address, known.isEmpty(), authorization != null);
         }
-        refusals.note(NOBODY, address.getHostAddress(), null);
+        refusals.note(ANONYMOUS, address.getHostAddress(), null);
         return roles;
     }
 
-    private Refused refuse(final InetAddress address, final boolean hasNoSecrets, final boolean wasTold) {
+    private Refused refuse(final InetAddress address, final boolean hasNoSecrets, final boolean hasAuthorization) {
         final String why = hasNoSecrets
                 ? "without secrets the server accepts only its own machine; run 'stowage init --add-secrets'"
-                : (wasTold ? "the server knows no such secret; " : "the request has no secret; ") + HOW;
+                : (hasAuthorization ? "the server knows no such secret; " : "the request has no secret; ") + USAGE_HINT;
         final Reason reason = hasNoSecrets ? Reason.CREDENTIALS_NEEDED : Reason.CREDENTIALS_WRONG;
-        refusals.note(NOBODY, address.getHostAddress(), new Refusal(ResultCode.NOT_AUTHORISED, reason, why));
+        refusals.note(ANONYMOUS, address.getHostAddress(), new Refusal(ResultCode.NOT_AUTHORISED, reason, why));
         return new Refused(HttpResponseStatus.UNAUTHORIZED, ResultCode.NOT_AUTHORISED, why)
                 .with("www-authenticate", "Bearer");
     }
@@ -95,7 +95,7 @@ final class Credentials {
     }
 
     /** Returns whether the secret is valid for the role, using a constant-time comparison. */
-    private static boolean isOf(final Role role, final byte[] secret, final Secrets known) {
+    private static boolean isSecretOf(final Role role, final byte[] secret, final Secrets known) {
         return known.accepted(role, 0).stream().anyMatch(accepted -> MessageDigest.isEqual(secret, accepted));
     }
 }

@@ -49,15 +49,15 @@ final class EventFeed {
         this.host = host;
     }
 
-    Answer answer(final List<Role> roles, final RequestHead head, final Share.Place place) {
+    ApiResponse answer(final List<Role> roles, final RequestHead head, final RequestQuota.Permit permit) {
         try {
-            return poll(roles, head, place);
+            return poll(roles, head, permit);
         } catch (final Refused refused) {
             return refused.answer();
         }
     }
 
-    private Answer poll(final List<Role> roles, final RequestHead head, final Share.Place place) {
+    private ApiResponse poll(final List<Role> roles, final RequestHead head, final RequestQuota.Permit permit) {
         head.requireOnly(PARAMETERS);
         final int em = (int) head.number("em", 1, Integer.MAX_VALUE, 0);
         if (em != 0 && !roles.contains(Role.EXTENT_MANAGER) && !roles.contains(Role.OPERATOR)) {
@@ -81,8 +81,8 @@ final class EventFeed {
         final ObjectNode reply = with(JsonNodeFactory.instance.objectNode().put("result", "OK"), page.end());
         final ArrayNode events = reply.putArray(NAME);
         page.events().forEach(event -> events.add(EventReader.read(event.frame())));
-        final Answer answer = Answer.of(HttpResponseStatus.OK, reply);
-        place.hold(answer.body().length);
+        final ApiResponse answer = ApiResponse.of(HttpResponseStatus.OK, reply);
+        permit.hold(answer.body().length);
         return answer;
     }
 
@@ -130,7 +130,7 @@ final class EventFeed {
             // The engine sends one copy of an event to each role that it is for.
             final boolean isCopy =
                     last != null && last.role() != event.role() && last.frame().equals(event.frame());
-            if (concerns(event, role, em) && !isCopy) {
+            if (isVisibleTo(event, role, em) && !isCopy) {
                 events.add(event);
             }
         }
@@ -141,7 +141,7 @@ final class EventFeed {
      * Returns whether a session of this role and extent manager would receive the event. Operators also receive
      * broadcasts to extent managers and service managers.
      */
-    private static boolean concerns(final Event event, final Role role, final int em) {
+    private static boolean isVisibleTo(final Event event, final Role role, final int em) {
         return (event.id() == 0 || event.id() == em)
                 && (event.role() == role || (role == Role.OPERATOR && event.role() != Role.CHUNK));
     }
@@ -150,7 +150,7 @@ final class EventFeed {
         final String message = "the events after position " + from.position()
                 + " are not available: they are too old, or the server was restarted or restored; read the state"
                 + " again, and continue from the position and time in this response";
-        return new Refused(Answer.of(HttpResponseStatus.GONE, with(Answer.line(RESYNC, message), head)));
+        return new Refused(ApiResponse.of(HttpResponseStatus.GONE, with(ApiResponse.line(RESYNC, message), head)));
     }
 
     private static ObjectNode with(final ObjectNode reply, final Cursor cursor) {

@@ -53,12 +53,12 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         WRITING
     }
 
-    private final HttpsDoor door;
+    private final HttpsListener listener;
     private final Caller caller;
     private final RequestDecoder decoder;
     private final HttpsLimits limits;
     private State state = State.IDLE;
-    private HttpsDoor.@Nullable Admitted request;
+    private HttpsListener.@Nullable Admitted request;
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private long declaredBytes;
     private boolean keepsAlive;
@@ -78,8 +78,8 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private @Nullable Future<?> deadline;
 
-    HttpsConnection(final HttpsDoor door, final Caller caller, final RequestDecoder decoder, final HttpsLimits limits) {
-        this.door = door;
+    HttpsConnection(final HttpsListener listener, final Caller caller, final RequestDecoder decoder, final HttpsLimits limits) {
+        this.listener = listener;
         this.caller = caller;
         this.decoder = decoder;
         this.limits = limits;
@@ -96,7 +96,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void handlerAdded(final ChannelHandlerContext context) {
-        closeAfter(limits.patience(), context);
+        closeAfter(limits.clientTimeout(), context);
     }
 
     @Override
@@ -110,7 +110,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
             if (part instanceof HttpRequest head) {
                 onHead(context, head);
             }
-            final HttpsDoor.Admitted admitted = request;
+            final HttpsListener.Admitted admitted = request;
             if (part instanceof HttpContent content && admitted != null) {
                 onContent(context, admitted, content);
             }
@@ -136,19 +136,19 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         // In later states, sending the response releases the permit. Work in progress continues, so that a retry finds
         // its result.
         if (state == State.READING) {
-            leave();
+            releasePermit();
         }
         context.fireChannelInactive();
     }
 
     private void onHead(final ChannelHandlerContext context, final HttpRequest head) {
         keepsAlive = head.protocolVersion().equals(HttpVersion.HTTP_1_1) && HttpUtil.isKeepAlive(head);
-        final HttpsDoor.Admitted admitted = door.admit(head, caller, idleSinceNs);
+        final HttpsListener.Admitted admitted = listener.admit(head, caller, idleSinceNs);
         request = admitted;
         state = State.READING;
         declaredBytes = HttpUtil.getContentLength(head, 0L);
         hold(admitted, declaredBytes);
-        after(limits.patience(), context, () -> refuse(context, tooSlow()));
+        setDeadline(limits.clientTimeout(), context, () -> refuse(context, tooSlow()));
         if (HttpUtil.is100ContinueExpected(head)) {
             final var _ = context.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -156,11 +156,11 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void onContent(
-            final ChannelHandlerContext context, final HttpsDoor.Admitted admitted, final HttpContent content) {
+            final ChannelHandlerContext context, final HttpsListener.Admitted admitted, final HttpContent content) {
         hold(admitted, Math.max(declaredBytes, body.size() + content.content().readableBytes()));
         body.writeBytes(ByteBufUtil.getBytes(content.content()));
         if (content instanceof LastHttpContent) {
-            final var _ = door.answer(admitted, body.toByteArray())
+            final var _ = listener.answer(admitted, body.toByteArray())
                     .thenAcceptAsync(answer -> send(context, answer), context.executor());
             state = State.WORKING;
             body = new ByteArrayOutputStream(0);
@@ -168,13 +168,13 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private void hold(final HttpsDoor.Admitted admitted, final long bytes) {
+    private void hold(final HttpsListener.Admitted admitted, final long bytes) {
         if (bytes > limits.bodyBytes()) {
             throw Refused.malformed(
                     HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
                     "the body is longer than " + limits.bodyBytes() + " bytes, the most that a request may have");
         }
-        admitted.place().hold(bytes);
+        admitted.permit().hold(bytes);
     }
 
     /** Refuses a request that has not fully arrived. The connection accepts no further requests. */
@@ -185,7 +185,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         send(context, refused.answer());
     }
 
-    private void send(final ChannelHandlerContext context, final Answer answer) {
+    private void send(final ChannelHandlerContext context, final ApiResponse answer) {
         final boolean isLast = !keepsAlive || decoder.isDropping() || hasInputEnded;
         final FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, answer.status(), Unpooled.wrappedBuffer(answer.body()));
@@ -197,34 +197,34 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         HttpUtil.setKeepAlive(response, !isLast);
         state = State.WRITING;
         idleSinceNs = System.nanoTime();
-        closeAfter(limits.patience(), context);
+        closeAfter(limits.clientTimeout(), context);
         final var _ = context.writeAndFlush(response).addListener(written -> {
-            leave();
+            releasePermit();
             state = State.IDLE;
             if (!written.isSuccess() || hasInputEnded || (!keepsAlive && !decoder.isDropping())) {
                 final var _ = context.close();
             } else {
-                closeAfter(decoder.isDropping() && !mayStillSend ? LINGER : limits.patience(), context);
+                closeAfter(decoder.isDropping() && !mayStillSend ? LINGER : limits.clientTimeout(), context);
             }
         });
     }
 
-    private void leave() {
-        final HttpsDoor.Admitted left = request;
+    private void releasePermit() {
+        final HttpsListener.Admitted finished = request;
         request = null;
-        if (left != null) {
-            left.place().leave();
+        if (finished != null) {
+            finished.permit().release();
         }
     }
 
     private void closeAfter(final Duration time, final ChannelHandlerContext context) {
-        after(time, context, () -> {
+        setDeadline(time, context, () -> {
             final var _ = context.close();
         });
     }
 
     /** Schedules {@code then} as the connection's timeout action, replacing any previous one. */
-    private void after(final Duration time, final ChannelHandlerContext context, final Runnable then) {
+    private void setDeadline(final Duration time, final ChannelHandlerContext context, final Runnable then) {
         cancelDeadline();
         if (context.channel().isActive()) {
             deadline = context.executor().schedule(then, time.toNanos(), TimeUnit.NANOSECONDS);
@@ -241,7 +241,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         return new Refused(
                 HttpResponseStatus.REQUEST_TIMEOUT,
                 ResultCode.BUSY,
-                "the body did not arrive within " + limits.patience().toSeconds()
+                "the body did not arrive within " + limits.clientTimeout().toSeconds()
                         + " s, and nothing was done; check its Content-Length");
     }
 

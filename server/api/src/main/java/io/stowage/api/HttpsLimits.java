@@ -16,7 +16,7 @@ import java.time.Duration;
  * @param keys the maximum number of responses cached by idempotency key.
  * @param keptBytes the maximum total size of those responses.
  * @param keptFor how long each response is cached.
- * @param patience the timeout for a client to send its headers, to send its body, and to read the response.
+ * @param clientTimeout the timeout for a client to send its headers, to send its body, and to read the response.
  * @param timeout the timeout for opening a session, for waiting until it is free, and for the engine's reply.
  */
 record HttpsLimits(
@@ -29,12 +29,12 @@ record HttpsLimits(
         int keys,
         int keptBytes,
         Duration keptFor,
-        Duration patience,
+        Duration clientTimeout,
         Duration timeout) {
     private static final int MIB = 1 << 20;
 
     /** The default limits. The body limit fits the largest space report, of 16,384 rows. */
-    static final HttpsLimits USUAL = new HttpsLimits(
+    static final HttpsLimits DEFAULT = new HttpsLimits(
             4 * MIB,
             32,
             8 * MIB,

@@ -25,11 +25,11 @@ import java.util.function.Function;
  * thread.
  */
 final class HttpsRequests {
-    private final KeptSessions sessions;
+    private final SessionPool sessions;
     private final HttpsLimits limits;
-    private final Map<Role, FirstAnswers> firstAnswers = new ConcurrentHashMap<>();
+    private final Map<Role, IdempotencyCache> idempotencyCaches = new ConcurrentHashMap<>();
 
-    HttpsRequests(final KeptSessions sessions, final HttpsLimits limits) {
+    HttpsRequests(final SessionPool sessions, final HttpsLimits limits) {
         this.sessions = sessions;
         this.limits = limits;
     }
@@ -42,24 +42,24 @@ final class HttpsRequests {
      * @param sentAfterNs the earliest time at which the client can have sent the request. It is ignored for queries,
      *     which are harmless when late.
      */
-    Answer answer(
+    ApiResponse answer(
             final List<Role> roles,
             final RequestHead head,
             final byte[] body,
-            final Share.Place place,
+            final RequestQuota.Permit permit,
             final long sentAfterNs) {
         try {
             final RequestLine line = head.line(body);
-            final Speaker speaker = Speaker.of(roles.contains(line.role()) ? line.role() : roles.getFirst(), line);
+            final SessionKey sessionKey = SessionKey.of(roles.contains(line.role()) ? line.role() : roles.getFirst(), line);
             final boolean isQuery = Templates.isQuery(line.templateId());
-            final Function<KeptSession, Answer> work = isQuery || head.key().isEmpty()
-                    ? session -> run(line, speaker, conversation(session, speaker))
-                    : session -> runOnce(line, speaker, head.key(), session);
-            final Answer answer = sessions.with(speaker, isQuery ? System.nanoTime() : sentAfterNs, work);
+            final Function<PooledSession, ApiResponse> work = isQuery || head.key().isEmpty()
+                    ? session -> run(line, sessionKey, newExchange(session, sessionKey))
+                    : session -> runOnce(line, sessionKey, head.key(), session);
+            final ApiResponse answer = sessions.with(sessionKey, isQuery ? System.nanoTime() : sentAfterNs, work);
             if (isQuery) {
-                place.hold(answer.body().length);
+                permit.hold(answer.body().length);
             } else {
-                place.holdAnyway(answer.body().length);
+                permit.holdAnyway(answer.body().length);
             }
             return answer;
         } catch (final Refused refused) {
@@ -72,8 +72,8 @@ final class HttpsRequests {
         }
     }
 
-    private static Answer run(final RequestLine line, final Speaker speaker, final Conversation conversation) {
-        return Answer.ofReply(line.run(speaker.role(), conversation));
+    private static ApiResponse run(final RequestLine line, final SessionKey sessionKey, final SessionExchange exchange) {
+        return ApiResponse.ofReply(line.run(sessionKey.role(), exchange));
     }
 
     /**
@@ -81,20 +81,20 @@ final class HttpsRequests {
      * serialised, so even a concurrent retry finds the response. The correlation ID is derived from the key, so that
      * the engine detects a repeated release or delta that is no longer in this cache.
      */
-    private Answer runOnce(final RequestLine line, final Speaker speaker, final String key, final KeptSession session) {
-        final FirstAnswers answers =
-                firstAnswers.computeIfAbsent(speaker.role(), role -> new FirstAnswers(limits, System::nanoTime));
-        final UUID keyDigest = digest(speaker.sender() + " " + key);
+    private ApiResponse runOnce(final RequestLine line, final SessionKey sessionKey, final String key, final PooledSession session) {
+        final IdempotencyCache cache =
+                idempotencyCaches.computeIfAbsent(sessionKey.role(), role -> new IdempotencyCache(limits, System::nanoTime));
+        final UUID keyDigest = digest(sessionKey.sender() + " " + key);
         final UUID lineDigest = digest(line.toString());
-        final Answer first = answers.find(keyDigest, lineDigest);
-        if (first != null) {
-            requireStillReserved(line, conversation(session, speaker));
-            return first.with("idempotent-replayed", "true");
+        final ApiResponse cached = cache.find(keyDigest, lineDigest);
+        if (cached != null) {
+            requireStillReserved(line, newExchange(session, sessionKey));
+            return cached.with("idempotent-replayed", "true");
         }
-        final Answer answer = run(line, speaker, conversation(session, speaker, keyDigest.getMostSignificantBits()));
+        final ApiResponse answer = run(line, sessionKey, newExchange(session, sessionKey, keyDigest.getMostSignificantBits()));
         // A refused command changed nothing, so a retry should run it again.
         if (answer.isOk()) {
-            answers.keep(keyDigest, lineDigest, answer);
+            cache.put(keyDigest, lineDigest, answer);
         }
         return answer;
     }
@@ -103,10 +103,10 @@ final class HttpsRequests {
      * Refuses to replay a reservation's response if its space version is no longer open. A report may have freed the
      * space, which others may have taken since.
      */
-    private static void requireStillReserved(final RequestLine line, final Conversation conversation) {
+    private static void requireStillReserved(final RequestLine line, final SessionExchange exchange) {
         final boolean reserves = line.templateId() == ReserveForAllocationDecoder.TEMPLATE_ID
                 || line.templateId() == ReserveForRepositionDecoder.TEMPLATE_ID;
-        if (reserves && !isOpen(line.sender(), line.version(), conversation)) {
+        if (reserves && !isOpen(line.sender(), line.version(), exchange)) {
             throw new Refused(
                     HttpResponseStatus.CONFLICT,
                     ResultCode.STALE_VERSION,
@@ -115,9 +115,9 @@ final class HttpsRequests {
         }
     }
 
-    private static boolean isOpen(final int em, final long version, final Conversation conversation) {
+    private static boolean isOpen(final int em, final long version, final SessionExchange exchange) {
         try {
-            return conversation.queries().reservations(em).stream().anyMatch(row -> row.version() == version);
+            return exchange.queries().reservations(em).stream().anyMatch(row -> row.version() == version);
         } catch (final StowageException refused) {
             if (refused.result() == ResultCode.UNKNOWN_EM) {
                 return false;
@@ -130,12 +130,12 @@ final class HttpsRequests {
      * Creates an exchange with a random correlation ID. If each session counted from 1, the engine could mistake a
      * release for a duplicate of an earlier, identical one.
      */
-    private Conversation conversation(final KeptSession session, final Speaker speaker) {
-        return conversation(session, speaker, ThreadLocalRandom.current().nextLong());
+    private SessionExchange newExchange(final PooledSession session, final SessionKey sessionKey) {
+        return newExchange(session, sessionKey, ThreadLocalRandom.current().nextLong());
     }
 
-    private Conversation conversation(final KeptSession session, final Speaker speaker, final long bits) {
-        return new Conversation(session, speaker, 1 + (bits >>> 2), limits.listingBytes());
+    private SessionExchange newExchange(final PooledSession session, final SessionKey sessionKey, final long bits) {
+        return new SessionExchange(session, sessionKey, 1 + (bits >>> 2), limits.listingBytes());
     }
 
     private static UUID digest(final String text) {

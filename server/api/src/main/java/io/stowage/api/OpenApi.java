@@ -40,7 +40,7 @@ public final class OpenApi {
 
     /** A lazy holder, so that the description is built when it is first requested. */
     private static final class Served {
-        static final Answer ANSWER = Answer.of(HttpResponseStatus.OK, document());
+        static final ApiResponse ANSWER = ApiResponse.of(HttpResponseStatus.OK, document());
     }
 
     private OpenApi() {
@@ -76,7 +76,7 @@ public final class OpenApi {
         return new OpenApi().document;
     }
 
-    static Answer answer() {
+    static ApiResponse answer() {
         return Served.ANSWER;
     }
 

@@ -8,15 +8,15 @@ import tools.jackson.databind.node.ObjectNode;
 final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Answer answer;
+    private final transient ApiResponse answer;
 
-    Refused(final Answer answer) {
+    Refused(final ApiResponse answer) {
         super(answer.status().toString(), null, false, false);
         this.answer = answer;
     }
 
     Refused(final HttpResponseStatus status, final ResultCode result, final String message) {
-        this(Answer.of(status, Answer.line(result.name(), message)));
+        this(ApiResponse.of(status, ApiResponse.line(result.name(), message)));
     }
 
     /** Returns a refusal of an invalid request, which a retry would not fix. */
@@ -33,9 +33,9 @@ final class Refused extends RuntimeException {
      * empty.
      */
     static Refused malformedField(final String field, final String message) {
-        final ObjectNode line = Answer.line(ResultCode.MALFORMED.name(), message);
+        final ObjectNode line = ApiResponse.line(ResultCode.MALFORMED.name(), message);
         return new Refused(
-                Answer.of(HttpResponseStatus.BAD_REQUEST, field.isEmpty() ? line : line.put("field", field)));
+                ApiResponse.of(HttpResponseStatus.BAD_REQUEST, field.isEmpty() ? line : line.put("field", field)));
     }
 
     /** Returns a 503 refusal: nothing was changed, and a retry may succeed. */
@@ -45,16 +45,16 @@ final class Refused extends RuntimeException {
 
     /** Returns a 504 response for a request that was submitted and may or may not have taken effect. */
     static Refused unknown(final String why) {
-        return new Refused(Answer.of(
+        return new Refused(ApiResponse.of(
                 HttpResponseStatus.GATEWAY_TIMEOUT,
-                Answer.line("OUTCOME_UNKNOWN", why + "; the request may or may not have taken effect")));
+                ApiResponse.line("OUTCOME_UNKNOWN", why + "; the request may or may not have taken effect")));
     }
 
     Refused with(final String header, final String value) {
         return new Refused(answer.with(header, value));
     }
 
-    Answer answer() {
+    ApiResponse answer() {
         return answer;
     }
 }

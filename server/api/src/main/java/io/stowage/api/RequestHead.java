@@ -108,9 +108,9 @@ record RequestHead(
     }
 
     /** Returns an optional integer parameter, which must be in the given range. */
-    long number(final String parameter, final long minimum, final long maximum, final long otherwise) {
+    long number(final String parameter, final long minimum, final long maximum, final long defaultValue) {
         if (!parameters.containsKey(parameter)) {
-            return otherwise;
+            return defaultValue;
         }
         final long number = number(parameter);
         if (number < minimum || number > maximum) {
@@ -147,9 +147,9 @@ record RequestHead(
         return RequestLine.of(json);
     }
 
-    private void requireMethod(final List<HttpMethod> right, final String message) {
-        if (!right.contains(method)) {
-            throw wrongMethod(right, message);
+    private void requireMethod(final List<HttpMethod> allowed, final String message) {
+        if (!allowed.contains(method)) {
+            throw wrongMethod(allowed, message);
         }
     }
 
@@ -175,9 +175,9 @@ record RequestHead(
                 : JsonNodeFactory.instance.stringNode(text);
     }
 
-    private static Refused wrongMethod(final List<HttpMethod> right, final String message) {
+    private static Refused wrongMethod(final List<HttpMethod> allowed, final String message) {
         return Refused.malformed(HttpResponseStatus.METHOD_NOT_ALLOWED, message)
-                .with("allow", right.stream().map(HttpMethod::name).collect(Collectors.joining(", ")));
+                .with("allow", allowed.stream().map(HttpMethod::name).collect(Collectors.joining(", ")));
     }
 
     /**

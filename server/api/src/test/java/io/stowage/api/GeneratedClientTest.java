@@ -49,8 +49,8 @@ class GeneratedClientTest {
             """;
 
     private final Secrets secrets = Secrets.generate(new SecureRandom());
-    private final String operator = DoorServer.bearer(secrets, Role.OPERATOR);
-    private final String agent = DoorServer.bearer(secrets, Role.CHUNK);
+    private final String operator = HttpsTestServer.bearer(secrets, Role.OPERATOR);
+    private final String agent = HttpsTestServer.bearer(secrets, Role.CHUNK);
 
     @TempDir
     private Path project;
@@ -63,26 +63,26 @@ class GeneratedClientTest {
         Files.writeString(project.resolve("client.ts"), MISTAKES, StandardOpenOption.APPEND);
         npm("ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline");
         final Authority authority = new Authority(project.resolve("ca"));
-        DoorServer.write(data.resolve("secrets"), secrets);
-        try (DoorServer server = new DoorServer(data, authority, authority.server())) {
-            try (RawHttps door = connect(authority, server)) {
-                DoorServer.fill(door, operator, agent);
+        HttpsTestServer.write(data.resolve("secrets"), secrets);
+        try (HttpsTestServer server = new HttpsTestServer(data, authority, authority.server())) {
+            try (RawHttpsClient https = connect(authority, server)) {
+                HttpsTestServer.registerThreeNodes(https, operator, agent);
                 Files.writeString(
                         project.resolve("openapi.json"),
-                        door.get("/v1/openapi.json", operator).body());
+                        https.get("/v1/openapi.json", operator).body());
             }
             npm("run", "build");
 
             final Process client = start(authority, server);
             try (BufferedReader output = client.inputReader(StandardCharsets.UTF_8)) {
                 assertThat(output.readLine()).startsWith("reported an extent on chunks ");
-                try (RawHttps door = connect(authority, server)) {
-                    assertThat(door.get("/v1/ems", operator)
+                try (RawHttpsClient https = connect(authority, server)) {
+                    assertThat(https.get("/v1/ems", operator)
                                     .json()
                                     .at("/rows/0/reportedBytes")
                                     .longValue())
                             .isEqualTo(3 * (256L << 20));
-                    door.postTo("/v1/diskGone", "{\"ip\":\"10.0.0.2\",\"port\":10201}", agent);
+                    https.postTo("/v1/diskGone", "{\"ip\":\"10.0.0.2\",\"port\":10201}", agent);
                 }
 
                 assertThat(output.lines()).containsExactly("chunk 2 is lost", "lost chunks: 2");
@@ -93,11 +93,11 @@ class GeneratedClientTest {
         }
     }
 
-    private static RawHttps connect(final Authority authority, final DoorServer server) {
-        return new RawHttps(new TlsFiles(authority.ca(), null, null).read(), server.port());
+    private static RawHttpsClient connect(final Authority authority, final HttpsTestServer server) {
+        return new RawHttpsClient(new TlsFiles(authority.ca(), null, null).read(), server.port());
     }
 
-    private Process start(final Authority authority, final DoorServer server) throws IOException {
+    private Process start(final Authority authority, final HttpsTestServer server) throws IOException {
         return Subprocess.of("node", "--no-warnings", "client.js")
                 .in(project)
                 .environment("SERVER", "https://localhost:" + server.port())

@@ -1,6 +1,6 @@
 package io.stowage.api;
 
-import static io.stowage.api.DoorServer.await;
+import static io.stowage.api.HttpsTestServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.TlsFiles;
@@ -47,39 +47,39 @@ class HttpsClusterTest {
     }
 
     @Test
-    void shouldLeadTheExamplesToTheLeaderAndGiveBackOnceAcrossLeaders() throws IOException {
+    void shouldRedirectExamplesToTheLeaderAndReleaseOnceAcrossFailover() throws IOException {
         // given
         final Authority authority = new Authority(directory.resolve("ca"));
-        final Authority.Issued own = authority.server();
+        final Authority.Issued serverCertificate = authority.server();
         final SSLContext tls = new TlsFiles(authority.ca(), null, null).read();
-        final String manager = DoorServer.bearer(secrets, Role.EXTENT_MANAGER);
-        final int port = FreePorts.inARow(IDS.size() * DoorServer.PORTS_APART);
+        final String manager = HttpsTestServer.bearer(secrets, Role.EXTENT_MANAGER);
+        final int port = FreePorts.inARow(IDS.size() * HttpsTestServer.PORTS_PER_MEMBER);
         for (final int id : IDS) {
-            members.add(ClusterMember.launch(DoorServer.member(directory, IDS, id, port, secrets, own)));
+            members.add(ClusterMember.launch(HttpsTestServer.memberContext(directory, IDS, id, port, secrets, serverCertificate)));
         }
         final ClusterMember first = awaitLeader();
-        try (RawHttps door = new RawHttps(tls, first.tlsPort())) {
-            DoorServer.fill(door, DoorServer.bearer(secrets, Role.OPERATOR), DoorServer.bearer(secrets, Role.CHUNK));
-            door.post("{\"command\":\"connectEm\",\"em\":1}", manager);
-            door.post(RESERVE, manager);
-            assertThat(door.post(FREE, manager, "Idempotency-Key: k").verdict()).isEqualTo("200 OK");
+        try (RawHttpsClient client = new RawHttpsClient(tls, first.tlsPort())) {
+            HttpsTestServer.registerThreeNodes(client, HttpsTestServer.bearer(secrets, Role.OPERATOR), HttpsTestServer.bearer(secrets, Role.CHUNK));
+            client.post("{\"command\":\"connectEm\",\"em\":1}", manager);
+            client.post(RESERVE, manager);
+            assertThat(client.post(FREE, manager, "Idempotency-Key: k").statusAndResult()).isEqualTo("200 OK");
         }
 
         // when: the examples send their requests to a follower
-        final PageExamples examples = new PageExamples(
+        final HttpsManualExamples examples = new HttpsManualExamples(
                 members.get((first.memberId() + 1) % IDS.size()).tlsPort(),
                 authority.ca(),
-                DoorServer.write(directory.resolve("secrets"), secrets.only(Role.EXTENT_MANAGER)));
-        assertThat(examples.withCurl()).hasSize(7).allMatch(line -> line.startsWith("{\"result\":\"OK\""));
+                HttpsTestServer.write(directory.resolve("secrets"), secrets.only(Role.EXTENT_MANAGER)));
+        assertThat(examples.runWithCurl()).hasSize(7).allMatch(line -> line.startsWith("{\"result\":\"OK\""));
 
         // when: the leader stops, and the release is retried at the new leader
         members.remove(first);
         first.close();
-        try (RawHttps door = new RawHttps(tls, awaitLeader().tlsPort())) {
-            assertThat(door.post(FREE, manager, "Idempotency-Key: k").verdict()).isEqualTo("200 OK");
+        try (RawHttpsClient client = new RawHttpsClient(tls, awaitLeader().tlsPort())) {
+            assertThat(client.post(FREE, manager, "Idempotency-Key: k").statusAndResult()).isEqualTo("200 OK");
 
             // then
-            assertThat(door.get("/v1/reservations?em=1", manager)
+            assertThat(client.get("/v1/reservations?em=1", manager)
                             .json()
                             .at("/rows/0/segments")
                             .intValue())

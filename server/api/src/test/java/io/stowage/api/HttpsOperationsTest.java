@@ -2,7 +2,7 @@ package io.stowage.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.api.RawHttps.Response;
+import io.stowage.api.RawHttpsClient.Response;
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
@@ -49,28 +49,28 @@ class HttpsOperationsTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
     private final Secrets secrets = Secrets.generate(new SecureRandom());
-    private final String operator = DoorServer.bearer(secrets, Role.OPERATOR);
-    private final String manager = DoorServer.bearer(secrets, Role.EXTENT_MANAGER);
-    private final String agent = DoorServer.bearer(secrets, Role.CHUNK);
-    private final String services = DoorServer.bearer(secrets, Role.SERVICE_MANAGER);
-    private final Described described = new Described(OpenApi.document());
+    private final String operator = HttpsTestServer.bearer(secrets, Role.OPERATOR);
+    private final String manager = HttpsTestServer.bearer(secrets, Role.EXTENT_MANAGER);
+    private final String agent = HttpsTestServer.bearer(secrets, Role.CHUNK);
+    private final String serviceManager = HttpsTestServer.bearer(secrets, Role.SERVICE_MANAGER);
+    private final OpenApiValidator validator = new OpenApiValidator(OpenApi.document());
     private SSLContext tls;
-    private DoorServer server;
+    private HttpsTestServer server;
 
     @BeforeAll
     void launch(@TempDir final Path directory) throws IOException {
         final Authority authority = new Authority(directory.resolve("ca"));
         tls = new TlsFiles(authority.ca(), null, null).read();
         final Path data = Files.createDirectory(directory.resolve("data"));
-        DoorServer.write(data.resolve("secrets"), secrets);
-        server = new DoorServer(data, authority, authority.server());
-        try (RawHttps door = connect()) {
-            DoorServer.fill(door, operator, agent);
+        HttpsTestServer.write(data.resolve("secrets"), secrets);
+        server = new HttpsTestServer(data, authority, authority.server());
+        try (RawHttpsClient client = connect()) {
+            HttpsTestServer.registerThreeNodes(client, operator, agent);
             for (int port = 1; port <= MANY_CHUNKS; port++) {
-                door.postTo("/v1/registerChunk", "{\"ip\":\"10.0.0.4\",\"port\":" + port + "}", agent);
+                client.postTo("/v1/registerChunk", "{\"ip\":\"10.0.0.4\",\"port\":" + port + "}", agent);
             }
         }
-        DoorServer.await(() -> get("/v1/stopLock", operator).status() == 200);
+        HttpsTestServer.await(() -> get("/v1/stopLock", operator).status() == 200);
         succeed("connectEm", "{'em':1}", manager);
     }
 
@@ -98,12 +98,12 @@ class HttpsOperationsTest {
             reserveForAllocation | 'items':[{ROW,'replicas':5}] | 507 | items[0]
             reserveForReposition | 'kind':'RECOVER','items':[{ROW,'replicas':3,'replace':1,'sources':[2,9999]}] | 404 | items[0].sources[1]
             """)
-    void shouldNameTheFieldAndTheRow(final String command, final String fields, final int status, final String field) {
+    void shouldNameTheInvalidFieldAndItsRow(final String command, final String fields, final int status, final String field) {
         final String body = ("{'em':1,'version':1," + fields + "}")
                 .replace("OK", "{ROW,'chunk':1,'segments':1,'bytes':4096}")
                 .replace("ROW", "'tier':'CAPACITY','provision':'THICK'");
 
-        final JsonNode reply = described.check(command, status, post(command, body, manager));
+        final JsonNode reply = validator.check(command, status, post(command, body, manager));
 
         assertThat(reply.path("field").stringValue("")).as("%s", reply).isEqualTo(field);
         assertThat(reply.get("message").stringValue()).contains("'" + field + "'");
@@ -113,25 +113,25 @@ class HttpsOperationsTest {
     void shouldRefuseANumberThatDoesNotFitItsField() {
         // 65,596 truncated to 16 bits would be 60, a valid offset.
         assertThat(post("rebalanceWindow", "{'startMinute':0,'endMinute':0,'offsetMinutes':65596}", operator)
-                        .complaint())
+                        .statusAndMessage())
                 .startsWith("400 field 'offsetMinutes' must be a whole number from -32767 to 32767");
     }
 
     @Test
-    void shouldNameWhatIsWrongWithARoute() {
-        assertThat(post("conectEm", "{}", manager).complaint())
+    void shouldExplainInvalidRoutesAndParameters() {
+        assertThat(post("conectEm", "{}", manager).statusAndMessage())
                 .startsWith("400 unknown")
                 .contains("connectEm");
-        assertThat(post("connectEm", "{'command':'removeEm','em':1}", operator).complaint())
+        assertThat(post("connectEm", "{'command':'removeEm','em':1}", operator).statusAndMessage())
                 .startsWith("400 field 'command' differs from the command in the URL");
-        assertThat(post("connectEm", "[]", manager).complaint()).startsWith("400 the body must be a JSON object");
-        assertThat(post("connectEm", "", manager).complaint()).startsWith("400 field 'em' is missing");
+        assertThat(post("connectEm", "[]", manager).statusAndMessage()).startsWith("400 the body must be a JSON object");
+        assertThat(post("connectEm", "", manager).statusAndMessage()).startsWith("400 field 'em' is missing");
         assertThat(post("removeEm", "{'em':1}", manager).status()).isEqualTo(403);
         assertThat(post("status", "{}", operator).headers()).containsEntry("allow", "GET, HEAD");
         assertThat(post("events", "{}", operator).status()).isEqualTo(405);
-        assertThat(get("/v1/events?since=1", operator).complaint()).startsWith("400 unknown parameter 'since'");
-        assertThat(get("/v1/events?waitMs=60001", operator).complaint()).startsWith("400 'waitMs' must be");
-        assertThat(get("/v1/chunks?health=lost", operator).complaint()).startsWith("400 field 'health' must be one of");
+        assertThat(get("/v1/events?since=1", operator).statusAndMessage()).startsWith("400 unknown parameter 'since'");
+        assertThat(get("/v1/events?waitMs=60001", operator).statusAndMessage()).startsWith("400 'waitMs' must be");
+        assertThat(get("/v1/chunks?health=lost", operator).statusAndMessage()).startsWith("400 field 'health' must be one of");
     }
 
     @Test
@@ -140,12 +140,12 @@ class HttpsOperationsTest {
                 .get("chunk")
                 .intValue();
         final String cursor = cursor();
-        try (RawHttps poll = connect()) {
-            poll.send(RawHttps.head("GET /v1/events?em=1&waitMs=60000&" + cursor, manager));
+        try (RawHttpsClient poll = connect()) {
+            poll.send(RawHttpsClient.head("GET /v1/events?em=1&waitMs=60000&" + cursor, manager));
 
             succeed("diskGone", "{'ip':'10.0.0.1','port':2}", agent);
 
-            final JsonNode page = described.check("events", 200, poll.read());
+            final JsonNode page = validator.check("events", 200, poll.read());
             assertThat(page.get("events").toString())
                     .containsPattern("chunkStateChanged\",\"chunk\":" + chunk + ",[^}]*\"LOST\"");
             assertThat(events(cursorOf(page), manager)).doesNotContain("chunkStateChanged");
@@ -180,18 +180,18 @@ class HttpsOperationsTest {
                 .containsOnlyOnce("topologyChanged")
                 .contains("chunkStateChanged")
                 .doesNotContain("reportWanted");
-        assertThat(events(cursor, services)).contains("topologyChanged").doesNotContain("chunkStateChanged");
+        assertThat(events(cursor, serviceManager)).contains("topologyChanged").doesNotContain("chunkStateChanged");
         assertThat(events(cursor, agent)).isEmpty();
         assertThat(get("/v1/events?em=2&" + cursor, agent).status()).isEqualTo(403);
         assertThat(get("/v1/events?" + cursor).status()).isEqualTo(401);
     }
 
     @Test
-    void shouldTellAClientToResynchronise() {
+    void shouldReplyResyncToAnUnknownCursor() {
         final long position = get("/v1/status", manager).json().get("position").longValue();
 
         for (final String cursor : List.of("after=" + (position + (1L << 40)), "after=" + position + "&time=1")) {
-            final JsonNode gone = described.check("events", 410, get("/v1/events?" + cursor, manager));
+            final JsonNode gone = validator.check("events", 410, get("/v1/events?" + cursor, manager));
             assertThat(gone.get("result").stringValue()).isEqualTo("RESYNC");
             assertThat(get("/v1/events?" + cursorOf(gone), manager).status()).isEqualTo(200);
         }
@@ -201,13 +201,13 @@ class HttpsOperationsTest {
     @Test
     void shouldRunCommandsWhileManyPollsWait() {
         final String cursor = cursor();
-        final List<RawHttps> polls = new ArrayList<>();
+        final List<RawHttpsClient> polls = new ArrayList<>();
         try {
-            for (int i = 0; i <= HttpsLimits.USUAL.requests(); i++) {
-                final RawHttps poll = connect();
+            for (int i = 0; i <= HttpsLimits.DEFAULT.requests(); i++) {
+                final RawHttpsClient poll = connect();
                 polls.add(poll);
                 // The interim response shows that the poll was admitted.
-                poll.send(RawHttps.head("GET /v1/events?waitMs=60000&" + cursor, operator, "Expect: 100-continue"));
+                poll.send(RawHttpsClient.head("GET /v1/events?waitMs=60000&" + cursor, operator, "Expect: 100-continue"));
                 assertThat(poll.read().status()).isEqualTo(100);
             }
 
@@ -238,12 +238,12 @@ class HttpsOperationsTest {
         assertThat(new HashSet<>(changes)).hasSize(4 * MANY_CHUNKS).hasSameSizeAs(changes);
 
         toggleMaintenance(2 * Math.ceilDiv(EventHistory.CAPACITY, 2 * MANY_CHUNKS));
-        assertThat(get("/v1/events?" + beginning, manager).verdict()).isEqualTo("410 RESYNC");
+        assertThat(get("/v1/events?" + beginning, manager).statusAndResult()).isEqualTo("410 RESYNC");
     }
 
     @Test
-    void shouldCountOnlyTheKeptRowsOfAListing() {
-        server.replace(host -> new HttpsDoor(host, "", DoorServer.limits(32, 1_000, 16, LONG, LONG)));
+    void shouldApplyTheListingLimitAfterFiltering() {
+        server.replace(host -> new HttpsListener(host, "", HttpsTestServer.limits(32, 1_000, 16, LONG, LONG)));
         try {
             assertThat(get("/v1/chunks", manager).status()).isEqualTo(422);
             assertThat(chunks("health=HEALTHY")).containsExactly(1, 2, 3);
@@ -253,7 +253,7 @@ class HttpsOperationsTest {
     }
 
     @Test
-    void shouldEndAPageBetweenTwoEntries() {
+    void shouldEndAnEventPageAtALogEntryBoundary() {
         final List<Event> events = IntStream.range(0, 2 * EventFeed.PAGE_EVENTS)
                 .mapToObj(i -> new Event(new Cursor(i / 7, 0), Role.CHUNK, 0, new UnsafeBuffer(new byte[1])))
                 .toList();
@@ -299,34 +299,34 @@ class HttpsOperationsTest {
 
     private List<String> events(final String query, final String bearer) {
         final var _ = cursor();
-        return described
+        return validator
                 .check("events", 200, get("/v1/events?" + query, bearer))
                 .findValuesAsString("event");
     }
 
     private List<Integer> chunks(final String filter) {
-        return described.check("chunks", 200, get("/v1/chunks?" + filter, manager)).findValues("chunk").stream()
+        return validator.check("chunks", 200, get("/v1/chunks?" + filter, manager)).findValues("chunk").stream()
                 .map(JsonNode::intValue)
                 .toList();
     }
 
     private JsonNode succeed(final String command, final String fields, final String bearer) {
-        return described.check(command, 200, post(command, fields, bearer));
+        return validator.check(command, 200, post(command, fields, bearer));
     }
 
     private Response post(final String command, final String fields, final String bearer) {
-        try (RawHttps door = connect()) {
-            return door.postTo("/v1/" + command, fields.replace('\'', '"'), bearer);
+        try (RawHttpsClient client = connect()) {
+            return client.postTo("/v1/" + command, fields.replace('\'', '"'), bearer);
         }
     }
 
     private Response get(final String path, final String... headers) {
-        try (RawHttps door = connect()) {
-            return door.get(path, headers);
+        try (RawHttpsClient client = connect()) {
+            return client.get(path, headers);
         }
     }
 
-    private RawHttps connect() {
-        return new RawHttps(tls, server.port());
+    private RawHttpsClient connect() {
+        return new RawHttpsClient(tls, server.port());
     }
 }

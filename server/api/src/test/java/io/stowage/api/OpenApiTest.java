@@ -1,10 +1,10 @@
 package io.stowage.api;
 
-import static io.stowage.api.DoorServer.await;
+import static io.stowage.api.HttpsTestServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import io.stowage.api.RawHttps.Response;
+import io.stowage.api.RawHttpsClient.Response;
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.Role;
 import io.stowage.faults.Authority;
@@ -39,8 +39,8 @@ class OpenApiTest {
 
     private final SecureRandom random = new SecureRandom();
     private final Secrets secrets = Secrets.generate(random).withMembers(random, List.of(0));
-    private final String operator = DoorServer.bearer(secrets, Role.OPERATOR);
-    private final Described described = new Described(OpenApi.document());
+    private final String operator = HttpsTestServer.bearer(secrets, Role.OPERATOR);
+    private final OpenApiValidator validator = new OpenApiValidator(OpenApi.document());
     private final Set<String> succeeded = new HashSet<>();
 
     @Test
@@ -57,7 +57,7 @@ class OpenApiTest {
 
     @Test
     void shouldDescribeEveryClusterRoute() {
-        assertThat(described.operations().values().stream()
+        assertThat(validator.operations().values().stream()
                         .filter(operation -> operation.path().startsWith(ClusterRoute.PREFIX))
                         .flatMap(operation -> ClusterRoute.at(operation.path()).stream()
                                 .filter(route -> route.method().name().equalsIgnoreCase(operation.method()))))
@@ -68,14 +68,14 @@ class OpenApiTest {
     void shouldRejectWhatTheServerRejects() {
         final String rows = "{'em':1,'version':1,'rows':[{'chunk':1,'tier':'CAPACITY','provision':'THIN'@}]}";
 
-        assertThat(faults("reportSpace", rows.replace("@", ""))).isEmpty();
-        assertThat(faults("reportSpace", rows.replace("@", ",'bytes':-1"))).hasSize(1);
-        assertThat(faults("reportSpace", rows.replace("@", ",'size':1"))).hasSize(1);
-        assertThat(faults("reportSpace", rows.replace("THIN'@", "thin'"))).hasSize(1);
-        assertThat(faults("keepAlive", "{'chunk':1,'fence':0,'tiers':{'CAPACITY':{'total':1,'thinUsedNormal':0}}}"))
+        assertThat(violations("reportSpace", rows.replace("@", ""))).isEmpty();
+        assertThat(violations("reportSpace", rows.replace("@", ",'bytes':-1"))).hasSize(1);
+        assertThat(violations("reportSpace", rows.replace("@", ",'size':1"))).hasSize(1);
+        assertThat(violations("reportSpace", rows.replace("THIN'@", "thin'"))).hasSize(1);
+        assertThat(violations("keepAlive", "{'chunk':1,'fence':0,'tiers':{'CAPACITY':{'total':1,'thinUsedNormal':0}}}"))
                 .hasSize(1);
-        assertThat(faults("removal", "{}")).hasSize(1);
-        assertThat(described.faultsOfResponse("stateHash", 200, json("{'result':'OK','position':1,'hash':1}")))
+        assertThat(violations("removal", "{}")).hasSize(1);
+        assertThat(validator.responseViolations("stateHash", 200, json("{'result':'OK','position':1,'hash':1}")))
                 .hasSize(2);
     }
 
@@ -83,65 +83,65 @@ class OpenApiTest {
     void shouldDescribeTheRealRepliesOfEveryOperation(@TempDir final Path directory) throws IOException {
         final Authority authority = new Authority(directory.resolve("ca"));
         final ClusterMember member = ClusterMember.launch(
-                DoorServer.member(directory, List.of(0), 0, FreePorts.inARow(10), secrets, authority.server()));
+                HttpsTestServer.memberContext(directory, List.of(0), 0, FreePorts.inARow(10), secrets, authority.server()));
         try {
             await(member::isLeader);
-            try (RawHttps door = new RawHttps(new TlsFiles(authority.ca(), null, null).read(), member.tlsPort())) {
-                await(() -> door.get("/v1/stopLock", operator).status() == 200);
-                final long start = check("events", door.get("/v1/events", operator))
+            try (RawHttpsClient client = new RawHttpsClient(new TlsFiles(authority.ca(), null, null).read(), member.tlsPort())) {
+                await(() -> client.get("/v1/stopLock", operator).status() == 200);
+                final long start = check("events", client.get("/v1/events", operator))
                         .get("position")
                         .longValue();
 
                 assertAll(
                         () -> assertAll(Files.readAllLines(OPERATIONS).stream()
                                 .filter(line -> !line.startsWith("#"))
-                                .<Executable>map(line -> () -> send(door, line))),
-                        () -> sendToServer(door, start));
+                                .<Executable>map(line -> () -> send(client, line))),
+                        () -> checkServerRoutes(client, start));
             }
         } finally {
             CloseHelper.close(member);
         }
 
-        assertThat(described.operations().keySet())
+        assertThat(validator.operations().keySet())
                 .filteredOn(id -> !succeeded.contains(id))
                 .as("operations without a line in %s", OPERATIONS)
                 .isEmpty();
     }
 
-    private void send(final RawHttps door, final String line) {
+    private void send(final RawHttpsClient client, final String line) {
         final List<String> words = List.of(line.substring(0, line.indexOf(" {")).split(" "));
         final String id = words.getLast();
         final JsonNode fields = json(line.substring(line.indexOf('{')));
-        final Described.Operation operation = described.operation(id);
+        final OpenApiValidator.Operation operation = validator.operation(id);
         final String role = words.size() > 1
                 ? words.getFirst()
                 : operation.json().at("/x-roles/0").stringValue();
-        final String bearer = DoorServer.bearer(secrets, Role.valueOf(role));
+        final String bearer = HttpsTestServer.bearer(secrets, Role.valueOf(role));
 
-        assertThat(described.faultsOfRequest(id, fields)).as(line).isEmpty();
+        assertThat(validator.requestViolations(id, fields)).as(line).isEmpty();
         check(
                 id,
                 operation.method().equals("get")
-                        ? door.get(operation.path() + query(fields), bearer)
-                        : door.postTo(operation.path(), fields.toString(), bearer));
+                        ? client.get(operation.path() + query(fields), bearer)
+                        : client.postTo(operation.path(), fields.toString(), bearer));
     }
 
-    private void sendToServer(final RawHttps door, final long start) {
-        assertThat(check("openApi", door.get("/v1/openapi.json", operator)).toString())
+    private void checkServerRoutes(final RawHttpsClient client, final long start) {
+        assertThat(check("openApi", client.get("/v1/openapi.json", operator)).toString())
                 .isEqualTo(OpenApi.document().toString());
-        check("anyRequest", door.post("{\"command\":\"status\"}", operator));
-        assertThat(check("events", door.get("/v1/events?after=" + start, operator))
+        check("anyRequest", client.post("{\"command\":\"status\"}", operator));
+        assertThat(check("events", client.get("/v1/events?after=" + start, operator))
                         .findValuesAsString("event"))
                 .contains("topologyChanged", "chunkStateChanged", "safetyChanged");
-        final String services = DoorServer.bearer(secrets, Role.SERVICE_MANAGER);
-        await(() -> check("events", door.get("/v1/events?after=" + start, services))
+        final String serviceManager = HttpsTestServer.bearer(secrets, Role.SERVICE_MANAGER);
+        await(() -> check("events", client.get("/v1/events?after=" + start, serviceManager))
                 .findValuesAsString("event")
                 .containsAll(List.of("maintenanceChanged", "topologyStable")));
-        check("clusterMembers", door.get("/v1/cluster/members", operator));
-        check("clusterSnapshot", door.postTo("/v1/cluster/snapshot", "", operator));
-        final JsonNode backup = check("makeBackup", door.postTo("/v1/cluster/backup", "", operator));
-        final Response piece = door.get("/v1/cluster/backup?offset=0&position=" + backup.get("position"), operator);
-        assertThat(described
+        check("clusterMembers", client.get("/v1/cluster/members", operator));
+        check("clusterSnapshot", client.postTo("/v1/cluster/snapshot", "", operator));
+        final JsonNode backup = check("makeBackup", client.postTo("/v1/cluster/backup", "", operator));
+        final Response piece = client.get("/v1/cluster/backup?offset=0&position=" + backup.get("position"), operator);
+        assertThat(validator
                         .operation("readBackup")
                         .json()
                         .at("/responses/200/content")
@@ -152,11 +152,11 @@ class OpenApiTest {
 
     private JsonNode check(final String id, final Response response) {
         succeeded.add(id);
-        return described.check(id, 200, response);
+        return validator.check(id, 200, response);
     }
 
-    private List<String> faults(final String id, final String fields) {
-        return described.faultsOfRequest(id, json(fields));
+    private List<String> violations(final String id, final String fields) {
+        return validator.requestViolations(id, json(fields));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.stowage.console;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.common.status.Glance;
+import io.stowage.common.status.StatusSnapshot;
 import io.stowage.common.text.Json;
 import io.stowage.server.health.Fleet;
 import java.util.List;
@@ -41,7 +41,7 @@ final class FleetJson {
                 chunk.node(),
                 chunk.port(),
                 chunk.pool(),
-                Glance.stateOf(chunk),
+                StatusSnapshot.stateOf(chunk),
                 chunk.lastKeepAliveMs(),
                 chunk.capacityBytes(),
                 chunk.capacityAllocated(),

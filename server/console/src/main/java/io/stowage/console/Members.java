@@ -6,7 +6,7 @@ import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.MemberCensus;
-import io.stowage.server.health.Silence;
+import io.stowage.server.health.UnresponsiveFindings;
 import io.stowage.server.session.Secrets;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * the check needs a media driver and takes seconds if a member is unresponsive.
  */
 final class Members {
-    private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long CACHE_TTL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ClusterMemberContext self;
     private @Nullable List<MemberAnswer> answers;
     private @Nullable Diagnosis withoutLeader;
-    private String askedWhy = "";
-    private long askedNs;
+    private String cachedReason = "";
+    private long queriedNs;
 
     Members(final ClusterMemberContext self) {
         this.self = self;
@@ -42,30 +42,30 @@ final class Members {
             try (ServerConnection connection = connect()) {
                 answers = connection.census(hosts()).answers();
             }
-            askedNs = System.nanoTime();
+            queriedNs = System.nanoTime();
         }
         return answers;
     }
 
     Diagnosis withoutLeader(final String why) {
-        if (withoutLeader == null || !why.equals(askedWhy) || isDue()) {
+        if (withoutLeader == null || !why.equals(cachedReason) || isDue()) {
             answers = null;
             try (ServerConnection connection = connect()) {
                 final MemberCensus census = connection.census(hosts());
-                withoutLeader = Silence.ofAll(census.answers(), census.running(), "", why);
+                withoutLeader = UnresponsiveFindings.ofAll(census.answers(), census.running(), "", why);
             }
-            askedWhy = why;
-            askedNs = System.nanoTime();
+            cachedReason = why;
+            queriedNs = System.nanoTime();
         }
         return withoutLeader;
     }
 
     private boolean isDue() {
-        return System.nanoTime() - askedNs >= KEPT_NS;
+        return System.nanoTime() - queriedNs >= CACHE_TTL_NS;
     }
 
     private ServerConnection connect() {
-        return ServerConnection.toMembers(self.members(), KEPT_NS, Secrets.NONE);
+        return ServerConnection.toMembers(self.members(), CACHE_TTL_NS, Secrets.NONE);
     }
 
     private Map<Integer, String> hosts() {

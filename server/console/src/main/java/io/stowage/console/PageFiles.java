@@ -41,7 +41,7 @@ final class PageFiles {
     Answer get(final String name) {
         return read.computeIfAbsent(
                 name,
-                first -> Answers.of(
+                first -> ConsoleResponses.of(
                         HTTP_OK,
                         TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"),
                         text(name.equals(LIBRARY) ? library() : name)));

@@ -50,7 +50,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
             String reason,
             String effect,
             List<Part> hint,
-            List<ConcernedPlace> places,
+            List<AffectedComponent> places,
             int more,
             List<Integer> chunks,
             List<Consequence> consequences) {}
@@ -86,7 +86,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                 items);
     }
 
-    Verdict headed(final String otherTitle, final String otherLead) {
+    Verdict withHeadline(final String otherTitle, final String otherLead) {
         return new Verdict(tone, otherTitle, capital(otherLead), items);
     }
 
@@ -97,7 +97,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                 .toList();
         final boolean isError = finding.level() == Level.ERROR;
         final boolean isPlanned = !isError && PLANNED.contains(finding.code());
-        final List<ConcernedPlace> places = ConcernedPlace.of(finding.concerns(), fleet);
+        final List<AffectedComponent> places = AffectedComponent.of(finding.concerns(), fleet);
         return new Item(
                 finding.code(),
                 isPlanned ? PLANNED_TONE : finding.level().toString(),
@@ -107,7 +107,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                 parts(finding),
                 places.stream().limit(MAX_PLACES).toList(),
                 Math.max(0, places.size() - MAX_PLACES),
-                ConcernedPlace.chunksOf(concerns, fleet),
+                AffectedComponent.chunksOf(concerns, fleet),
                 problem.consequences().stream()
                         .map(each -> new Consequence(each.code(), capital(each.summary())))
                         .toList());

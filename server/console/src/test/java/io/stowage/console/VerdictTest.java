@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class VerdictTest {
     @Test
-    void shouldCountWhatNeedsSomebody() {
+    void shouldCountProblemsThatNeedAttention() {
         assertThat(verdict().title()).isEqualTo("Healthy");
         assertThat(verdict(HealthCode.CHUNK_REMOVING).title()).isEqualTo("Planned work is under way");
         assertThat(verdict(HealthCode.CHUNK_LOST, HealthCode.CHUNK_REMOVING).title())
@@ -48,13 +48,13 @@ class VerdictTest {
             17                          | 3
             x' or 'stowage em remove 1  | 3
             """)
-    void shouldNameANodeByItsIdWhereItsNameWouldBeReadOtherwise(final String name, final String word) {
+    void shouldUseTheNodeIdIfItsNameIsUnsafeInACommand(final String name, final String word) {
         assertThat(commands(Finding.of(HealthCode.NODE_MAINTENANCE, "", List.of(Concern.of("node", 3, name)))))
                 .containsExactly("stowage node maintenance " + word + " off");
     }
 
     @Test
-    void shouldNotTakeANameForACommand() {
+    void shouldNotMistakeANameForACommand() {
         final String name = "'stowage em remove 1', CAPACITY";
 
         assertThat(commands(new Finding(

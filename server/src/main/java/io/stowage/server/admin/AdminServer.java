@@ -77,8 +77,8 @@ public final class AdminServer implements AutoCloseable {
         final String version = settings.version();
         final HostMetrics metrics = new HostMetrics(status, version);
         final Map<String, Route> routes = new LinkedHashMap<>();
-        routes.put("/metrics", scraped(() -> withJvm(registry(metrics.ofAll()))));
-        routes.put("/metrics/chunks", scraped(() -> registry(metrics.ofChunks())));
+        routes.put("/metrics", scraped(() -> withJvm(registry(metrics.mainCollector()))));
+        routes.put("/metrics/chunks", scraped(() -> registry(metrics.chunkCollector())));
         routes.put("/livez", Route.quick(request -> live(status)));
         routes.put("/readyz", Route.quick(request -> ready(status)));
         routes.put("/version", Route.quick(request -> version(status, version)));
@@ -113,10 +113,10 @@ public final class AdminServer implements AutoCloseable {
     }
 
     private static Answer ready(final HostStatus status) {
-        final String obstacle = status.obstacle();
-        return obstacle.isEmpty()
+        final String notReadyReason = status.notReadyReason();
+        return notReadyReason.isEmpty()
                 ? Answer.text(HTTP_OK, "ready\n")
-                : Answer.text(HTTP_UNAVAILABLE, "waits for " + obstacle + '\n');
+                : Answer.text(HTTP_UNAVAILABLE, "waits for " + notReadyReason + '\n');
     }
 
     private static Answer version(final HostStatus status, final String version) {

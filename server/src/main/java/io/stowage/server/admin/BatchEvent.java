@@ -54,21 +54,21 @@ final class BatchEvent extends Event {
     @DataAmount
     long position;
 
-    void tell(
+    void record(
             final int commandCount,
             final int queryCount,
             final long journalNs,
             final long applyNs,
-            final boolean tookAllItMay,
+            final boolean reachedLimit,
             final long waitingBytes,
-            final long positionBehind) {
+            final long endPosition) {
         commands = commandCount;
         queries = queryCount;
         journalTime = journalNs;
         applyTime = applyNs;
-        full = tookAllItMay;
+        full = reachedLimit;
         repliesWaiting = waitingBytes;
-        position = positionBehind;
+        position = endPosition;
         commit();
     }
 }

@@ -20,7 +20,7 @@ public enum ChunkMetric {
 
     HEALTH("health", "chunks in each state of health", "health"),
     ISOLATED("isolated", "chunks excluded from placement by maintenance or a degraded network"),
-    AILING("ailing", "chunks with a degraded disk or link"),
+    DEGRADED("ailing", "chunks with a degraded disk or link"),
     SCORE_LOST("health_score_lost", "100 minus the health score: 0 is healthy, and at 100 a chunk is emptied"),
     REMOVING("removing", "chunks that are being emptied");
 

@@ -10,7 +10,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.stowage.client.StowageException;
 import io.stowage.server.admin.ChunkMetric.Scope;
-import io.stowage.server.tls.TlsDoor;
+import io.stowage.server.tls.TlsListener;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -37,15 +37,15 @@ final class HostMetrics {
     }
 
     /** Returns the collector for the metrics of the host, the cluster, and the chunks summed by rack and pool. */
-    MultiCollector ofAll() {
+    MultiCollector mainCollector() {
         return () -> {
             final MetricPage page = new MetricPage();
             final ServerCounters counters = status.counters();
             page.add(Metrics.INFO, 1, version, Objects.toString(status.cluster(), ""));
-            page.add(Metrics.READY, status.obstacle().isEmpty() ? 1 : 0);
+            page.add(Metrics.READY, status.notReadyReason().isEmpty() ? 1 : 0);
             page.add(Metrics.LEADS, status.isLeading() ? 1 : 0);
             page.add(Metrics.OVERFLOWS, (double) status.overflowCount());
-            final TlsDoor tls = status.tls();
+            final TlsListener tls = status.tls();
             page.add(Metrics.TLS_CONNECTIONS, tls == null ? 0 : tls.connectionCount());
             page.add(Metrics.TLS_REFUSED, tls == null ? 0 : (double) tls.refusedCount());
             page.add(Metrics.TLS_EXPIRY, tls == null ? 0 : (double) tls.expiry().getEpochSecond());
@@ -65,7 +65,7 @@ final class HostMetrics {
     }
 
     /** Returns the collector for the metrics of individual chunks. */
-    MultiCollector ofChunks() {
+    MultiCollector chunkCollector() {
         return () -> {
             final MetricPage page = new MetricPage();
             addState(page, Scope.CHUNK);
@@ -100,7 +100,7 @@ final class HostMetrics {
             return;
         }
         final MetricPage read = new MetricPage();
-        final ClusterPage state = new ClusterPage(reader.look(cluster), read);
+        final ClusterMetricsCollector state = new ClusterMetricsCollector(reader.beginRead(cluster), read);
         try {
             if (scope == Scope.RACK) {
                 state.addFindings();
@@ -114,7 +114,7 @@ final class HostMetrics {
             state.addChunks(scope);
             page.addAll(read);
         } catch (final StowageException e) {
-            reader.forgetPools();
+            reader.clearPoolCache();
             LOGGER.warn("cluster metrics are missing from this scrape: {}", e.getMessage());
         }
     }

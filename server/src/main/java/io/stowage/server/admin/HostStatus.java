@@ -1,7 +1,7 @@
 package io.stowage.server.admin;
 
 import io.stowage.server.events.EventHistory;
-import io.stowage.server.tls.TlsDoor;
+import io.stowage.server.tls.TlsListener;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class HostStatus {
     private final StateQueries queries = new StateQueries();
     private final LatencyHistogram batchTimes = new LatencyHistogram();
-    private volatile Supplier<String> obstacle = () -> "the start";
+    private volatile Supplier<String> notReadyReason = () -> "the start";
     private volatile Supplier<@Nullable Throwable> failure = () -> null;
     private volatile BooleanSupplier hasReloadFailed = () -> false;
     private volatile BooleanSupplier isLeading = () -> false;
@@ -23,7 +23,7 @@ public final class HostStatus {
     private volatile LongSupplier overflowCount = () -> 0;
     private volatile @Nullable ServerCounters counters;
     private volatile @Nullable UUID cluster;
-    private volatile @Nullable TlsDoor tls;
+    private volatile @Nullable TlsListener tls;
     private volatile @Nullable EventHistory events;
 
     public HostStatus() {}
@@ -34,7 +34,7 @@ public final class HostStatus {
      * @param value supplies a short description of what the host is waiting for, or an empty string if it is ready.
      */
     public void waitsFor(final Supplier<String> value) {
-        obstacle = value;
+        notReadyReason = value;
     }
 
     /**
@@ -84,17 +84,17 @@ public final class HostStatus {
     }
 
     /** Sets the TLS listener, once it is open. */
-    public void tls(final TlsDoor value) {
+    public void tls(final TlsListener value) {
         tls = value;
     }
 
     /** {@return the TLS listener, or null if there is none} */
-    public @Nullable TlsDoor tls() {
+    public @Nullable TlsListener tls() {
         return tls;
     }
 
     /** Enables the history of engine events. Call before the engine starts. */
-    public void keepEvents() {
+    public void enableEventHistory() {
         events = new EventHistory(EventHistory.CAPACITY);
     }
 
@@ -117,12 +117,12 @@ public final class HostStatus {
         return batchTimes;
     }
 
-    String obstacle() {
+    String notReadyReason() {
         final Throwable fault = failure.get();
         if (fault != null) {
             return "a restart, because it has stopped: " + fault.getMessage();
         }
-        return isStalled.getAsBoolean() ? "the engine's thread, which is blocked; check the disk" : obstacle.get();
+        return isStalled.getAsBoolean() ? "the engine's thread, which is blocked; check the disk" : notReadyReason.get();
     }
 
     @Nullable

@@ -25,7 +25,7 @@ public final class HostView {
 
     /** Returns what the host is waiting for, or an empty string if it is ready. */
     public String obstacle() {
-        return status.obstacle();
+        return status.notReadyReason();
     }
 
     /** Returns whether the host is a standalone server or the leader. */
@@ -44,9 +44,9 @@ public final class HostView {
             throw new StowageException("there is no state yet");
         }
         try {
-            return reading.apply(reader.look(cluster));
+            return reading.apply(reader.beginRead(cluster));
         } catch (final StowageException e) {
-            reader.forgetPools();
+            reader.clearPoolCache();
             throw e;
         }
     }

@@ -14,7 +14,7 @@ public final class LoopMeter {
     private @Nullable BatchEvent event;
     private boolean isFull;
     private long waitingBytes;
-    private long fullTurnCount;
+    private long fullCycleCount;
     private long beganNs;
     private long journaledNs;
     private long batchCount;
@@ -32,10 +32,10 @@ public final class LoopMeter {
     }
 
     /** Records whether this duty cycle reached its request limit, and how many bytes of replies are queued. */
-    public void queues(final boolean tookAllItMay, final long repliesWaiting) {
-        isFull = tookAllItMay;
+    public void recordBacklog(final boolean reachedLimit, final long repliesWaiting) {
+        isFull = reachedLimit;
         waitingBytes = repliesWaiting;
-        fullTurnCount += tookAllItMay ? 1 : 0;
+        fullCycleCount += reachedLimit ? 1 : 0;
     }
 
     /** Returns whether Flight Recorder is recording batches, so that callers can otherwise skip costly measurements. */
@@ -93,7 +93,7 @@ public final class LoopMeter {
         if (recorded != null) {
             recorded.end();
             if (recorded.shouldCommit()) {
-                recorded.tell(commands, requests - commands, journalNs, applyNs, isFull, waitingBytes, position);
+                recorded.record(commands, requests - commands, journalNs, applyNs, isFull, waitingBytes, position);
             }
         }
     }
@@ -111,6 +111,6 @@ public final class LoopMeter {
         counters.set(ServerCounter.JOURNAL_TIME_LONGEST, longestJournalNs);
         counters.set(ServerCounter.APPLY_TIME, applyTimeNs);
         counters.set(ServerCounter.APPLY_TIME_LONGEST, longestApplyNs);
-        counters.set(ServerCounter.TURNS_FULL, fullTurnCount);
+        counters.set(ServerCounter.TURNS_FULL, fullCycleCount);
     }
 }

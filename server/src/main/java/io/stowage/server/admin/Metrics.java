@@ -59,7 +59,7 @@ public final class Metrics {
     static final Metric FINDING =
             cluster("stowage_finding", "1 while `stowage health` reports this finding, otherwise 0", "code", "level");
     static final Metric NODES = cluster("stowage_nodes", "nodes that are known");
-    static final Metric POOR_NODES =
+    static final Metric DEGRADED_NODES =
             cluster("stowage_nodes_poor", "nodes with a degraded network, when there are too many to isolate");
     static final Metric CUT_OFF_NODES =
             cluster("stowage_nodes_behind_uplinks", "nodes in racks with a degraded uplink");

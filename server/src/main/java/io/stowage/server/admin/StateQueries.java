@@ -23,8 +23,8 @@ public final class StateQueries {
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
     private static final int FREE = 0;
-    private static final int ASKED = 1;
-    private static final int IN_ANSWER = 2;
+    private static final int SUBMITTED = 1;
+    private static final int RUNNING = 2;
     private static final int ANSWERED = 3;
 
     private final AtomicInteger stage = new AtomicInteger(FREE);
@@ -53,14 +53,14 @@ public final class StateQueries {
      * @param frame the query's SBE header and message.
      * @return a copy of the reply, or null if the engine thread did not answer in time.
      */
-    public synchronized @Nullable DirectBuffer ask(final DirectBuffer frame, final int length, final long timeoutNs) {
+    public synchronized @Nullable DirectBuffer submit(final DirectBuffer frame, final int length, final long timeoutNs) {
         query.putBytes(0, frame, 0, length);
         queryLength = length;
         replyLength = 0;
-        stage.set(ASKED);
+        stage.set(SUBMITTED);
         final long deadlineNs = System.nanoTime() + timeoutNs;
         while (stage.get() != ANSWERED) {
-            if (System.nanoTime() - deadlineNs >= 0 && stage.compareAndSet(ASKED, FREE)) {
+            if (System.nanoTime() - deadlineNs >= 0 && stage.compareAndSet(SUBMITTED, FREE)) {
                 return null;
             }
             LockSupport.parkNanos(PAUSE_NS);
@@ -75,7 +75,7 @@ public final class StateQueries {
      * @return 1 if there was a query, otherwise 0.
      */
     public int answer(final Engine engine) {
-        if (stage.getAcquire() != ASKED || !stage.compareAndSet(ASKED, IN_ANSWER)) {
+        if (stage.getAcquire() != SUBMITTED || !stage.compareAndSet(SUBMITTED, RUNNING)) {
             return 0;
         }
         try {

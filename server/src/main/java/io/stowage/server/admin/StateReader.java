@@ -28,9 +28,9 @@ final class StateReader {
      * Replies about pools are cached for this multiple of the time that they took, because the engine scans every chunk
      * in one duty cycle to compute them.
      */
-    private static final int REST = 100;
+    private static final int CACHE_TIME_FACTOR = 100;
 
-    private static final Set<Integer> OF_POOLS =
+    private static final Set<Integer> POOL_QUERIES =
             Set.of(HeadroomQueryEncoder.TEMPLATE_ID, RebalanceQueryEncoder.TEMPLATE_ID, DrainQueryEncoder.TEMPLATE_ID);
 
     private final StateQueries queries;
@@ -45,34 +45,34 @@ final class StateReader {
      * Begins a read, and returns its query interface. The queries throw {@link StowageException} if the engine is too
      * busy to answer or its cluster has not started.
      */
-    BlockingQueries look(final UUID cluster) {
+    BlockingQueries beginRead(final UUID cluster) {
         if (System.nanoTime() - nextPoolsNs >= 0) {
-            forgetPools();
+            clearPoolCache();
         }
         final Map<ByteBuffer, DirectBuffer> replies = new HashMap<>();
         return BlockingQueries.over((frame, length) -> {
-            final ByteBuffer query = address(frame, length, cluster);
-            return OF_POOLS.contains(new MessageHeaderDecoder().wrap(frame, 0).templateId())
+            final ByteBuffer query = fillHeader(frame, length, cluster);
+            return POOL_QUERIES.contains(new MessageHeaderDecoder().wrap(frame, 0).templateId())
                     ? poolReplies.computeIfAbsent(query, first -> measurePools(frame, length))
-                    : replies.computeIfAbsent(query, first -> ask(frame, length));
+                    : replies.computeIfAbsent(query, first -> submit(frame, length));
         });
     }
 
     /** Discards the cached replies about pools, so that the next read computes them again. */
-    void forgetPools() {
+    void clearPoolCache() {
         poolReplies.clear();
     }
 
     private DirectBuffer measurePools(final DirectBuffer frame, final int length) {
         final long startNs = System.nanoTime();
-        final DirectBuffer reply = ask(frame, length);
+        final DirectBuffer reply = submit(frame, length);
         final long endNs = System.nanoTime();
-        nextPoolsNs = (poolReplies.isEmpty() ? endNs : nextPoolsNs) + REST * (endNs - startNs);
+        nextPoolsNs = (poolReplies.isEmpty() ? endNs : nextPoolsNs) + CACHE_TIME_FACTOR * (endNs - startNs);
         return reply;
     }
 
-    private DirectBuffer ask(final DirectBuffer frame, final int length) {
-        final DirectBuffer reply = queries.ask(frame, length, TIMEOUT_NS);
+    private DirectBuffer submit(final DirectBuffer frame, final int length) {
+        final DirectBuffer reply = queries.submit(frame, length, TIMEOUT_NS);
         if (reply == null) {
             throw new StowageException("the engine did not answer");
         }
@@ -80,7 +80,7 @@ final class StateReader {
     }
 
     /** Writes the cluster ID and the operator role into a query, and returns a copy of its bytes as a cache key. */
-    private static ByteBuffer address(final MutableDirectBuffer frame, final int length, final UUID cluster) {
+    private static ByteBuffer fillHeader(final MutableDirectBuffer frame, final int length, final UUID cluster) {
         new CommandHeaderEncoder()
                 .wrap(frame, MessageHeaderDecoder.ENCODED_LENGTH)
                 .clusterHigh(cluster.getMostSignificantBits())

@@ -2,9 +2,9 @@ package io.stowage.server.cluster;
 
 import io.stowage.server.ServerException;
 import io.stowage.server.ServerSummary;
-import io.stowage.server.cluster.service.MemberFigures;
+import io.stowage.server.cluster.service.MemberProgress;
 import io.stowage.server.cluster.start.MemberAssembly;
-import io.stowage.server.tls.TlsDoor;
+import io.stowage.server.tls.TlsListener;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterMember implements AutoCloseable {
     /** The value of {@link #leaderMember()} while no leader is known. */
-    public static final int NO_LEADER = MemberFigures.NO_LEADER;
+    public static final int NO_LEADER = MemberProgress.NO_LEADER;
 
     private final MemberAssembly assembly;
 
@@ -86,12 +86,12 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Returns the position of the last applied entry, in journal bytes as on a standalone server. */
     public long position() {
-        return assembly.figures().position();
+        return assembly.memberProgress().position();
     }
 
     /** Returns the total number of entries applied to the state. */
     public long commands() {
-        return assembly.figures().commands();
+        return assembly.memberProgress().commands();
     }
 
     /**
@@ -130,8 +130,8 @@ public final class ClusterMember implements AutoCloseable {
 
     /** Returns the TCP port of the TLS listener, or -1 if there is none. */
     public int tlsPort() {
-        final TlsDoor door = assembly.host().tls();
-        return door == null ? -1 : door.port();
+        final TlsListener listener = assembly.host().tls();
+        return listener == null ? -1 : listener.port();
     }
 
     /** Returns the media driver's directory, through which local clients connect. */

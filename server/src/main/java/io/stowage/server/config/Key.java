@@ -56,7 +56,7 @@ public enum Key {
             "CPU affinity of the event loop thread, as \"3\" or \"2-3,6\"; ideally a dedicated CPU (isolcpus). Empty: any CPU."),
     SERVER_LOCK_MEMORY(
             "server.lock-memory",
-            truth(false),
+            bool(false),
             "Whether to lock the engine's tables in memory to prevent swapping. Needs a sufficient memlock limit."),
     SERVER_TICK_INTERVAL(
             "server.tick-interval",
@@ -145,7 +145,7 @@ public enum Key {
             "Aeron term length of the response channels of chunks, which are numerous and receive short replies."),
     SESSION_OPERATOR_MAY_ACT_FOR_OTHERS(
             "session.operator-may-act-for-others",
-            truth(true),
+            bool(true),
             "Whether an operator may send commands on behalf of extent managers and chunks; 'stowage alloc' and"
                     + " 'scenario --connect' need it."),
 
@@ -155,7 +155,7 @@ public enum Key {
             "Directory of the media driver, ideally on tmpfs. Empty: derived from the data directory."),
     MEDIA_EMBEDDED_DRIVER(
             "media.embedded-driver",
-            truth(true),
+            bool(true),
             "Whether the server runs an embedded media driver. If false, it uses the driver running in aeron-directory."),
     MEDIA_THREADING(
             "media.threading",
@@ -258,7 +258,7 @@ public enum Key {
                     + " stops. Must be equal on all members. 0: compare only when a new leader is elected."),
     CLUSTER_JOURNAL(
             "cluster.journal",
-            truth(true),
+            bool(true),
             "Whether a member also writes applied commands to a local journal, which 'stowage journal' and 'explain' read."),
     CLUSTER_ELECTION_TIMEOUT(
             "cluster.election-timeout",
@@ -467,7 +467,7 @@ public enum Key {
         return new Default(Kind.TEXT, false, value, lower(value));
     }
 
-    private static Default truth(final boolean value) {
+    private static Default bool(final boolean value) {
         return new Default(Kind.TRUTH, false, value, Boolean.toString(value));
     }
 

@@ -14,10 +14,10 @@ interface Range {
     void check(long value);
 
     /** Returns a range defined by a predicate. Its error message is the given text followed by the value. */
-    static Range of(final LongPredicate isInside, final String complaint) {
+    static Range of(final LongPredicate isInside, final String message) {
         return value -> {
             if (!isInside.test(value)) {
-                throw new ServerException(complaint + ": " + value);
+                throw new ServerException(message + ": " + value);
             }
         };
     }

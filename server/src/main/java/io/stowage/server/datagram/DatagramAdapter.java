@@ -4,12 +4,12 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.server.ingress.JournalState;
-import io.stowage.server.ingress.QuietRequests;
-import io.stowage.server.ingress.RequestScreen;
+import io.stowage.server.ingress.UnloggedKeepAlives;
+import io.stowage.server.ingress.RequestValidator;
 import io.stowage.server.ingress.RequestSink;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.RefusalFrame;
-import io.stowage.server.session.Speaker;
+import io.stowage.server.session.SessionIdentity;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 
@@ -17,12 +17,12 @@ import org.agrona.concurrent.ControlledMessageHandler;
  * Validates the requests that chunks sent by datagrams, like those of any session, and passes them on to the log.
  * Confined to the server thread.
  */
-public final class DatagramAdapter implements ControlledMessageHandler, Speaker {
+public final class DatagramAdapter implements ControlledMessageHandler, SessionIdentity {
     private final DatagramLink link;
-    private final RequestScreen screen;
+    private final RequestValidator validator;
     private final RequestSink requests;
     private final JournalState journal;
-    private final QuietRequests quiet;
+    private final UnloggedKeepAlives keepAlives;
     private final RefusalFrame refusal = new RefusalFrame();
     private int sender;
     private long refusedCount;
@@ -31,7 +31,7 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
     /**
      * Creates the adapter for one datagram listener.
      *
-     * @param quiet answers the requests that need not be logged.
+     * @param keepAlives answers the requests that need not be logged.
      */
     public DatagramAdapter(
             final DatagramLink link,
@@ -41,12 +41,12 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
             final int maxFrameLength,
             final RequestSink requests,
             final JournalState journal,
-            final QuietRequests quiet) {
+            final UnloggedKeepAlives keepAlives) {
         this.link = link;
-        this.screen = new RequestScreen(authorisation, clusterHigh, clusterLow, maxFrameLength);
+        this.validator = new RequestValidator(authorisation, clusterHigh, clusterLow, maxFrameLength);
         this.requests = requests;
         this.journal = journal;
-        this.quiet = quiet;
+        this.keepAlives = keepAlives;
     }
 
     /**
@@ -82,14 +82,14 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
     public Action onMessage(final int kind, final MutableDirectBuffer buffer, final int index, final int length) {
         final int offset = index + DatagramLink.REQUEST_OFFSET;
         final int frameLength = length - DatagramLink.REQUEST_OFFSET;
-        if (!requests.hasRoom(frameLength)) {
+        if (!requests.canAccept(frameLength)) {
             return Action.ABORT;
         }
         final long sessionId = buffer.getLong(index);
         sender = (int) buffer.getLong(index + DatagramLink.SENDER_OFFSET);
-        switch (screen.check(this, buffer, offset, frameLength)) {
+        switch (validator.check(this, buffer, offset, frameLength)) {
             case COMMAND -> {
-                if (quiet.answers(sessionId, buffer, offset, frameLength)) {
+                if (keepAlives.tryAnswer(sessionId, buffer, offset, frameLength)) {
                     break;
                 }
                 if (journal.hasSpace()) {
@@ -99,7 +99,7 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
                 }
             }
             case QUERY -> requests.addQuery(sessionId, buffer, offset, frameLength);
-            case REFUSE -> refuse(sessionId, screen.result(), screen.reason(), screen.expected(), screen.found());
+            case REFUSE -> refuse(sessionId, validator.result(), validator.reason(), validator.expected(), validator.found());
             case DROP -> droppedCount++;
         }
         return Action.CONTINUE;
@@ -110,7 +110,7 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
         refusedCount++;
         link.reply(
                 sessionId,
-                refusal.encode(screen.correlationId(), journal.position(), result, reason, expected, found),
+                refusal.encode(validator.correlationId(), journal.position(), result, reason, expected, found),
                 0,
                 RefusalFrame.LENGTH);
     }

@@ -45,13 +45,13 @@ final class DatagramNonces {
     }
 
     byte[] of(final InetSocketAddress from, final ClientClaim claim, final long period) {
-        final byte[] place = new byte[SessionProof.NONCE_LENGTH];
+        final byte[] input = new byte[SessionProof.NONCE_LENGTH];
         final byte[] address = from.getAddress().getAddress();
-        System.arraycopy(address, 0, place, 0, address.length);
-        final UnsafeBuffer words = new UnsafeBuffer(place);
+        System.arraycopy(address, 0, input, 0, address.length);
+        final UnsafeBuffer words = new UnsafeBuffer(input);
         words.putLong(2 * Long.BYTES, claim.correlationId());
         words.putLong(3 * Long.BYTES, period);
-        return SessionProof.compute(ownKey, place, from.getPort(), Role.CHUNK.value(), claim.sender());
+        return SessionProof.compute(ownKey, input, from.getPort(), Role.CHUNK.value(), claim.sender());
     }
 
     /**

@@ -13,7 +13,7 @@ final class DatagramSession {
     int registered;
 
     SocketAddress address;
-    long lastHeardNs;
+    long lastReceivedNs;
 
     DatagramSession(
             final long id, final int sender, final DatagramSeal seal, final SocketAddress address, final long nowNs) {
@@ -22,6 +22,6 @@ final class DatagramSession {
         this.registered = sender;
         this.seal = seal;
         this.address = address;
-        this.lastHeardNs = nowNs;
+        this.lastReceivedNs = nowNs;
     }
 }

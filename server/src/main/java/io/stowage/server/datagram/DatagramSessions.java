@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class DatagramSessions implements MessageHandler {
     /** Sends outgoing datagrams. */
     @FunctionalInterface
-    interface Outlet {
+    interface DatagramSender {
         /** Sends the first {@code length} bytes of the array, without a delivery guarantee. */
         void send(byte[] datagram, int length, SocketAddress to);
     }
@@ -57,9 +57,9 @@ final class DatagramSessions implements MessageHandler {
     private final int maxSessions;
     private final DatagramLink link;
     private final DatagramHost host;
-    private final Outlet outlet;
+    private final DatagramSender outlet;
     private final DatagramNonces nonces;
-    private final SourceRates strangers;
+    private final SourceRateLimiter rateLimiter;
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
     private final RegisterChunkReplyDecoder registration = new RegisterChunkReplyDecoder();
@@ -83,7 +83,7 @@ final class DatagramSessions implements MessageHandler {
             final int maxSessions,
             final DatagramLink link,
             final DatagramHost host,
-            final Outlet outlet) {
+            final DatagramSender outlet) {
         this.settings = settings;
         this.admission = new Admission(new UUID(clusterHigh, clusterLow), settings);
         this.maxSessions = maxSessions;
@@ -91,7 +91,7 @@ final class DatagramSessions implements MessageHandler {
         this.host = host;
         this.outlet = outlet;
         this.nonces = new DatagramNonces(settings.random());
-        this.strangers = new SourceRates(settings.random().nextInt());
+        this.rateLimiter = new SourceRateLimiter(settings.random().nextInt());
         this.event = new SessionEventFrame(clusterHigh, clusterLow, host.member(), host.maxCommandLength());
     }
 
@@ -111,9 +111,9 @@ final class DatagramSessions implements MessageHandler {
         frame.wrap(datagram);
         return switch (Engine.templateId(frame, 0, length)) {
             case ConnectRequestDecoder.TEMPLATE_ID ->
-                strangers.allow(from.getAddress(), nowNs) && onConnect(from, length);
+                rateLimiter.allow(from.getAddress(), nowNs) && onConnect(from, length);
             case ChallengeResponseDecoder.TEMPLATE_ID ->
-                strangers.allow(from.getAddress(), nowNs) && onAnsweredChallenge(from, length);
+                rateLimiter.allow(from.getAddress(), nowNs) && onChallengeResponse(from, length);
             // A datagram without a frame is a server's "unknown session" reply. Two servers that answered those would
             // loop forever.
             default ->
@@ -128,7 +128,7 @@ final class DatagramSessions implements MessageHandler {
         final ClientClaim claim = connect.claim();
         final Refusal refusal = admission.onDatagramRequest(claim, host.isServing());
         if (refusal != null) {
-            tell(from, claim, 0, refusal);
+            sendVerdict(from, claim, 0, refusal);
             return true;
         }
         // There is no session ID yet, so that field carries the period, which the response echoes.
@@ -139,7 +139,7 @@ final class DatagramSessions implements MessageHandler {
         return true;
     }
 
-    private boolean onAnsweredChallenge(final InetSocketAddress from, final int length) {
+    private boolean onChallengeResponse(final InetSocketAddress from, final int length) {
         if (!answer.wrap(frame, 0, length) || !nonces.isRecent(answer.sessionId(), nowNs)) {
             return false;
         }
@@ -149,7 +149,7 @@ final class DatagramSessions implements MessageHandler {
         final Refusal refusal = admission.onDatagramProof(
                 from.getAddress().isLoopbackAddress(), nonce, answer, host.isServing(), byId.size(), maxSessions);
         if (refusal != null) {
-            tell(from, claim, 0, refusal);
+            sendVerdict(from, claim, 0, refusal);
             return true;
         }
         if (!nonces.useOnce(nonce, period)) {
@@ -160,7 +160,7 @@ final class DatagramSessions implements MessageHandler {
         final DatagramSession session = new DatagramSession(id, claim.sender(), seal, from, nowNs);
         forget(byAddress.put(from, session));
         byId.put(id, session);
-        tell(from, claim, id, null);
+        sendVerdict(from, claim, id, null);
         return true;
     }
 
@@ -169,7 +169,7 @@ final class DatagramSessions implements MessageHandler {
         final DatagramSession session = byId.get(id);
         if (session == null || !host.serves(id)) {
             // Echo the header, which makes the client open a new session with the leader.
-            if (strangers.allow(from.getAddress(), nowNs)) {
+            if (rateLimiter.allow(from.getAddress(), nowNs)) {
                 outlet.send(in, DatagramSeal.FRAME_OFFSET, from);
             }
             return false;
@@ -177,7 +177,7 @@ final class DatagramSessions implements MessageHandler {
         if (!session.seal.opens(in, length)) {
             return false;
         }
-        session.lastHeardNs = nowNs;
+        session.lastReceivedNs = nowNs;
         if (!from.equals(session.address)) {
             byAddress.remove(session.address, session);
             session.address = from;
@@ -255,7 +255,7 @@ final class DatagramSessions implements MessageHandler {
         }
     }
 
-    private void tell(
+    private void sendVerdict(
             final InetSocketAddress to,
             final ClientClaim claim,
             final long sessionId,
@@ -265,21 +265,21 @@ final class DatagramSessions implements MessageHandler {
             send(to, event.verdict(claim.correlationId(), sessionId, host.position(), null), event.length());
             return;
         }
-        DirectBuffer told = refused.verdict(claim.correlationId(), 0, 0, refusal);
+        DirectBuffer reply = refused.verdict(claim.correlationId(), 0, 0, refusal);
         if (refused.length() > inLength) {
-            told = refused.verdict(claim.correlationId(), 0, 0, refusal.withoutWords());
+            reply = refused.verdict(claim.correlationId(), 0, 0, refusal.withoutDetail());
         }
-        send(to, told, refused.length());
+        send(to, reply, refused.length());
     }
 
     /** Removes the sessions that have timed out. Their clients find out when they next send. */
     void sweep(final long timeNs) {
         byAddress.values().removeIf(session -> {
-            final boolean isSilent = timeNs - session.lastHeardNs > settings.sessionTimeoutNs();
-            if (isSilent) {
+            final boolean isExpired = timeNs - session.lastReceivedNs > settings.sessionTimeoutNs();
+            if (isExpired) {
                 forget(session);
             }
-            return isSilent;
+            return isExpired;
         });
     }
 

@@ -34,7 +34,7 @@ final class KernelDrops {
                     .filter(columns -> columns[1].endsWith(port) && isAddress(columns[1], socket.getAddress()))
                     .mapToLong(columns -> Long.parseLong(columns[columns.length - 1]))
                     .sum();
-        } catch (final IOException | UncheckedIOException notTold) {
+        } catch (final IOException | UncheckedIOException unavailable) {
             return 0;
         }
     }

@@ -26,23 +26,23 @@ public record TlsEndpoint(String host, int port) {
      *
      * @throws ServerException if the text is malformed.
      */
-    public static TlsEndpoint parse(final String told) {
-        final String text = SCHEME_OR_SLASH.matcher(told.strip()).replaceAll("");
+    public static TlsEndpoint parse(final String input) {
+        final String text = SCHEME_OR_SLASH.matcher(input.strip()).replaceAll("");
         final HostPort endpoint;
         try {
             endpoint = HostPort.parse(
                     NO_HOST.matcher(text).matches() ? "0.0.0.0" + text : text, Protocol.DEFAULT_TLS_PORT);
         } catch (final IllegalArgumentException e) {
-            throw malformed(told, String.valueOf(e.getMessage()));
+            throw malformed(input, String.valueOf(e.getMessage()));
         }
-        if (told.strip().matches("\\d+") || !HOST.matcher(endpoint.host()).matches()) {
-            throw malformed(told, "has a host that is neither a name nor an address");
+        if (input.strip().matches("\\d+") || !HOST.matcher(endpoint.host()).matches()) {
+            throw malformed(input, "has a host that is neither a name nor an address");
         }
         return new TlsEndpoint(endpoint.host(), endpoint.port());
     }
 
-    private static ServerException malformed(final String told, final String cause) {
-        return new ServerException("'" + told + "' is not an endpoint for TLS: it " + cause
+    private static ServerException malformed(final String input, final String cause) {
+        return new ServerException("'" + input + "' is not an endpoint for TLS: it " + cause
                 + "; write HOST or HOST:PORT, as in stowage1.example.org:" + Protocol.DEFAULT_TLS_PORT + " or [::1]:"
                 + Protocol.DEFAULT_TLS_PORT);
     }

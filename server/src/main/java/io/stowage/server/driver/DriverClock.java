@@ -46,7 +46,7 @@ public final class DriverClock extends CachedEpochClock {
         final long steppedMs = nowMs - time() - TimeUnit.NANOSECONDS.toMillis(nowNs - updatedNs);
         updatedNs = nowNs;
         if (time() != 0 && Math.abs(steppedMs) > STEP_MS) {
-            follow(nowMs);
+            resetHeartbeats(nowMs);
         }
         super.update(nowMs);
     }
@@ -55,7 +55,7 @@ public final class DriverClock extends CachedEpochClock {
      * Sets all heartbeat timestamps to the new time: first the driver's, which clients use as their clock, then those
      * of the clients, which may not have updated them yet.
      */
-    private void follow(final long nowMs) {
+    private void resetHeartbeats(final long nowMs) {
         final MappedByteBuffer mapped = IoUtil.mapExistingFile(file, "CnC file");
         try {
             final UnsafeBuffer metaData = CncFileDescriptor.createMetaDataBuffer(mapped);

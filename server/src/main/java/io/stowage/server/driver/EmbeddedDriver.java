@@ -40,7 +40,7 @@ public final class EmbeddedDriver implements AutoCloseable {
      * Aeron counters per session: about 19 for the session, two publications, their channel and an image, plus a
      * margin.
      */
-    private static final int COUNTERS_OF_A_SESSION = 24;
+    private static final int COUNTERS_PER_SESSION = 24;
 
     /**
      * The limit for counter values. The driver's CnC file, at most 2 GiB, also holds four times as much metadata and a
@@ -162,7 +162,7 @@ public final class EmbeddedDriver implements AutoCloseable {
             throw new ServerException("session.max-sessions can be at most " + MAX_SESSIONS
                     + " (the media driver's counter limit), not " + sessions);
         }
-        final long wanted = (long) sessions * COUNTERS_OF_A_SESSION * CountersReader.COUNTER_LENGTH;
+        final long wanted = (long) sessions * COUNTERS_PER_SESSION * CountersReader.COUNTER_LENGTH;
         return Math.clamp(
                 BitUtil.findNextPositivePowerOfTwo(wanted),
                 Configuration.counterValuesBufferLength(),

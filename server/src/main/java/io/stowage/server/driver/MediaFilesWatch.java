@@ -19,7 +19,7 @@ import org.agrona.ErrorHandler;
  */
 public final class MediaFilesWatch implements AutoCloseable {
     private static final String THREAD_NAME = "stowage-media-watch";
-    private static final long LOOK_INTERVAL_MS = 250;
+    private static final long CHECK_INTERVAL_MS = 250;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     private final File file;
@@ -33,12 +33,12 @@ public final class MediaFilesWatch implements AutoCloseable {
         this.file = new File(directory, CncFileDescriptor.CNC_FILE);
         this.errorHandler = errorHandler;
         this.identities = identities(file.toPath());
-        this.task = new PeriodicTask(THREAD_NAME, intervalMs, this::look, errorHandler);
+        this.task = new PeriodicTask(THREAD_NAME, intervalMs, this::check, errorHandler);
     }
 
     /** Starts to watch the directory of a running driver. */
     static MediaFilesWatch start(final String directory, final ErrorHandler errorHandler) {
-        return start(directory, LOOK_INTERVAL_MS, errorHandler);
+        return start(directory, CHECK_INTERVAL_MS, errorHandler);
     }
 
     public static MediaFilesWatch start(
@@ -59,7 +59,7 @@ public final class MediaFilesWatch implements AutoCloseable {
      * Stops the host if the files are missing in two consecutive checks. One is not enough: an external driver deletes
      * its files when it shuts down, which its clients report with a better message.
      */
-    private void look() {
+    private void check() {
         final boolean isMissing = !identities(file.toPath()).containsAll(identities);
         if (isMissing && wasMissing) {
             task.end();

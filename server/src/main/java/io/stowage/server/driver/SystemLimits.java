@@ -20,19 +20,19 @@ import java.util.List;
  */
 public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBytes) {
     /** Buffers of a session's two streams, each mapped by the driver and by its client. */
-    private static final int MAPS_OF_A_SESSION = 4;
+    private static final int MAPS_PER_SESSION = 4;
 
     /** A session's socket and the files of its two stream buffers. */
-    private static final int FILES_OF_A_SESSION = 3;
+    private static final int FILES_PER_SESSION = 3;
 
     /**
      * Receive buffer for the heartbeats that a session sends in the 10 ms that the driver may be busy. There are ten
      * per second, and the kernel charges 768 bytes for each against twice the configured limit.
      */
-    private static final int BUFFER_BYTES_OF_A_SESSION = 39;
+    private static final int BUFFER_BYTES_PER_SESSION = 39;
 
     /** An allowance for the mappings and files of the JVM, the journal and snapshots. */
-    private static final int OTHERS = 4_096;
+    private static final int BASE_ALLOWANCE = 4_096;
 
     private static final long UNLIMITED = Long.MAX_VALUE;
     private static final Path PROC = Path.of("/proc");
@@ -57,7 +57,7 @@ public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBy
 
     /** Returns the number of memory mappings that a server needs for the given number of sessions. */
     public static long memoryMapsFor(final int sessionCount) {
-        return OTHERS + (long) MAPS_OF_A_SESSION * sessionCount;
+        return BASE_ALLOWANCE + (long) MAPS_PER_SESSION * sessionCount;
     }
 
     /**
@@ -72,12 +72,12 @@ public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBy
             warnings.add("vm.max_map_count is " + memoryMaps + ", and should be " + maps + what
                     + ": sysctl -w vm.max_map_count=" + maps + ", and the same in /etc/sysctl.d");
         }
-        final long files = OTHERS + (long) FILES_OF_A_SESSION * sessions.maxSessions();
+        final long files = BASE_ALLOWANCE + (long) FILES_PER_SESSION * sessions.maxSessions();
         if (openFiles < files) {
             warnings.add("this process may open " + openFiles + " files, and should be allowed " + files + what
                     + ": LimitNOFILE=" + files + " in its systemd unit, or ulimit -n " + files);
         }
-        if (receiveBufferBytes < (long) BUFFER_BYTES_OF_A_SESSION * sessions.maxSessions()) {
+        if (receiveBufferBytes < (long) BUFFER_BYTES_PER_SESSION * sessions.maxSessions()) {
             warnings.add("net.core.rmem_max is " + receiveBufferBytes + ", and should be "
                     + CrowdedDriver.RECEIVE_BUFFER_BYTES + what + ": sysctl -w net.core.rmem_max="
                     + CrowdedDriver.RECEIVE_BUFFER_BYTES + ", and the same in /etc/sysctl.d");

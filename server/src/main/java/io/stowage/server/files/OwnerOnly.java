@@ -23,19 +23,19 @@ public final class OwnerOnly {
     /**
      * Creates a directory and any missing parents, accessible only to the owner. An existing directory is not changed.
      */
-    public static Path createFolder(final Path folder) throws IOException {
+    public static Path createDirectory(final Path directory) throws IOException {
         return Files.createDirectories(
-                folder,
-                isPosix(folder) ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PERMISSIONS)} : NONE);
+                directory,
+                isPosix(directory) ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PERMISSIONS)} : NONE);
     }
 
     /** Removes all permissions of other users from a directory. */
-    public static void close(final Path folder) {
-        if (isPosix(folder)) {
+    public static void restrict(final Path directory) {
+        if (isPosix(directory)) {
             try {
-                Files.setPosixFilePermissions(folder, PERMISSIONS);
+                Files.setPosixFilePermissions(directory, PERMISSIONS);
             } catch (final IOException e) {
-                throw new ServerException(folder + " cannot be made inaccessible to other users (" + e + ")", e);
+                throw new ServerException(directory + " cannot be made inaccessible to other users (" + e + ")", e);
             }
         }
     }
@@ -44,10 +44,10 @@ public final class OwnerOnly {
      * Returns one warning if other users can access the directory, as with those that version 0.1 created; otherwise an
      * empty list.
      */
-    public static List<String> warnings(final Path folder) {
+    public static List<String> warnings(final Path directory) {
         try {
-            return isPosix(folder) && !PERMISSIONS.containsAll(Files.getPosixFilePermissions(folder))
-                    ? List.of("other users of this machine can access " + folder + "; run 'chmod 700 " + folder + "'")
+            return isPosix(directory) && !PERMISSIONS.containsAll(Files.getPosixFilePermissions(directory))
+                    ? List.of("other users of this machine can access " + directory + "; run 'chmod 700 " + directory + "'")
                     : List.of();
         } catch (final IOException unreadable) {
             // The code that uses the directory will report the error.
@@ -55,7 +55,7 @@ public final class OwnerOnly {
         }
     }
 
-    private static boolean isPosix(final Path folder) {
-        return folder.getFileSystem().supportedFileAttributeViews().contains("posix");
+    private static boolean isPosix(final Path directory) {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 final class ApplicationFindings {
     private ApplicationFindings() {}
 
-    static void add(final List<Finding> findings, final List<TroubleRow> troubles) {
-        final List<Concern> calls = ofKind(troubles, TroubleKind.CALLS_FAILING)
+    static void add(final List<Finding> findings, final List<TroubleRow> faults) {
+        final List<Concern> calls = ofKind(faults, TroubleKind.CALLS_FAILING)
                 .map(row -> concern(row, call(row)))
                 .toList();
         if (!calls.isEmpty()) {
@@ -26,13 +26,13 @@ final class ApplicationFindings {
                     "calls keep failing or hang in " + Figures.count(calls.size(), "extent manager"),
                     calls));
         }
-        ofKind(troubles, TroubleKind.POLICY_NOT_APPLIED)
+        ofKind(faults, TroubleKind.POLICY_NOT_APPLIED)
                 .collect(Collectors.groupingBy(TroubleRow::expected, TreeMap::new, Collectors.toList()))
                 .forEach((obstacle, rows) -> findings.add(policies(PolicyObstacle.get(obstacle.shortValue()), rows)));
     }
 
-    private static Stream<TroubleRow> ofKind(final List<TroubleRow> troubles, final TroubleKind kind) {
-        return troubles.stream().filter(row -> row.kind() == kind).sorted(Comparator.comparingInt(TroubleRow::subject));
+    private static Stream<TroubleRow> ofKind(final List<TroubleRow> faults, final TroubleKind kind) {
+        return faults.stream().filter(row -> row.kind() == kind).sorted(Comparator.comparingInt(TroubleRow::subject));
     }
 
     private static String call(final TroubleRow row) {

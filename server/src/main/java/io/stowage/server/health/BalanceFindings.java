@@ -15,12 +15,12 @@ final class BalanceFindings {
             if (isStuck(row, seen)) {
                 findings.add(Finding.of(
                                 HealthCode.BALANCE_STUCK,
-                                seen.place(row.pool(), row.tier()) + " stays uneven, with chunks "
-                                        + MoveWords.fill(row.emptiestPpm(), row.fullestPpm()) + " full: "
-                                        + MoveWords.why(row),
-                                Stream.concat(MoveWords.bystanders(seen.moves().movers()).stream(), refused(row, seen))
+                                seen.tierLabel(row.pool(), row.tier()) + " stays uneven, with chunks "
+                                        + MoveText.fill(row.emptiestPpm(), row.fullestPpm()) + " full: "
+                                        + MoveText.why(row),
+                                Stream.concat(MoveText.nonMovers(seen.moves().movers()).stream(), refused(row, seen))
                                         .toList())
-                        .withHint(MoveWords.remedy(row.state())
+                        .withHint(MoveText.remedy(row.state())
                                 + "; 'stowage rebalance pause' if the imbalance is acceptable"));
             }
         }
@@ -37,7 +37,7 @@ final class BalanceFindings {
             // Space that is only reserved, as by 'stowage alloc', holds no data to move.
             case NO_MOVERS ->
                 seen.status().topologyStable()
-                        && !MoveWords.bystanders(seen.moves().movers()).isEmpty();
+                        && !MoveText.nonMovers(seen.moves().movers()).isEmpty();
             default -> false;
         };
     }
@@ -50,6 +50,6 @@ final class BalanceFindings {
                         "chunk",
                         chunk.chunk(),
                         seen.fleet().chunkName(chunk.chunk()),
-                        Figures.count(chunk.refusals(), "move") + " refused: " + MoveWords.refusal(chunk)));
+                        Figures.count(chunk.refusals(), "move") + " refused: " + MoveText.refusal(chunk)));
     }
 }

@@ -17,7 +17,7 @@ public record Blocker(int em, Cause cause, String detail) {
         DATA_LOST(
                 "has segments with too few sources left to rebuild them",
                 "bring a lost disk back, or delete their extents"),
-        SLOTS_OFF("is not allowed to start copies", MoveWords.GIVE_SLOTS),
+        SLOTS_OFF("is not allowed to start copies", MoveText.GIVE_SLOTS),
         COPIES_FAILING(
                 "has copies that keep failing",
                 "check its log, whether it can reach the daemons, and whether their disks can be read and written"),
@@ -54,7 +54,7 @@ public record Blocker(int em, Cause cause, String detail) {
     }
 
     /** Returns whether the cause is a normal part of a drain, and ends without intervention. */
-    public boolean passes() {
+    public boolean resolvesItself() {
         return cause == Cause.NO_SLOT || cause == Cause.UNREPORTED;
     }
 }

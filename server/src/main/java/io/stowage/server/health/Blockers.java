@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 public final class Blockers {
     /** Older refusals are ignored, because a refused extent manager retries well within this time. */
-    private static final long REFUSAL_COUNTS_MS = 600_000;
+    private static final long MAX_REFUSAL_AGE_MS = 600_000;
 
     private final Map<Integer, MoverRow> movers;
     private final Map<Integer, RecoveryRow> recovery;
@@ -33,13 +33,13 @@ public final class Blockers {
             final List<MoverRow> movers,
             final List<RecoveryRow> recovery,
             final List<ObstacleRow> obstacles,
-            final List<TroubleRow> troubles,
+            final List<TroubleRow> faults,
             final boolean hasSlots) {
         this.movers = movers.stream().collect(Collectors.toMap(MoverRow::em, row -> row));
         this.recovery = recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
         this.obstacles = obstacles.stream().collect(Collectors.toMap(ObstacleRow::em, row -> row));
-        failing = troubles.stream()
-                .filter(trouble -> trouble.kind() == TroubleKind.COPIES_FAILING)
+        failing = faults.stream()
+                .filter(fault -> fault.kind() == TroubleKind.COPIES_FAILING)
                 .map(TroubleRow::subject)
                 .collect(Collectors.toSet());
         this.hasSlots = hasSlots;
@@ -55,7 +55,7 @@ public final class Blockers {
     }
 
     /** Returns how long an extent manager has been unresponsive, or 0 if it is responsive. */
-    public long silentMs(final int em) {
+    public long unresponsiveMs(final int em) {
         final ObstacleRow obstacle = obstacles.get(em);
         return obstacle == null ? 0 : obstacle.silentMs();
     }
@@ -70,8 +70,8 @@ public final class Blockers {
         final RecoveryRow work = recovery.get(em);
         final ResultCode refusal = work != null && work.repositions() > 0 ? ResultCode.OK : refusal(em);
         final Blocker blocker;
-        if (silentMs(em) > 0) {
-            blocker = new Blocker(em, Cause.SILENT, "has been unresponsive for " + Figures.duration(silentMs(em)));
+        if (unresponsiveMs(em) > 0) {
+            blocker = new Blocker(em, Cause.SILENT, "has been unresponsive for " + Figures.duration(unresponsiveMs(em)));
         } else if (!hasSegments) {
             blocker = new Blocker(em, Cause.UNREPORTED, "has not reported what it reserved");
         } else if (obstacle != null && obstacle.unrecoverable() > 0) {
@@ -103,7 +103,7 @@ public final class Blockers {
 
     private ResultCode refusal(final int em) {
         final MoverRow mover = movers.get(em);
-        return mover == null || mover.refusedMs() < 0 || mover.refusedMs() > REFUSAL_COUNTS_MS
+        return mover == null || mover.refusedMs() < 0 || mover.refusedMs() > MAX_REFUSAL_AGE_MS
                 ? ResultCode.OK
                 : mover.refusedResult();
     }

@@ -9,11 +9,11 @@ final class Causes {
     private Causes() {}
 
     static void attribute(final List<Finding> findings, final Observation seen) {
-        final Missing missing = Missing.of(seen);
+        final MissingSegments missing = MissingSegments.of(seen);
         findings.replaceAll(finding -> finding.causedBy(causeOf(finding, seen, missing)));
     }
 
-    private static @Nullable HealthCode causeOf(final Finding finding, final Observation seen, final Missing missing) {
+    private static @Nullable HealthCode causeOf(final Finding finding, final Observation seen, final MissingSegments missing) {
         final HealthCode unresponsive = concernsOnlyUnresponsive(finding, missing) ? HealthCode.EM_SILENT : null;
         return switch (finding.code()) {
             case SPREAD_UNKNOWN, REMOVAL_STUCK -> unresponsive;
@@ -24,13 +24,13 @@ final class Causes {
         };
     }
 
-    private static boolean concernsOnlyUnresponsive(final Finding finding, final Missing missing) {
+    private static boolean concernsOnlyUnresponsive(final Finding finding, final MissingSegments missing) {
         final List<Integer> ems = finding.concerns().stream()
                 .filter(concern -> concern.kind().equals("extent manager"))
                 .map(Concern::id)
                 .toList();
         return !ems.isEmpty()
-                && missing.silent().stream().map(Missing.OfEm::em).toList().containsAll(ems);
+                && missing.unresponsive().stream().map(MissingSegments.EmCount::em).toList().containsAll(ems);
     }
 
     private static boolean hasOtherObstacle(final Moves moves) {
@@ -40,7 +40,7 @@ final class Causes {
                         || row.state() == BalanceState.CHUNKS_UNUSABLE);
     }
 
-    private static boolean areAllOnLostChunks(final Missing missing) {
-        return missing.absent().isEmpty() && missing.ems().stream().allMatch(em -> em.told() <= em.onLost());
+    private static boolean areAllOnLostChunks(final MissingSegments missing) {
+        return missing.unresponsiveWithMissing().isEmpty() && missing.ems().stream().allMatch(em -> em.reported() <= em.onLost());
     }
 }

@@ -13,8 +13,8 @@ import java.util.function.Function;
 final class CredentialFindings {
     private CredentialFindings() {}
 
-    static void add(final List<Finding> findings, final List<TroubleRow> troubles) {
-        final List<TroubleRow> failed = ofKind(troubles, TroubleKind.RELOAD_FAILED);
+    static void add(final List<Finding> findings, final List<TroubleRow> faults) {
+        final List<TroubleRow> failed = ofKind(faults, TroubleKind.RELOAD_FAILED);
         if (!failed.isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.RELOAD_FAILED,
@@ -24,7 +24,7 @@ final class CredentialFindings {
                             + "; the previous contents remain in use",
                     members(failed, CredentialFindings::files)));
         }
-        final List<TroubleRow> certificates = ofKind(troubles, TroubleKind.CERTIFICATE_ENDS);
+        final List<TroubleRow> certificates = ofKind(faults, TroubleKind.CERTIFICATE_ENDS);
         if (!certificates.isEmpty()) {
             final TroubleRow first = certificates.getFirst();
             findings.add(Finding.of(
@@ -34,7 +34,7 @@ final class CredentialFindings {
                             + (first.subject() == 0 ? "" : "to it ") + "over TLS",
                     members(certificates, CredentialFindings::expiry)));
         }
-        final List<TroubleRow> authorities = ofKind(troubles, TroubleKind.CA_EXPIRES);
+        final List<TroubleRow> authorities = ofKind(faults, TroubleKind.CA_EXPIRES);
         if (!authorities.isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.CA_EXPIRES,
@@ -44,9 +44,9 @@ final class CredentialFindings {
     }
 
     /** Returns the faults of one kind, with the earliest expiry first. */
-    private static List<TroubleRow> ofKind(final List<TroubleRow> troubles, final TroubleKind kind) {
-        return troubles.stream()
-                .filter(trouble -> trouble.kind() == kind)
+    private static List<TroubleRow> ofKind(final List<TroubleRow> faults, final TroubleKind kind) {
+        return faults.stream()
+                .filter(fault -> fault.kind() == kind)
                 .sorted(Comparator.comparingLong(TroubleRow::found))
                 .toList();
     }

@@ -10,7 +10,7 @@ import io.stowage.client.blocking.Survival;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.SpreadReportState;
 import io.stowage.codecs.Tier;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,17 +44,17 @@ public record DataSafety(
      */
     public static DataSafety of(final BlockingQueries state, final List<HeadroomRow> headroom) {
         final ClusterStatus status = state.status();
-        final boolean isCounted = isCounted(state);
-        final List<SpreadRow> rows = new ArrayList<>(isCounted ? state.safety().spread() : List.of());
-        for (final HeadroomRow room : headroom) {
-            if (rows.stream().noneMatch(row -> row.pool() == room.pool() && row.tier() == room.tier())) {
-                rows.add(withoutCounts(room));
+        final boolean hasSpreadReports = hasSpreadReports(state);
+        final List<SpreadRow> rows = new ArrayList<>(hasSpreadReports ? state.safety().spread() : List.of());
+        for (final HeadroomRow headroomRow : headroom) {
+            if (rows.stream().noneMatch(row -> row.pool() == headroomRow.pool() && row.tier() == headroomRow.tier())) {
+                rows.add(withoutCounts(headroomRow));
             }
         }
         final List<SpreadReporterRow> unreported = reporters(state).stream()
                 .filter(em -> em.state() != SpreadReportState.CURRENT && em.state() != SpreadReportState.NO_DATA)
                 .toList();
-        final String whyUnknown = isCounted ? whyUnknown(unreported) : "spread reports need feature level 4";
+        final String whyUnknown = hasSpreadReports ? whyUnknown(unreported) : "spread reports need feature level 4";
         final Fleet names = new Fleet(List.of(), List.of(), state.pools());
         return new DataSafety(
                 rows.stream()
@@ -62,14 +62,14 @@ public record DataSafety(
                                 names.poolName(row.pool()), row, whyUnknown, status.racks(), status.zones()))
                         .toList(),
                 unreported,
-                isCounted ? state.safety().stopLock().orElse(null) : null);
+                hasSpreadReports ? state.safety().stopLock().orElse(null) : null);
     }
 
     /**
      * Returns the spread report status of all extent managers; empty below feature level 4, which has no such reports.
      */
     public static List<SpreadReporterRow> reporters(final BlockingQueries state) {
-        return isCounted(state) ? state.safety().reporters() : List.of();
+        return hasSpreadReports(state) ? state.safety().reporters() : List.of();
     }
 
     /** Returns the failure tolerance of a pool's tier; empty if that has neither capacity nor data. */
@@ -83,20 +83,20 @@ public record DataSafety(
      * Returns whether a current report shows an extent in this pool and tier that survives no failure. The engine then
      * sets all {@code losable} figures to 0.
      */
-    public boolean isUnprotected(final HeadroomRow room) {
-        return pool(room.pool(), room.tier()).filter(PoolSafety::isUnprotected).isPresent();
+    public boolean isUnprotected(final HeadroomRow headroomRow) {
+        return pool(headroomRow.pool(), headroomRow.tier()).filter(PoolSafety::isUnprotected).isPresent();
     }
 
-    private static boolean isCounted(final BlockingQueries state) {
-        return state.rules().level() >= RulesLevel.V0_4;
+    private static boolean hasSpreadReports(final BlockingQueries state) {
+        return state.rules().level() >= FeatureLevel.V0_4;
     }
 
-    private static SpreadRow withoutCounts(final HeadroomRow room) {
+    private static SpreadRow withoutCounts(final HeadroomRow headroomRow) {
         final Survival none = new Survival(0, 0, 0, 0);
-        final boolean isEmpty = room.allocatedBytes() == 0;
+        final boolean isEmpty = headroomRow.allocatedBytes() == 0;
         return new SpreadRow(
-                room.pool(),
-                room.tier(),
+                headroomRow.pool(),
+                headroomRow.tier(),
                 isEmpty,
                 0,
                 none,

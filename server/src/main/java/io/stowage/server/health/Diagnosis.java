@@ -37,26 +37,26 @@ public record Diagnosis(List<Finding> findings) {
     private static final double FULL = 0.95;
 
     /** The clock skew to warn about. It exceeds what the tick interval, a busy server and network delay can explain. */
-    private static final long CLOCKS_APART_MS = 10_000;
+    private static final long MAX_CLOCK_SKEW_MS = 10_000;
 
     public static Diagnosis of(final Observation seen) {
         final List<Finding> findings = new ArrayList<>();
-        Silence.ofMembers(seen.members()).ifPresent(findings::add);
+        UnresponsiveFindings.ofMembers(seen.members()).ifPresent(findings::add);
         final Optional<ServerDisk> fullDisk = ServerDisk.full(seen);
         MemberFindings.add(findings, seen);
-        if (seen.clockApartMs() > CLOCKS_APART_MS
+        if (seen.clockSkewMs() > MAX_CLOCK_SKEW_MS
                 && fullDisk.filter(ServerDisk::refusesCommands).isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.CLOCKS_DIFFER,
-                    "the clocks of the cluster and of this machine are " + Figures.duration(seen.clockApartMs())
+                    "the clocks of the cluster and of this machine are " + Figures.duration(seen.clockSkewMs())
                             + " apart",
                     List.of()));
         }
         RestoreFindings.add(findings, seen);
         LicenceFindings.add(findings, seen);
-        addTroubles(findings, seen);
-        DoorFindings.addLockouts(findings, seen.troubles());
-        CredentialFindings.add(findings, seen.troubles());
+        addFaults(findings, seen);
+        AuthenticationFindings.addLockouts(findings, seen.faults());
+        CredentialFindings.add(findings, seen.faults());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);
         SpreadFindings.add(findings, seen.safety());
@@ -69,7 +69,7 @@ public record Diagnosis(List<Finding> findings) {
             MinSpread.addFinding(findings, seen);
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);
-            addRoom(findings, seen);
+            addSpace(findings, seen);
             BalanceFindings.add(findings, seen);
             TierFindings.add(findings, seen.tiers());
         }
@@ -81,7 +81,7 @@ public record Diagnosis(List<Finding> findings) {
     /** Returns the cluster's findings plus those about the server's machine, which a cluster overview omits. */
     public static Diagnosis inFull(final Observation seen) {
         final List<Finding> findings = new ArrayList<>(of(seen).findings());
-        DoorFindings.addMissingSecrets(findings, seen.troubles());
+        AuthenticationFindings.addMissingSecrets(findings, seen.faults());
         return new Diagnosis(List.copyOf(findings));
     }
 
@@ -103,9 +103,9 @@ public record Diagnosis(List<Finding> findings) {
         return page;
     }
 
-    private static void addTroubles(final List<Finding> findings, final Observation seen) {
-        final List<Concern> ems = troubles(seen, TroubleKind.REPORT_REFUSED)
-                .map(trouble -> new Concern("extent manager", trouble.subject(), "", whyRefused(trouble)))
+    private static void addFaults(final List<Finding> findings, final Observation seen) {
+        final List<Concern> ems = faults(seen, TroubleKind.REPORT_REFUSED)
+                .map(fault -> new Concern("extent manager", fault.subject(), "", whyRefused(fault)))
                 .toList();
         if (!ems.isEmpty()) {
             final boolean isAwaited =
@@ -121,33 +121,33 @@ public record Diagnosis(List<Finding> findings) {
                 HealthCode.DISK_GONE,
                 " without its disk",
                 " without their disks",
-                troubles(seen, TroubleKind.DISK_GONE)
-                        .map(trouble -> chunk(seen, trouble, trouble.text().replaceAll("\\p{Cc}", "?")))
+                faults(seen, TroubleKind.DISK_GONE)
+                        .map(fault -> chunk(seen, fault, fault.text().replaceAll("\\p{Cc}", "?")))
                         .toList());
         addState(
                 findings,
                 HealthCode.CHUNK_DUPLICATE,
                 " whose id is on a second disk",
                 " whose ids are on second disks",
-                troubles(seen, TroubleKind.REGISTRATION_REFUSED)
-                        .map(trouble -> chunk(
+                faults(seen, TroubleKind.REGISTRATION_REFUSED)
+                        .map(fault -> chunk(
                                 seen,
-                                trouble,
+                                fault,
                                 "refused at "
-                                        + (trouble.port() == 0
-                                                ? trouble.ip()
-                                                : Figures.address(trouble.ip(), trouble.port()))))
+                                        + (fault.port() == 0
+                                                ? fault.ip()
+                                                : Figures.address(fault.ip(), fault.port()))))
                         .toList());
     }
 
-    private static Stream<TroubleRow> troubles(final Observation seen, final TroubleKind kind) {
-        return seen.troubles().stream()
-                .filter(trouble -> trouble.kind() == kind)
+    private static Stream<TroubleRow> faults(final Observation seen, final TroubleKind kind) {
+        return seen.faults().stream()
+                .filter(fault -> fault.kind() == kind)
                 .sorted(Comparator.comparingInt(TroubleRow::subject));
     }
 
-    private static Concern chunk(final Observation seen, final TroubleRow trouble, final String detail) {
-        return new Concern("chunk", trouble.subject(), seen.fleet().chunkName(trouble.subject()), detail);
+    private static Concern chunk(final Observation seen, final TroubleRow fault, final String detail) {
+        return new Concern("chunk", fault.subject(), seen.fleet().chunkName(fault.subject()), detail);
     }
 
     private static String whyRefused(final TroubleRow report) {
@@ -167,7 +167,7 @@ public record Diagnosis(List<Finding> findings) {
                                     "extent manager",
                                     em,
                                     "",
-                                    troubles(seen, TroubleKind.REPORT_REFUSED)
+                                    faults(seen, TroubleKind.REPORT_REFUSED)
                                                     .anyMatch(report -> report.subject() == em)
                                             ? "is running, but its report is refused"
                                             : ""))
@@ -177,9 +177,9 @@ public record Diagnosis(List<Finding> findings) {
             findings.add(Finding.of(HealthCode.NO_CHUNK_USABLE, "no chunk accepts new data", List.of()));
         }
         LeavingFindings.add(findings, seen);
-        addSilence(findings, seen, SilenceHold.NONE, HealthCode.CHUNK_SILENT, "");
-        addSilence(findings, seen, SilenceHold.MASS_FAILURE, HealthCode.MASS_FAILURE, " at once");
-        addSilence(findings, seen, SilenceHold.MAINTENANCE, HealthCode.MAINTENANCE, " in maintenance");
+        addUnresponsive(findings, seen, SilenceHold.NONE, HealthCode.CHUNK_SILENT, "");
+        addUnresponsive(findings, seen, SilenceHold.MASS_FAILURE, HealthCode.MASS_FAILURE, " at once");
+        addUnresponsive(findings, seen, SilenceHold.MAINTENANCE, HealthCode.MAINTENANCE, " in maintenance");
         addState(
                 findings,
                 HealthCode.CHUNK_FAULTY,
@@ -208,35 +208,35 @@ public record Diagnosis(List<Finding> findings) {
         }
     }
 
-    private static void addSilence(
+    private static void addUnresponsive(
             final List<Finding> findings,
             final Observation seen,
             final SilenceHold hold,
             final HealthCode code,
             final String how) {
-        final List<SilentChunk> silent =
-                seen.silent().stream().filter(chunk -> holdOf(chunk) == hold).toList();
-        if (silent.isEmpty()) {
+        final List<SilentChunk> unresponsive =
+                seen.unresponsive().stream().filter(chunk -> holdOf(chunk) == hold).toList();
+        if (unresponsive.isEmpty()) {
             return;
         }
         final long lostAtMs =
-                silent.stream().mapToLong(SilentChunk::lostAtMs).min().orElse(0);
+                unresponsive.stream().mapToLong(SilentChunk::lostAtMs).min().orElse(0);
         // Servers of version 0.1 do not report when a chunk will be declared lost.
-        final boolean isTold = silent.getFirst().hold() != SilenceHold.NULL_VAL;
+        final boolean isDeadlineKnown = unresponsive.getFirst().hold() != SilenceHold.NULL_VAL;
         findings.add(Finding.of(
                         code,
-                        Figures.count(silent.size(), "chunk") + " unresponsive" + how
-                                + (isTold
+                        Figures.count(unresponsive.size(), "chunk") + " unresponsive" + how
+                                + (isDeadlineKnown
                                         ? ", declared lost "
                                                 + when(lostAtMs, seen.status().timeMs())
                                         : ""),
-                        silent.stream()
+                        unresponsive.stream()
                                 .map(chunk -> Concern.of(
                                         "chunk", chunk.chunk(), seen.fleet().chunkName(chunk.chunk())))
                                 .toList())
                 .naming(
                         "NODE",
-                        silent.stream()
+                        unresponsive.stream()
                                 .map(chunk -> Finding.inCommand(seen.fleet().nodeName(chunk.node()), chunk.node()))
                                 .distinct()
                                 .toList()));
@@ -283,22 +283,22 @@ public record Diagnosis(List<Finding> findings) {
      * One pool's part in a space finding. {@code brief} is the summary if no other pool is affected, and {@code remedy}
      * says what would clear the finding, or is empty if unknown.
      */
-    private record InBrief(Concern pool, String brief, String remedy) {
-        static InBrief of(final HeadroomRow row, final String brief, final String detail) {
-            return new InBrief(new Concern("pool", row.pool(), row.name() + ", " + row.tier(), detail), brief, "");
+    private record PoolIssue(Concern pool, String brief, String remedy) {
+        static PoolIssue of(final HeadroomRow row, final String brief, final String detail) {
+            return new PoolIssue(new Concern("pool", row.pool(), row.name() + ", " + row.tier(), detail), brief, "");
         }
 
         /**
          * Returns a copy whose remedy estimates the capacity to add or data to delete, assuming that usable space is
          * proportional to capacity.
          */
-        InBrief needing(
+        PoolIssue withRemedy(
                 final long usedBytes, final long usableBytes, final long capacityBytes, final String otherwise) {
             if (usableBytes == 0) {
                 return this;
             }
             final double allowed = NEARLY_FULL * usableBytes;
-            return new InBrief(
+            return new PoolIssue(
                     pool,
                     brief,
                     "about " + Figures.bytes((long) (capacityBytes * (usedBytes / allowed - 1)))
@@ -308,12 +308,12 @@ public record Diagnosis(List<Finding> findings) {
         }
     }
 
-    private static void addRoom(final List<Finding> findings, final Observation seen) {
-        final List<InBrief> full = new ArrayList<>();
-        final List<InBrief> nearlyFull = new ArrayList<>();
-        final List<InBrief> exposed = new ArrayList<>();
+    private static void addSpace(final List<Finding> findings, final Observation seen) {
+        final List<PoolIssue> full = new ArrayList<>();
+        final List<PoolIssue> nearlyFull = new ArrayList<>();
+        final List<PoolIssue> exposed = new ArrayList<>();
         final boolean isMore = seen.hasUnreachableChunks();
-        int away = 0;
+        int unavailable = 0;
         for (final HeadroomRow row : seen.headroom()) {
             if (row.chunks() == 0) {
                 continue;
@@ -321,26 +321,26 @@ public record Diagnosis(List<Finding> findings) {
             final Fill fill = Fill.of(row, seen.fleet());
             final double share = fill.share();
             final long capacity = fill.rawBytes() - fill.lostBytes();
-            final @Nullable ThinRoom thin = seen.thinRoom(row).orElse(null);
-            if (share >= FULL && fill.isMostlyAway()) {
-                away++;
-                full.add(InBrief.of(
+            final @Nullable ThinSpace thin = seen.thinSpace(row).orElse(null);
+            if (share >= FULL && fill.isMostlyUnavailable()) {
+                unavailable++;
+                full.add(PoolIssue.of(
                         row, "lacks space for new data, because too many of its chunks are unavailable", fill.text()));
             } else if (thin != null && thin.share() >= NEARLY_FULL) {
                 (Math.max(share, thin.share()) >= FULL ? full : nearlyFull)
-                        .add(InBrief.of(
+                        .add(PoolIssue.of(
                                         row,
-                                        "takes " + thin.taken() + ", and " + Figures.bytes(row.newBytes())
+                                        "takes " + thin.availableText() + ", and " + Figures.bytes(row.newBytes())
                                                 + " of thick",
                                         thin.why() + "; for thick data " + fill.text())
-                                .needing(
+                                .withRemedy(
                                         thin.usedBytes(),
                                         thin.usableBytes(),
                                         capacity,
                                         ", or a higher " + thin.limit()));
             } else if (share >= NEARLY_FULL) {
                 (share >= FULL ? full : nearlyFull)
-                        .add(InBrief.of(
+                        .add(PoolIssue.of(
                                         row,
                                         "takes "
                                                 + (row.newBytes() == 0
@@ -348,19 +348,19 @@ public record Diagnosis(List<Finding> findings) {
                                                         : "only " + Figures.bytes(row.newBytes()) + " of")
                                                 + " new data",
                                         fill.text()
-                                                + (row.newBytes() + row.keptBytes() == 0 ? "; " + noRoom(seen) : ""))
-                                .needing(fill.usedBytes(), fill.usableBytes(), capacity, ""));
+                                                + (row.newBytes() + row.keptBytes() == 0 ? "; " + noSpaceText(seen) : ""))
+                                .withRemedy(fill.usedBytes(), fill.usableBytes(), capacity, ""));
             }
             final @Nullable WorstLoss loss = seen.worstLoss(row);
-            if (loss == null && !PoolRoom.isLosable(row)) {
-                exposed.add(InBrief.of(row, "could not rebuild a lost chunk", "not even one chunk could be rebuilt"));
-            } else if (loss != null && loss.isWarned()) {
-                exposed.add(InBrief.of(row, "could not rebuild all that may be lost", loss.text(isMore)));
+            if (loss == null && !PoolFreeSpace.canRebuildChunk(row)) {
+                exposed.add(PoolIssue.of(row, "could not rebuild a lost chunk", "not even one chunk could be rebuilt"));
+            } else if (loss != null && loss.needsWarning()) {
+                exposed.add(PoolIssue.of(row, "could not rebuild all that may be lost", loss.text(isMore)));
             }
         }
-        addScraps(full, nearlyFull, seen);
+        addFragmented(full, nearlyFull, seen);
         addPools(findings, HealthCode.POOL_FULL, full, "are full");
-        if (away > 0 && away == full.size()) {
+        if (unavailable > 0 && unavailable == full.size()) {
             // During an outage, advice to free space would make operators delete data needlessly.
             findings.add(
                     findings.removeLast()
@@ -375,13 +375,13 @@ public record Diagnosis(List<Finding> findings) {
      * Marks a pool as full if its free space, whatever the total, is in pieces too small for an extent. Chunks that are
      * too small have their own finding.
      */
-    private static void addScraps(final List<InBrief> full, final List<InBrief> nearlyFull, final Observation seen) {
+    private static void addFragmented(final List<PoolIssue> full, final List<PoolIssue> nearlyFull, final Observation seen) {
         for (final HeadroomRow row : seen.headroom()) {
             if (row.chunks() == 0 || !seen.takesNoExtent(row) || IdleFindings.hasTooSmall(seen, row.pool())) {
                 continue;
             }
-            final InBrief pool = InBrief.of(row, "takes no new data", noRoom(seen));
-            final Predicate<InBrief> isSame =
+            final PoolIssue pool = PoolIssue.of(row, "takes no new data", noSpaceText(seen));
+            final Predicate<PoolIssue> isSame =
                     other -> other.pool().name().equals(pool.pool().name());
             if (full.stream().noneMatch(isSame)) {
                 nearlyFull.removeIf(isSame);
@@ -390,13 +390,13 @@ public record Diagnosis(List<Finding> findings) {
         }
     }
 
-    private static String noRoom(final Observation seen) {
+    private static String noSpaceText(final Observation seen) {
         return "too few nodes have space for an extent of "
                 + Figures.bytes(seen.extent().bytes());
     }
 
     private static void addPools(
-            final List<Finding> findings, final HealthCode code, final List<InBrief> pools, final String how) {
+            final List<Finding> findings, final HealthCode code, final List<PoolIssue> pools, final String how) {
         if (!pools.isEmpty()) {
             final String remedies = pools.stream()
                     .filter(each -> !each.remedy().isEmpty())
@@ -410,7 +410,7 @@ public record Diagnosis(List<Finding> findings) {
                                     ? "pool " + pools.getFirst().pool().name() + ", "
                                             + pools.getFirst().brief()
                                     : pools.size() + " tiers of pools " + how,
-                            pools.stream().map(InBrief::pool).toList())
+                            pools.stream().map(PoolIssue::pool).toList())
                     .withHint(code.hint() + remedies));
         }
     }

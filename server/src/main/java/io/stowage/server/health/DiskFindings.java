@@ -33,11 +33,11 @@ final class DiskFindings {
     private static void add(
             final List<Finding> findings, final Observation seen, final HealthCode code, final String where) {
         final Fleet fleet = seen.fleet();
-        final List<Concern> chunks = seen.ailing().stream()
+        final List<Concern> chunks = seen.degradedDisks().stream()
                 .filter(disk -> codeOf(disk.ailment()) == code && isInUse(fleet, disk))
                 .sorted(Comparator.comparingInt(DiskRow::deservedScore))
                 .map(disk ->
-                        new Concern("chunk", disk.chunk(), fleet.chunkName(disk.chunk()), DiskWords.of(disk, fleet)))
+                        new Concern("chunk", disk.chunk(), fleet.chunkName(disk.chunk()), DiskHealthText.of(disk, fleet)))
                 .toList();
         if (!chunks.isEmpty()) {
             findings.add(Finding.of(code, Figures.count(chunks.size(), "chunk") + where, chunks));

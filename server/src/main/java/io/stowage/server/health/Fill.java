@@ -97,7 +97,7 @@ public record Fill(
     }
 
     /** Returns whether more space is lost, in maintenance or out of use than is used by data. */
-    public boolean isMostlyAway() {
+    public boolean isMostlyUnavailable() {
         return lostBytes + maintenanceBytes + outOfUseBytes > usedBytes;
     }
 

@@ -15,12 +15,12 @@ final class IdleFindings {
     private IdleFindings() {}
 
     static void add(final List<Finding> findings, final Observation seen) {
-        addUnheard(findings, seen.fleet());
+        addInitializing(findings, seen.fleet());
         addMaintenance(findings, seen.fleet());
         addTooSmall(findings, seen);
     }
 
-    private static void addUnheard(final List<Finding> findings, final Fleet fleet) {
+    private static void addInitializing(final List<Finding> findings, final Fleet fleet) {
         final List<ChunkRow> chunks = fleet.chunks(chunk -> chunk.health() == Health.INITIALIZING);
         if (!chunks.isEmpty()) {
             findings.add(Finding.of(

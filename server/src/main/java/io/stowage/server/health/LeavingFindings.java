@@ -41,10 +41,10 @@ final class LeavingFindings {
                 seen.moves().movers(),
                 seen.recovery(),
                 seen.obstacles(),
-                seen.troubles(),
+                seen.faults(),
                 seen.moves().hasSlots());
         isAllCounted = seen.emsThatOweReports().isEmpty()
-                && seen.troubles().stream().noneMatch(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED);
+                && seen.faults().stream().noneMatch(fault -> fault.kind() == TroubleKind.REPORT_REFUSED);
     }
 
     static void add(final List<Finding> findings, final Observation seen) {
@@ -83,7 +83,7 @@ final class LeavingFindings {
                     .withHint(reservationHint());
         } else {
             finding = of(HealthCode.CHUNK_LOST, head + ": no segment is missing", lost)
-                    .withHint(farewell(lost));
+                    .withHint(removalHint(lost));
         }
         findings.add(finding);
     }
@@ -106,15 +106,15 @@ final class LeavingFindings {
      * Returns the advice for lost chunks whose data has been rebuilt. If they are all the chunks of one node, it refers
      * to that node.
      */
-    private String farewell(final List<ChunkRow> lost) {
+    private String removalHint(final List<ChunkRow> lost) {
         if (lost.stream().allMatch(chunk -> chunk.adminState() == AdminState.REMOVING)) {
             return HealthCode.CHUNK_EMPTIED.hint();
         }
         final @Nullable NodeRow node = seen.fleet().node(lost.getFirst().node());
         // A daemon that reports its disk as gone proves that the node is running.
-        final boolean isDiskGone = seen.troubles().stream()
-                .anyMatch(trouble -> trouble.kind() == TroubleKind.DISK_GONE
-                        && lost.stream().anyMatch(chunk -> chunk.chunk() == trouble.subject()));
+        final boolean isDiskGone = seen.faults().stream()
+                .anyMatch(fault -> fault.kind() == TroubleKind.DISK_GONE
+                        && lost.stream().anyMatch(chunk -> chunk.chunk() == fault.subject()));
         if (node != null
                 && !isDiskGone
                 && node.chunks() == lost.size()
@@ -176,8 +176,8 @@ final class LeavingFindings {
         }
         final Optional<Blocker> blocker = blockers.find(em.em(), hasSegments);
         final boolean copies = seen.recovery().stream().anyMatch(row -> row.em() == em.em() && row.repositions() > 0);
-        final boolean isBusy = blockers.silentMs(em.em()) == 0
-                && (copies || blocker.filter(Blocker::passes).isPresent());
+        final boolean isBusy = blockers.unresponsiveMs(em.em()) == 0
+                && (copies || blocker.filter(Blocker::resolvesItself).isPresent());
         if (isBusy && !isStalled) {
             return "";
         }

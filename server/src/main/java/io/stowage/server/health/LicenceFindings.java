@@ -43,13 +43,13 @@ public final class LicenceFindings {
     }
 
     private static void addLimits(final List<Finding> findings, final Observation seen) {
-        final List<Concern> uncovered = seen.troubles().stream()
-                .filter(trouble -> trouble.kind() == TroubleKind.CAPACITY_UNLICENSED)
-                .map(trouble -> new Concern(
+        final List<Concern> uncovered = seen.faults().stream()
+                .filter(fault -> fault.kind() == TroubleKind.CAPACITY_UNLICENSED)
+                .map(fault -> new Concern(
                         "chunk",
-                        trouble.subject(),
-                        seen.fleet().chunkName(trouble.subject()),
-                        Figures.bytes(trouble.found()) + " unused"))
+                        fault.subject(),
+                        seen.fleet().chunkName(fault.subject()),
+                        Figures.bytes(fault.found()) + " unused"))
                 .sorted(Comparator.comparingInt(Concern::id))
                 .toList();
         final List<String> full = new ArrayList<>(inUse(seen, LicenceLimit::isReached));

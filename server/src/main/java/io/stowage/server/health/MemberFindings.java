@@ -59,7 +59,7 @@ final class MemberFindings {
                 each -> Figures.bytes(each.freeBytes()) + " free, " + Figures.bytes(each.minFreeBytes())
                         + " are needed");
         if (own != null
-                && full.stream().allMatch(each -> each.id() == own.trouble().subject())) {
+                && full.stream().allMatch(each -> each.id() == own.fault().subject())) {
             findings.add(own.finding());
         } else {
             addIfAny(findings, HealthCode.SERVER_DISK_FULL, " with a nearly full disk", full);

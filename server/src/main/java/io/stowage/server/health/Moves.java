@@ -9,7 +9,7 @@ import io.stowage.client.blocking.MoverRow;
 import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -33,7 +33,7 @@ public record Moves(
     public static final Moves NONE = new Moves(List.of(), List.of(), List.of(), Map.of(), true);
 
     public static Moves of(final BlockingQueries state, final ClusterStatus status, final List<ConfigRow> config) {
-        if (!areSteered(state)) {
+        if (!areSupported(state)) {
             return NONE;
         }
         final List<BalanceRow> pools = state.moves().balance().pools();
@@ -51,8 +51,8 @@ public record Moves(
     }
 
     /** Returns whether the server's feature level supports queries about balancing and drains. */
-    public static boolean areSteered(final BlockingQueries state) {
-        return state.rules().level() >= RulesLevel.V0_3;
+    public static boolean areSupported(final BlockingQueries state) {
+        return state.rules().level() >= FeatureLevel.V0_3;
     }
 
     static boolean hasSlots(final List<ConfigRow> config) {

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * The query results from which a {@link Diagnosis} is computed.
  *
  * @param status the cluster's summary.
- * @param clockApartMs a lower bound of the skew between the cluster's clock and this machine's.
+ * @param clockSkewMs a lower bound of the skew between the cluster's clock and this machine's.
  * @param licence the licence and its usage.
  * @param headroom the free space of each pool tier, ignoring licence expiry.
  * @param losses the worst loss of each pool tier; empty if the server is too old to report it.
- * @param troubles the faults that need an operator.
+ * @param faults the faults that need an operator.
  * @param members the members' replies to a probe; empty for a standalone server.
  * @param memberStatus the members' recent status reports.
  * @param steering includes the state of the network.
@@ -45,18 +45,18 @@ import org.jspecify.annotations.Nullable;
  * @param moves the progress of balancing and drains.
  * @param safety the failures that the data survives.
  * @param tiers each pool's tiers and their modes.
- * @param ailing the chunks with a degraded disk or link.
+ * @param degradedDisks the chunks with a degraded disk or link.
  * @param fleet all chunks, nodes and pools; {@link Fleet#NONE} if no finding needs them.
  */
 public record Observation(
         ClusterStatus status,
-        long clockApartMs,
+        long clockSkewMs,
         Licence licence,
         List<HeadroomRow> headroom,
         List<LossRow> losses,
-        List<SilentChunk> silent,
+        List<SilentChunk> unresponsive,
         List<Integer> emsThatOweReports,
-        List<TroubleRow> troubles,
+        List<TroubleRow> faults,
         List<MemberAnswer> members,
         List<MemberStatus> memberStatus,
         SteeringStatus steering,
@@ -66,11 +66,11 @@ public record Observation(
         ExtentSize extent,
         boolean areNodesApart,
         List<UsableRoomRow> usable,
-        List<ThinRoom> thin,
+        List<ThinSpace> thin,
         Moves moves,
         DataSafety safety,
         List<TierState> tiers,
-        List<DiskRow> ailing,
+        List<DiskRow> degradedDisks,
         Fleet fleet) {
     /**
      * Queries the cluster's state. The caller supplies the members' replies, because the state does not show which
@@ -78,37 +78,37 @@ public record Observation(
      */
     public static Observation of(final BlockingQueries server, final List<MemberAnswer> members) {
         final BlockingQueries state = server.ignoringLicence();
-        final long askedMs = System.currentTimeMillis();
+        final long queriedMs = System.currentTimeMillis();
         final ClusterStatus status = state.status();
-        final long apartMs = Math.max(askedMs - status.timeMs(), status.timeMs() - System.currentTimeMillis());
+        final long skewMs = Math.max(queriedMs - status.timeMs(), status.timeMs() - System.currentTimeMillis());
         // List all chunks only if something is wrong, because thousands of rows take time.
         final List<LossRow> losses = state.worstLosses();
-        final List<TroubleRow> troubles = state.troubles();
+        final List<TroubleRow> faults = state.troubles();
         final List<ConfigRow> config = state.config();
         final ExtentSize extent = ExtentSize.of(config);
         final Moves moves = Moves.of(state, status, config);
-        final List<DiskRow> ailing = state.disks(true);
-        final boolean isWell = troubles.stream().allMatch(Observation::needsNoNames)
+        final List<DiskRow> degradedDisks = state.disks(true);
+        final boolean isHealthy = faults.stream().allMatch(Observation::needsNoNames)
                 && status.healthy() == status.chunks()
                 && status.isolated() == 0
-                && ailing.isEmpty()
+                && degradedDisks.isEmpty()
                 && losses.stream().allMatch(loss -> loss.missingBytes() == 0)
                 && status.removing() == 0
                 && moves.blocked().isEmpty()
-                && state.readChunks(row -> isOdd(row, extent) ? row.chunk() : null)
+                && state.readChunks(row -> hasUncountedProblem(row, extent) ? row.chunk() : null)
                         .isEmpty();
-        final Fleet fleet = isWell ? Fleet.NONE : Fleet.of(state);
+        final Fleet fleet = isHealthy ? Fleet.NONE : Fleet.of(state);
         final List<HeadroomRow> headroom = state.headroom();
         final DataSafety safety = DataSafety.of(state, headroom);
         return new Observation(
                 status,
-                apartMs,
+                skewMs,
                 state.licence(),
                 headroom,
                 losses,
                 status.disconnected() == 0 ? List.of() : state.silentChunks(),
                 state.emsThatOweReports(),
-                troubles,
+                faults,
                 members,
                 state.memberStatus(),
                 state.steering(),
@@ -118,25 +118,25 @@ public record Observation(
                 extent,
                 MinSpread.isNode(config),
                 state.usableRoom(),
-                ThinRoom.of(state, headroom, losses, config),
+                ThinSpace.of(state, headroom, losses, config),
                 moves,
                 safety,
                 TierState.of(state, safety),
-                ailing,
+                degradedDisks,
                 fleet);
     }
 
     /** Returns whether a chunk reports an error or is too small. The status totals count such chunks as healthy. */
-    private static boolean isOdd(final ChunksReplyDecoder.RowsDecoder chunk, final ExtentSize extent) {
+    private static boolean hasUncountedProblem(final ChunksReplyDecoder.RowsDecoder chunk, final ExtentSize extent) {
         return chunk.health() == Health.WARNING || extent.exceeds(chunk.capacityBytes(), chunk.performanceBytes());
     }
 
-    private static boolean needsNoNames(final TroubleRow trouble) {
-        return trouble.kind() == TroubleKind.SECRET_REFUSED
-                || trouble.kind() == TroubleKind.NO_SECRETS
-                || trouble.kind() == TroubleKind.CERTIFICATE_ENDS
-                || trouble.kind() == TroubleKind.CA_EXPIRES
-                || trouble.kind() == TroubleKind.RELOAD_FAILED;
+    private static boolean needsNoNames(final TroubleRow fault) {
+        return fault.kind() == TroubleKind.SECRET_REFUSED
+                || fault.kind() == TroubleKind.NO_SECRETS
+                || fault.kind() == TroubleKind.CERTIFICATE_ENDS
+                || fault.kind() == TroubleKind.CA_EXPIRES
+                || fault.kind() == TroubleKind.RELOAD_FAILED;
     }
 
     /**
@@ -169,9 +169,9 @@ public record Observation(
      * Returns the space for thin data in a pool tier; empty if it holds no thin data, or accepts as much thin data as
      * thick.
      */
-    public Optional<ThinRoom> thinRoom(final HeadroomRow tier) {
+    public Optional<ThinSpace> thinSpace(final HeadroomRow tier) {
         return thin.stream()
-                .filter(room -> room.pool() == tier.pool() && room.tier() == tier.tier())
+                .filter(space -> space.pool() == tier.pool() && space.tier() == tier.tier())
                 .findFirst();
     }
 
@@ -181,7 +181,7 @@ public record Observation(
     }
 
     /** Returns a label such as {@code pool default (CAPACITY tier)}. */
-    public String place(final int pool, final Tier tier) {
+    public String tierLabel(final int pool, final Tier tier) {
         final String name = headroom.stream()
                 .filter(row -> row.pool() == pool)
                 .map(HeadroomRow::name)
@@ -196,13 +196,13 @@ public record Observation(
                 ? this
                 : new Observation(
                         status,
-                        clockApartMs,
+                        clockSkewMs,
                         licence,
                         headroom,
                         losses,
-                        silent,
+                        unresponsive,
                         emsThatOweReports,
-                        troubles,
+                        faults,
                         members,
                         memberStatus,
                         steering,
@@ -216,7 +216,7 @@ public record Observation(
                         moves,
                         safety,
                         tiers,
-                        ailing,
+                        degradedDisks,
                         Fleet.of(state));
     }
 }

@@ -63,28 +63,28 @@ public record PoolSafety(String name, SpreadRow row, String whyUnknown, int rack
      * Returns a copy of a headroom row with the losable count set to 0 at each level where one failure destroys an
      * extent, since free space cannot help then. The engine makes the same correction when it has the reports.
      */
-    public HeadroomRow limit(final HeadroomRow room) {
+    public HeadroomRow limit(final HeadroomRow headroom) {
         return new HeadroomRow(
-                room.capacityBytes(),
-                room.allocatedBytes(),
-                room.roomBytes(),
-                room.keptBytes(),
-                room.newBytes(),
-                room.pool(),
-                room.chunks(),
-                room.nodes(),
-                room.bricks(),
-                room.racks(),
-                room.zones(),
-                limit(DomainLevel.CHUNK, room.losableChunks()),
-                limit(DomainLevel.NODE, room.losableNodes()),
-                limit(DomainLevel.BRICK, room.losableBricks()),
-                limit(DomainLevel.RACK, room.losableRacks()),
-                limit(DomainLevel.ZONE, room.losableZones()),
-                room.tier(),
-                room.kept(),
-                room.configured(),
-                room.name());
+                headroom.capacityBytes(),
+                headroom.allocatedBytes(),
+                headroom.roomBytes(),
+                headroom.keptBytes(),
+                headroom.newBytes(),
+                headroom.pool(),
+                headroom.chunks(),
+                headroom.nodes(),
+                headroom.bricks(),
+                headroom.racks(),
+                headroom.zones(),
+                limit(DomainLevel.CHUNK, headroom.losableChunks()),
+                limit(DomainLevel.NODE, headroom.losableNodes()),
+                limit(DomainLevel.BRICK, headroom.losableBricks()),
+                limit(DomainLevel.RACK, headroom.losableRacks()),
+                limit(DomainLevel.ZONE, headroom.losableZones()),
+                headroom.tier(),
+                headroom.kept(),
+                headroom.configured(),
+                headroom.name());
     }
 
     private int limit(final DomainLevel level, final int losable) {

@@ -22,25 +22,25 @@ final class RecoveryFindings {
     }
 
     static void addMissing(final List<Finding> findings, final Observation seen) {
-        final Missing missing = Missing.of(seen);
+        final MissingSegments missing = MissingSegments.of(seen);
         if (missing.segments() > 0) {
             addSegments(findings, seen.recovery(), missing);
         }
-        final List<Missing.OfEm> silent = missing.silent();
-        if (!silent.isEmpty()) {
+        final List<MissingSegments.EmCount> unresponsive = missing.unresponsive();
+        if (!unresponsive.isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.EM_SILENT,
-                    Figures.count(silent.size(), "extent manager") + " unresponsive: "
-                            + (silent.size() == 1 ? "its data" : "their data") + " cannot be rebuilt or moved",
-                    silent.stream()
-                            .map(em -> new Concern("extent manager", em.em(), "", em.silence()))
+                    Figures.count(unresponsive.size(), "extent manager") + " unresponsive: "
+                            + (unresponsive.size() == 1 ? "its data" : "their data") + " cannot be rebuilt or moved",
+                    unresponsive.stream()
+                            .map(em -> new Concern("extent manager", em.em(), "", em.unresponsiveText()))
                             .toList()));
         }
     }
 
-    private static void addSegments(final List<Finding> findings, final List<RecoveryRow> told, final Missing missing) {
-        final long atRisk = told.stream().mapToLong(RecoveryRow::missingAtRisk).sum();
-        final long stuck = told.stream().mapToLong(RecoveryRow::waitingForSpace).sum();
+    private static void addSegments(final List<Finding> findings, final List<RecoveryRow> reports, final MissingSegments missing) {
+        final long atRisk = reports.stream().mapToLong(RecoveryRow::missingAtRisk).sum();
+        final long stuck = reports.stream().mapToLong(RecoveryRow::waitingForSpace).sum();
         final List<Concern> ems = missing.ems().stream()
                 .filter(em -> em.segments() > 0)
                 .map(em -> new Concern("extent manager", em.em(), "", Figures.count(em.segments(), "segment")))
@@ -49,24 +49,24 @@ final class RecoveryFindings {
                 HealthCode.SEGMENT_MISSING,
                 Figures.count(missing.segments(), "segment") + " to be rebuilt"
                         + (atRisk == 0 ? "" : ", " + Figures.count(atRisk) + " of extents with no redundancy left")
-                        + missing.neglect(),
+                        + missing.notRebuildingText(),
                 ems);
-        if (!missing.absent().isEmpty()) {
+        if (!missing.unresponsiveWithMissing().isEmpty()) {
             findings.add(finding.withHint("start "
-                    + (missing.absent().size() == 1
+                    + (missing.unresponsiveWithMissing().size() == 1
                             ? "extent manager "
                                     + Integer.toUnsignedString(
-                                            missing.absent().getFirst().em())
+                                            missing.unresponsiveWithMissing().getFirst().em())
                             : "the unresponsive extent managers")
                     + ": the server does not know which extents are affected"));
-        } else if (missing.untold() > 0) {
+        } else if (missing.unreported() > 0) {
             findings.add(finding.withHint(
                     "wait if their number is falling; otherwise check the extent manager's log: it must rebuild "
                             + "the segments of LOST chunks, and report them (docs/concepts/recovery.md)"));
         } else {
             findings.add(finding);
         }
-        if (stuck > 0 && stuck >= missing.segments() - missing.untold()) {
+        if (stuck > 0 && stuck >= missing.segments() - missing.unreported()) {
             findings.add(Finding.of(
                     HealthCode.RECOVERY_STUCK,
                     "nothing can be rebuilt: all missing segments wait for space, a separate domain or a chunk to read from",
@@ -88,12 +88,12 @@ final class RecoveryFindings {
             }
         }
         final long counted = segments;
-        for (final TroubleRow trouble : seen.troubles()) {
-            if (trouble.kind() == TroubleKind.DATA_LOST && !details.containsKey(trouble.subject())) {
+        for (final TroubleRow fault : seen.faults()) {
+            if (fault.kind() == TroubleKind.DATA_LOST && !details.containsKey(fault.subject())) {
                 details.put(
-                        trouble.subject(),
-                        "an extent has " + Figures.count(trouble.found(), "segment") + " left, and needs "
-                                + trouble.expected());
+                        fault.subject(),
+                        "an extent has " + Figures.count(fault.found(), "segment") + " left, and needs "
+                                + fault.expected());
                 segments++;
             }
         }
@@ -109,11 +109,11 @@ final class RecoveryFindings {
     }
 
     private static void addNeededNodes(final List<Finding> findings, final Observation seen) {
-        final List<Concern> nodes = seen.troubles().stream()
-                .filter(trouble -> trouble.kind() == TroubleKind.NODE_NEEDED)
+        final List<Concern> nodes = seen.faults().stream()
+                .filter(fault -> fault.kind() == TroubleKind.NODE_NEEDED)
                 .sorted(Comparator.comparingInt(TroubleRow::subject))
-                .map(trouble ->
-                        Concern.of("node", trouble.subject(), seen.fleet().nodeName(trouble.subject())))
+                .map(fault ->
+                        Concern.of("node", fault.subject(), seen.fleet().nodeName(fault.subject())))
                 .toList();
         if (!nodes.isEmpty()) {
             findings.add(Finding.of(

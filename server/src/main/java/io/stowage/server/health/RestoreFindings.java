@@ -16,9 +16,9 @@ final class RestoreFindings {
     private RestoreFindings() {}
 
     static void add(final List<Finding> findings, final Observation seen) {
-        for (final TroubleRow trouble : seen.troubles()) {
-            if (trouble.kind() == TroubleKind.STATE_RESTORED) {
-                add(findings, seen, trouble);
+        for (final TroubleRow fault : seen.faults()) {
+            if (fault.kind() == TroubleKind.STATE_RESTORED) {
+                add(findings, seen, fault);
             }
         }
     }
@@ -43,8 +43,8 @@ final class RestoreFindings {
             return;
         }
         final List<Concern> concerns = new ArrayList<>();
-        seen.troubles().stream()
-                .filter(trouble -> trouble.kind() == TroubleKind.REPORT_OUTDATED)
+        seen.faults().stream()
+                .filter(fault -> fault.kind() == TroubleKind.REPORT_OUTDATED)
                 .forEach(em -> concerns.add(new Concern("extent manager", em.subject(), "", why(seen, em.subject()))));
         chunks.forEach(chunk ->
                 concerns.add(Concern.of("chunk", chunk.chunk(), seen.fleet().name(chunk))));
@@ -66,7 +66,7 @@ final class RestoreFindings {
      * Otherwise returns an empty string.
      */
     private static String why(final Observation seen, final int em) {
-        return seen.troubles().stream()
+        return seen.faults().stream()
                 .filter(report -> report.kind() == TroubleKind.REPORT_REFUSED
                         && report.subject() == em
                         && report.reason() == Reason.UNKNOWN_CHUNK_IN_ROW)

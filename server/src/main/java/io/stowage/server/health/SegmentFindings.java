@@ -32,7 +32,7 @@ final class SegmentFindings {
                 HealthCode.SEGMENTS_UNKNOWN,
                 " on the disks but in no extent table, not deleted");
         add(findings, seen, TroubleKind.COPIES_FAILING, HealthCode.COPIES_FAILING, " whose copies keep failing");
-        ApplicationFindings.add(findings, seen.troubles());
+        ApplicationFindings.add(findings, seen.faults());
     }
 
     private static void add(
@@ -41,25 +41,25 @@ final class SegmentFindings {
             final TroubleKind kind,
             final HealthCode code,
             final String what) {
-        final List<TroubleRow> told = seen.troubles().stream()
-                .filter(trouble -> trouble.kind() == kind)
+        final List<TroubleRow> reported = seen.faults().stream()
+                .filter(fault -> fault.kind() == kind)
                 .sorted(Comparator.comparingInt(TroubleRow::subject))
                 .toList();
-        if (!told.isEmpty()) {
+        if (!reported.isEmpty()) {
             findings.add(Finding.of(
                     code,
-                    Figures.count(told.stream().mapToLong(TroubleRow::found).sum(), "segment") + what,
-                    told.stream().map(SegmentFindings::concern).toList()));
+                    Figures.count(reported.stream().mapToLong(TroubleRow::found).sum(), "segment") + what,
+                    reported.stream().map(SegmentFindings::concern).toList()));
         }
     }
 
-    private static Concern concern(final TroubleRow trouble) {
-        final String where = (trouble.found() == 1 ? "" : ", most")
-                + (trouble.kind() == TroubleKind.COPIES_FAILING ? " to chunk " : " on chunk ");
+    private static Concern concern(final TroubleRow fault) {
+        final String where = (fault.found() == 1 ? "" : ", most")
+                + (fault.kind() == TroubleKind.COPIES_FAILING ? " to chunk " : " on chunk ");
         return new Concern(
                 "extent manager",
-                trouble.subject(),
+                fault.subject(),
                 "",
-                Figures.count(trouble.found(), "segment") + where + trouble.expected());
+                Figures.count(fault.found(), "segment") + where + fault.expected());
     }
 }

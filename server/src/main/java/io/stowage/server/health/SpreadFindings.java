@@ -33,14 +33,14 @@ final class SpreadFindings {
 
     private static Finding poor(final PoolSafety pool) {
         final SpreadRow row = pool.row();
-        final String dependence = SurvivalWords.dependence(pool);
-        final String remedy = SurvivalWords.remedy(row);
+        final String dependence = SurvivalText.dependence(pool);
+        final String remedy = SurvivalText.remedy(row);
         final Finding finding = Finding.of(
                 HealthCode.SPREAD_POOR,
                 (row.known() ? "" : "at least ") + Figures.count(pool.poorlySpread(), "extent") + " in pool "
                         + pool.name() + " (" + row.tier() + " tier) could be spread better; "
-                        + SurvivalWords.repair(row.repair()),
-                List.of(concern(pool, (dependence.isEmpty() ? "" : dependence + "; ") + SurvivalWords.progress(row))));
+                        + SurvivalText.repair(row.repair()),
+                List.of(concern(pool, (dependence.isEmpty() ? "" : dependence + "; ") + SurvivalText.progress(row))));
         return finding.withHint(
                 (remedy.isEmpty() ? "wait" : remedy) + "; 'stowage rebalance status' shows the progress");
     }

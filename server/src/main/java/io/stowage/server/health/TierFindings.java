@@ -22,7 +22,7 @@ final class TierFindings {
                         tier,
                         tier.tiering().sinksRefused(),
                         "cannot sink",
-                        TierWords.fill(tier) + "; " + capacityFill(tier)));
+                        TierText.fill(tier) + "; " + capacityFill(tier)));
             }
             if (tier.tiering().pinsRefused() > 0) {
                 findings.add(finding(
@@ -30,7 +30,7 @@ final class TierFindings {
                         tier,
                         tier.tiering().pinsRefused(),
                         "cannot be pinned",
-                        TierWords.fill(tier)));
+                        TierText.fill(tier)));
             }
             if (BLOCKING.contains(tier.locality().state())) {
                 findings.add(locality(tier));
@@ -43,7 +43,7 @@ final class TierFindings {
         return pool.capacityBytes() == 0
                 ? "the pool has no usable CAPACITY tier"
                 : "the " + Tier.CAPACITY + " tier is "
-                        + TierWords.allocated(
+                        + TierText.allocated(
                                 pool.capacityAllocatedBytes(),
                                 pool.capacityBytes(),
                                 tier.usable().capacityBytes());
@@ -55,11 +55,11 @@ final class TierFindings {
                 HealthCode.LOCALITY_BLOCKED,
                 tier,
                 tier.locality().waiting() + tier.locality().refused(),
-                "cannot get a local replica: " + TierWords.why(state),
-                TierWords.fill(tier) + "; " + TierWords.moves(tier.locality()));
+                "cannot get a local replica: " + TierText.why(state),
+                TierText.fill(tier) + "; " + TierText.moves(tier.locality()));
         return switch (state) {
             case TOO_FULL -> finding.withHint("add disks to that tier of the pool, or raise LOCALITY_LOAD_PPM");
-            case NO_SLOTS -> finding.withHint(MoveWords.remedy(state));
+            case NO_SLOTS -> finding.withHint(MoveText.remedy(state));
             default -> finding;
         };
     }
@@ -68,7 +68,7 @@ final class TierFindings {
             final HealthCode code, final TierState tier, final long extents, final String what, final String detail) {
         return Finding.of(
                 code,
-                TierWords.atLeast(tier) + Figures.count(extents, "extent") + " in pool " + tier.name() + ' ' + what,
+                TierText.atLeast(tier) + Figures.count(extents, "extent") + " in pool " + tier.name() + ' ' + what,
                 List.of(SpreadFindings.concern(tier.reports(), detail)));
     }
 }

@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes how much could be rebuilt after the worst loss of one failure domain in a pool tier.
  *
- * @param room the tier's free space.
+ * @param headroom the tier's free space.
  * @param fleet provides names, and is needed only if a full rebuild is impossible.
  * @param areNodesApart whether {@code MIN_SPREAD} is {@code NODE}.
  */
-public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean areNodesApart) {
+public record WorstLoss(HeadroomRow headroom, LossRow loss, Fleet fleet, boolean areNodesApart) {
     private static final int PERCENT = 100;
 
     /** Returns the worst loss of a pool tier, or null if the server is too old to report it. */
     public static @Nullable WorstLoss of(
-            final HeadroomRow room, final List<LossRow> losses, final Fleet fleet, final boolean areNodesApart) {
+            final HeadroomRow headroom, final List<LossRow> losses, final Fleet fleet, final boolean areNodesApart) {
         return losses.stream()
-                .filter(loss -> loss.pool() == room.pool() && loss.tier() == room.tier())
+                .filter(loss -> loss.pool() == headroom.pool() && loss.tier() == headroom.tier())
                 .findFirst()
-                .map(loss -> new WorstLoss(room, loss, fleet, areNodesApart))
+                .map(loss -> new WorstLoss(headroom, loss, fleet, areNodesApart))
                 .orElse(null);
     }
 
-    public boolean isWhole() {
+    public boolean isFullyRebuildable() {
         return loss.missingBytes() == 0;
     }
 
@@ -44,43 +44,43 @@ public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean are
     }
 
     /** Returns the number of nodes or chunks that accept segments. */
-    private int places() {
-        return isByNode() ? room.nodes() : room.chunks();
+    private int hostCount() {
+        return isByNode() ? headroom.nodes() : headroom.chunks();
     }
 
     /**
      * Returns whether a rebuild needs an additional node or chunk rather than more free space, because fewer would
      * remain than an extent has segments.
      */
-    private boolean needsAnotherPlace() {
-        return loss.rebuiltBytes() == 0 && (places() <= loss.widest() || loss.missingBytes() >= room.allocatedBytes());
+    private boolean needsAnotherHost() {
+        return loss.rebuiltBytes() == 0 && (hostCount() <= loss.widest() || loss.missingBytes() >= headroom.allocatedBytes());
     }
 
     /**
      * Returns whether a full rebuild is impossible and that deserves a warning. A pool with three nodes and three
      * replicas can never rebuild, which is by design and not a fault.
      */
-    public boolean isWarned() {
+    public boolean needsWarning() {
         final long registered = fleet.chunks().stream()
-                .filter(chunk -> chunk.pool() == room.pool()
+                .filter(chunk -> chunk.pool() == headroom.pool()
                         && chunk.adminState() == AdminState.IN_USE
-                        && (room.tier() == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes()) > 0)
+                        && (headroom.tier() == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes()) > 0)
                 .map(chunk -> isByNode() ? chunk.node() : chunk.chunk())
                 .distinct()
                 .count();
-        return !isWhole() && !(needsAnotherPlace() && Math.max(registered, places()) <= loss.widest());
+        return !isFullyRebuildable() && !(needsAnotherHost() && Math.max(registered, hostCount()) <= loss.widest());
     }
 
     /**
      * Returns a sentence such as {@code if chunk 7 (n3:10201) is lost, about 28 % of it can be rebuilt; 96 GiB more on
      * other nodes would allow a full rebuild}.
      *
-     * @param isMore whether some chunk is already lost or unresponsive.
+     * @param hasUnreachableChunks whether some chunk is already lost or unresponsive.
      */
-    public String text(final boolean isMore) {
-        final boolean isTight = places() <= loss.widest();
-        final String lost = " is lost" + (isMore ? " too" : "") + ", ";
-        if (needsAnotherPlace()) {
+    public String text(final boolean hasUnreachableChunks) {
+        final boolean isTight = hostCount() <= loss.widest();
+        final String lost = " is lost" + (hasUnreachableChunks ? " too" : "") + ", ";
+        if (needsAnotherHost()) {
             return "if " + (isTight ? "a " + loss.domain().name().toLowerCase(Locale.ROOT) : domain()) + lost
                     + "it can be rebuilt only on an additional " + (isByNode() ? "node" : "chunk")
                     + ": extents have up to "

@@ -15,14 +15,14 @@ final class Accounts {
     private static final Pattern NO_SHELL = Pattern.compile(".*/(nologin|false)");
 
     /** Lower user IDs belong to root and to service accounts. */
-    private static final long FIRST_OF_PEOPLE = 1_000;
+    private static final long FIRST_USER_ID = 1_000;
 
     private static final long NOBODY = 65_534;
 
     private Accounts() {}
 
     /** Returns the number of non-system accounts with a login shell, or 0 if the file cannot be read. */
-    static int countPeople(final Path file) {
+    static int countUsers(final Path file) {
         try {
             // Only ASCII matters here, and every byte is valid in ISO 8859-1.
             return (int) Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
@@ -30,7 +30,7 @@ final class Accounts {
                     .filter(Matcher::matches)
                     .filter(account -> !NO_SHELL.matcher(account.group(2)).matches())
                     .map(account -> Long.valueOf(account.group(1)))
-                    .filter(id -> id >= FIRST_OF_PEOPLE && id != NOBODY)
+                    .filter(id -> id >= FIRST_USER_ID && id != NOBODY)
                     .distinct()
                     .count();
         } catch (final IOException unreadable) {

@@ -26,18 +26,18 @@ public record CredentialStatus(
      * Adds these problems to the faults that {@code stowage health} shows. The subject is the member ID plus one, or 0
      * for a standalone server.
      */
-    public void addTo(final Troubles troubles, final int subject) {
+    public void addTo(final Troubles faults, final int subject) {
         final long nowMs = System.currentTimeMillis();
         if (certificateExpiryMs != 0) {
-            troubles.add(TroubleKind.CERTIFICATE_ENDS, subject).found = certificateExpiryMs - nowMs;
+            faults.add(TroubleKind.CERTIFICATE_ENDS, subject).found = certificateExpiryMs - nowMs;
         }
         if (caExpiryMs != 0) {
-            troubles.add(TroubleKind.CA_EXPIRES, subject).found = caExpiryMs - nowMs;
+            faults.add(TroubleKind.CA_EXPIRES, subject).found = caExpiryMs - nowMs;
         }
         if (hasReloadFailed()) {
-            final Trouble trouble = troubles.add(TroubleKind.RELOAD_FAILED, subject);
-            trouble.expected = hasTlsFailed ? 1 : 0;
-            trouble.found = haveSecretsFailed ? 1 : 0;
+            final Trouble fault = faults.add(TroubleKind.RELOAD_FAILED, subject);
+            fault.expected = hasTlsFailed ? 1 : 0;
+            fault.found = haveSecretsFailed ? 1 : 0;
         }
     }
 }

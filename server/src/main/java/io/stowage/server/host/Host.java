@@ -26,7 +26,7 @@ import io.stowage.server.lifecycle.StallWatch;
 import io.stowage.server.session.SecretsWatch;
 import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotSchedule;
-import io.stowage.server.tls.TlsDoor;
+import io.stowage.server.tls.TlsListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -53,7 +53,7 @@ public final class Host {
     private final ResourceStack opened = new ResourceStack();
     private final HostStatus status = new HostStatus();
     private final ErrorRelay errors;
-    private final DoorWatch doors;
+    private final AuthenticationMonitor authenticationMonitor;
     private final DiskFaults diskFaults;
     private final DiskSpace disk;
     private @Nullable AdminServer admin;
@@ -66,8 +66,8 @@ public final class Host {
         this.errors = new ErrorRelay(ctx.errorHandler());
         this.diskFaults = new DiskFaults(ctx.directory());
         this.disk = new DiskSpace(ctx.directory(), ctx.journal(), ctx.snapshots(), ctx instanceof ClusterMemberContext);
-        this.doors = new DoorWatch(ctx.sessions(), errors);
-        status.reloadFailsWhen(() -> doors.credentials().hasReloadFailed());
+        this.authenticationMonitor = new AuthenticationMonitor(ctx.sessions(), errors);
+        status.reloadFailsWhen(() -> authenticationMonitor.credentials().hasReloadFailed());
     }
 
     /** Creates a host and runs the assembly function on it. If that fails, closes everything opened so far. */
@@ -77,7 +77,7 @@ public final class Host {
             return assembly.apply(host);
         } catch (final RuntimeException | Error e) {
             final HostFailedException reported = host.failure();
-            final HostFailedException cause = reported == null ? host.diskFaults.behind(e) : reported;
+            final HostFailedException cause = reported == null ? host.diskFaults.causeOf(e) : reported;
             host.isClosing = true;
             try {
                 host.errors.onError(cause == null ? new HostFailedException(String.valueOf(e.getMessage()), e) : cause);
@@ -116,9 +116,9 @@ public final class Host {
         }
         errors.log(keep(ServerErrorLog.open(ctx.directory(), ctx.journal().epochClock())));
         probe = keep(DiskFailureWatch.start(ctx.directory(), errors));
-        keep(doors.start());
+        keep(authenticationMonitor.start());
         if (ctx.tlsEndpoint() != null) {
-            status.keepEvents();
+            status.enableEventHistory();
         }
         admin = AdminServer.open(ctx.admin(), status);
         if (admin != null) {
@@ -194,7 +194,7 @@ public final class Host {
     public void watchSecrets() {
         final Path file = ctx.sessions().secretsFile();
         if (file != null) {
-            doors.watch(
+            authenticationMonitor.watch(
                     keep(SecretsWatch.start(file, !ctx.sessions().secrets().isEmpty(), ctx.sessions()::renewSecrets)));
         }
     }
@@ -211,16 +211,16 @@ public final class Host {
             final DoorHost.@Nullable ChunkWay chunks) {
         final TlsEndpoint endpoint = ctx.tlsEndpoint();
         if (endpoint != null) {
-            final DoorHost behind = new DoorHost(ctx, clusterId, channel, leadership, chunks, errors);
-            behind.events(status.events());
-            final TlsDoor door = keep(TlsDoor.open(endpoint.address(), behind));
-            doors.watch(door);
-            status.tls(door);
+            final DoorHost listenerContext = new DoorHost(ctx, clusterId, channel, leadership, chunks, errors);
+            listenerContext.events(status.events());
+            final TlsListener listener = keep(TlsListener.open(endpoint.address(), listenerContext));
+            authenticationMonitor.watch(listener);
+            status.tls(listener);
         }
     }
 
     /** Returns the TLS listener, or null if there is none. */
-    public @Nullable TlsDoor tls() {
+    public @Nullable TlsListener tls() {
         return status.tls();
     }
 
@@ -255,8 +255,8 @@ public final class Host {
         return status;
     }
 
-    public DoorWatch doors() {
-        return doors;
+    public AuthenticationMonitor authenticationMonitor() {
+        return authenticationMonitor;
     }
 
     /** Returns the handler for all errors. Only a {@link HostFailedException} stops the host. */

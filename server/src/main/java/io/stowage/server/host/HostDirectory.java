@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks that a host may start on a data directory. On the wrong one, it would reserve the same space twice, vote
  * twice, or start with an empty state. {@link #open} has the checks that need only the files;
- * {@link #requireNothingLost} and {@link #requireSound} check a server's journal and replayed state.
+ * {@link #requireNothingLost} and {@link #requireValidState} check a server's journal and replayed state.
  *
  * <pre>
  *   journal.lock, journal.mark   owning process, cluster ID and feature level
@@ -61,14 +61,14 @@ public final class HostDirectory {
         // Lock first: nothing may be touched in a directory that another process is using.
         final JournalDirectoryLock lock = opened.keep(
                 JournalDirectoryLock.acquire(directory, ctx.journal().epochClock()));
-        requireNotGivenAway(directory);
+        requireNotHandedOver(directory);
         if (ctx instanceof ClusterMemberContext member) {
-            requireNotOfServer(directory);
+            requireNoServerState(directory);
             claimForCluster(directory, lock, member.clusterId());
-            requireNotOfOtherMember(directory, member.memberId());
+            requireSameMember(directory, member.memberId());
             requireNotDiverged(directory);
         } else {
-            requireNotOfMember(directory);
+            requireNoClusterState(directory);
         }
         return lock;
     }
@@ -87,7 +87,7 @@ public final class HostDirectory {
      * Throws if a server's replayed state is invalid or contradicts its settings, or if the disk is too full. Call
      * before the server writes anything.
      */
-    public static void requireSound(final StandaloneServer.Context ctx, final Engine engine) {
+    public static void requireValidState(final StandaloneServer.Context ctx, final Engine engine) {
         final Path directory = ctx.directory();
         if (engine.position() > 0 && !engine.isStarted()) {
             throw new ServerException("the journal in " + directory
@@ -119,7 +119,7 @@ public final class HostDirectory {
      * Marks the state as handed over to other servers, so that no host starts on it. Nothing else in the directory
      * changes.
      */
-    public static void giveAway(final Path directory, final String to) throws IOException {
+    public static void markHandedOver(final Path directory, final String to) throws IOException {
         DurableFiles.replace(directory.resolve(GIVEN_AWAY), to + "\n");
     }
 
@@ -128,10 +128,10 @@ public final class HostDirectory {
      *
      * @throws ServerException if the file cannot be written.
      */
-    public static void keepMemberNumber(final Path directory, final int member) {
+    public static void writeMemberNumber(final Path directory, final int member) {
         final Path file = directory.resolve(MEMBER_NUMBER);
         try {
-            DurableFiles.keep(file, member + "\n");
+            DurableFiles.replaceIfChanged(file, member + "\n");
         } catch (final IOException e) {
             throw numberFailed(file, e);
         }
@@ -160,7 +160,7 @@ public final class HostDirectory {
         }
     }
 
-    private static void requireNotGivenAway(final Path directory) {
+    private static void requireNotHandedOver(final Path directory) {
         final Path mark = directory.resolve(GIVEN_AWAY);
         if (Files.exists(mark)) {
             try {
@@ -174,7 +174,7 @@ public final class HostDirectory {
         }
     }
 
-    private static void requireNotOfMember(final Path directory) {
+    private static void requireNoClusterState(final Path directory) {
         if (hasClusterState(directory)) {
             throw new ServerException("the directory " + directory
                     + " belongs to a cluster member: start it with that member's configuration, or convert it to a"
@@ -182,7 +182,7 @@ public final class HostDirectory {
         }
     }
 
-    private static void requireNotOfServer(final Path directory) {
+    private static void requireNoServerState(final Path directory) {
         final boolean wasMember = hasClusterState(directory) || has(directory, MEMBER_NUMBER);
         if (!wasMember && hasServerState(directory)) {
             throw new ServerException("the directory " + directory
@@ -212,7 +212,7 @@ public final class HostDirectory {
      * Throws if the directory belongs to another member, whose votes and log could then count twice. A directory
      * without a member ID or without consensus state has no owner.
      */
-    private static void requireNotOfOtherMember(final Path directory, final int member) {
+    private static void requireSameMember(final Path directory, final int member) {
         final Path file = directory.resolve(MEMBER_NUMBER);
         if (!Files.exists(file) || !(has(directory, "cluster") || has(directory, "archive"))) {
             return;

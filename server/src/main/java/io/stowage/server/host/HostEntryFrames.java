@@ -101,7 +101,7 @@ public final class HostEntryFrames {
     /**
      * Encodes the entry that raises the feature level for the rest of the log. It uses schema version 2.
      *
-     * @param level the new {@link io.stowage.engine.state.RulesLevel}.
+     * @param level the new {@link io.stowage.engine.state.FeatureLevel}.
      * @return the frame length in bytes.
      */
     public int raiseLevel(final int level, final int release) {

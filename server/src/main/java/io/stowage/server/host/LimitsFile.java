@@ -64,14 +64,14 @@ public final class LimitsFile {
      *
      * @throws ServerException if it cannot be written.
      */
-    public static void keep(final Path directory, final Limits limits) {
+    public static void write(final Path directory, final Limits limits) {
         final Path file = of(directory);
         final HostConfig config = new HostConfig().limits(limits);
         final StringBuilder text = new StringBuilder(
                 "# What the engine held at most that last ran here; kept by the server, and read by it and by the journal's tools.\n");
         KEYS.forEach(key -> text.append(key.path() + " = " + config.number(key) + '\n'));
         try {
-            DurableFiles.keep(file, text);
+            DurableFiles.replaceIfChanged(file, text);
         } catch (final IOException e) {
             throw new ServerException(
                     "the file " + file + " cannot be written (" + e.getMessage()

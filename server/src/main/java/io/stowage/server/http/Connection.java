@@ -34,7 +34,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     static final long IDLE_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** The timeout for sending the whole response. */
-    static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(60);
+    static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     static final int MAX_HEAD_BYTES = 16 << 10;
 
@@ -43,7 +43,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     /** The phases of a connection, in order. */
     enum State {
         /** The request has not been fully received. */
-        ASKING,
+        RECEIVING,
         /** The response is being rendered, or is queued for rendering. */
         WAITING,
         /** The response is being sent. */
@@ -72,12 +72,12 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
                     .setStrictLineParsing(false),
             Long.MAX_VALUE);
 
-    private State state = State.ASKING;
+    private State state = State.RECEIVING;
     private InputStream body = InputStream.nullInputStream();
     private @Nullable Request request;
     private boolean isReadyToSend;
     private boolean isClosed;
-    private long movedNs;
+    private long lastProgressNs;
     private long answeredNs;
 
     /**
@@ -94,7 +94,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         this.onRequest = onRequest;
         this.log = log;
         caller = channel.remoteAddress().getAddress();
-        movedNs = clock.nanoTime();
+        lastProgressNs = clock.nanoTime();
     }
 
     void start() {
@@ -103,7 +103,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final HttpObject part) {
-        if (state != State.ASKING || part.decoderResult().cause() instanceof PrematureChannelClosureException) {
+        if (state != State.RECEIVING || part.decoderResult().cause() instanceof PrematureChannelClosureException) {
             return;
         }
         if (part instanceof HttpRequest head && isWellFormed(head)) {
@@ -131,7 +131,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
-        if (event instanceof ChannelInputShutdownEvent && isQuiet()) {
+        if (event instanceof ChannelInputShutdownEvent && isIdle()) {
             close();
         }
     }
@@ -148,8 +148,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     void begin(final Answer answer) {
         state = State.SENDING;
-        movedNs = clock.nanoTime();
-        answeredNs = movedNs;
+        lastProgressNs = clock.nanoTime();
+        answeredNs = lastProgressNs;
         try {
             final boolean acceptsGzip = request != null && request.acceptsGzip();
             final HttpResponse head =
@@ -196,7 +196,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
         @Override
         public void operationProgressed(final ChannelProgressiveFuture write, final long bytes, final long total) {
-            movedNs = clock.nanoTime();
+            lastProgressNs = clock.nanoTime();
         }
 
         @Override
@@ -237,12 +237,12 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     boolean isOverdue(final long nowNs) {
         return state != State.WAITING
-                && (nowNs - movedNs >= IDLE_NS || (state == State.SENDING && nowNs - answeredNs >= ANSWER_NS));
+                && (nowNs - lastProgressNs >= IDLE_NS || (state == State.SENDING && nowNs - answeredNs >= RESPONSE_TIMEOUT_NS));
     }
 
     /** Returns whether the connection is only waiting for its client, and has no response in progress. */
-    boolean isQuiet() {
-        return state == State.ASKING || state == State.ENDING;
+    boolean isIdle() {
+        return state == State.RECEIVING || state == State.ENDING;
     }
 
     State state() {
@@ -264,8 +264,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** Returns when the connection was accepted, or last made progress in sending its response. */
-    long movedNs() {
-        return movedNs;
+    long lastProgressNs() {
+        return lastProgressNs;
     }
 
     boolean isOpen() {

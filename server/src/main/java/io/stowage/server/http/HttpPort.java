@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpPort implements AutoCloseable {
     /** The limit on connections that have not sent their request yet, or have received their response. */
-    static final int MAX_QUIET = 512;
+    static final int MAX_IDLE = 512;
 
     /** The limit on responses held in memory for clients that are still reading. */
     static final int MAX_SENDING = 16;
@@ -31,7 +31,7 @@ public final class HttpPort implements AutoCloseable {
     /** The limit on requests waiting for one slow page. */
     static final int MAX_WAITING = 32;
 
-    static final int MAX_WAITING_OF_CALLER = 8;
+    static final int MAX_WAITING_PER_ADDRESS = 8;
 
     private static final int BACKLOG = 4096;
     private static final long LOAD_DELAY_MS = 10_000;

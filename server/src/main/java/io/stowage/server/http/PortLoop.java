@@ -47,14 +47,14 @@ final class PortLoop {
      * Far below the connection limit, so that a request is read before its connection becomes the oldest and is
      * evicted.
      */
-    private static final int ACCEPTS_PER_TURN = 16;
+    private static final int ACCEPTS_PER_CYCLE = 16;
 
     /** The send buffer size. The kernel would otherwise buffer megabytes for a client that does not read. */
     private static final int SOCKET_BYTES = 128 << 10;
 
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long UNTIL_WOKEN = 0;
-    private static final long COMPLAINT_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Map<String, Route> routes;
     private final NanoClock clock;
@@ -62,17 +62,17 @@ final class PortLoop {
     private final Thread thread = Thread.currentThread();
     private final ManualIoEventLoop loop = new ManualIoEventLoop(thread, NioIoHandler.newFactory());
     private final List<Connection> connections = new ArrayList<>();
-    private final Map<String, ExecutorService> makers = new HashMap<>();
-    private final Queue<Runnable> made = new ConcurrentLinkedQueue<>();
-    private long nextComplaintNs;
-    private long untoldCount;
+    private final Map<String, ExecutorService> workers = new HashMap<>();
+    private final Queue<Runnable> pendingTasks = new ConcurrentLinkedQueue<>();
+    private long nextLogNs;
+    private long suppressedCount;
 
     /** Creates the loop. Call on the thread that will run it. */
     PortLoop(final Map<String, Route> routes, final NanoClock clock, final Consumer<String> log) {
         this.routes = routes;
         this.clock = clock;
         this.log = log;
-        nextComplaintNs = clock.nanoTime();
+        nextLogNs = clock.nanoTime();
     }
 
     /** Serves a bound socket until {@code isStopped} is true and the loop is woken. */
@@ -81,15 +81,15 @@ final class PortLoop {
             register(socket);
             while (!isStopped.getAsBoolean()) {
                 try {
-                    turn();
+                    runOnce();
                 } catch (final RuntimeException | OutOfMemoryError e) {
                     // The failure may be temporary. Pause, so that this thread does not spin.
-                    complain("cannot accept connections: " + e);
+                    logThrottled("cannot accept connections: " + e);
                     LockSupport.parkNanos(TICK_NS);
                 }
             }
         } finally {
-            makers.values().forEach(ExecutorService::shutdownNow);
+            workers.values().forEach(ExecutorService::shutdownNow);
             connections.forEach(Connection::close);
             final var _ = loop.shutdownGracefully(0, 0, TimeUnit.NANOSECONDS);
             while (!loop.isTerminated()) {
@@ -111,12 +111,12 @@ final class PortLoop {
                 .option(ChannelOption.AUTO_READ, false)
                 .option(
                         ChannelOption.RECVBUF_ALLOCATOR,
-                        new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_PER_TURN))
+                        new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_PER_CYCLE))
                 .handler(new ChannelInboundHandlerAdapter() {
                     // For example, when file descriptors run out. Netty then pauses accepting.
                     @Override
                     public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
-                        complain("cannot accept connections: " + error);
+                        logThrottled("cannot accept connections: " + error);
                         context.fireExceptionCaught(error);
                     }
                 })
@@ -135,13 +135,13 @@ final class PortLoop {
         loop.execute(() -> registered.channel().config().setAutoRead(true));
     }
 
-    private void turn() {
+    private void runOnce() {
         if (connections.stream().anyMatch(Connection::isReadyToSend)) {
             loop.runNow();
         } else {
             loop.run(connections.isEmpty() ? UNTIL_WOKEN : TICK_NS);
         }
-        for (Runnable next = made.poll(); next != null; next = made.poll()) {
+        for (Runnable next = pendingTasks.poll(); next != null; next = pendingTasks.poll()) {
             next.run();
         }
         final long nowNs = clock.nanoTime();
@@ -150,16 +150,16 @@ final class PortLoop {
                 connection.send();
             }
             if (connection.isOpen() && connection.isOverdue(nowNs)) {
-                cutOff(connection, "too slow");
+                evict(connection, "too slow");
             }
         }
         connections.removeIf(connection -> !connection.isOpen());
-        trim(Connection::isQuiet, HttpPort.MAX_QUIET);
+        trim(Connection::isIdle, HttpPort.MAX_IDLE);
         trim(connection -> connection.state() == State.SENDING, HttpPort.MAX_SENDING);
     }
 
     private void accept(final SocketChannel channel) {
-        final Connection connection = new Connection(channel, clock, this::onRequest, this::complain);
+        final Connection connection = new Connection(channel, clock, this::onRequest, this::logThrottled);
         connections.add(connection);
         connection.start();
     }
@@ -182,49 +182,49 @@ final class PortLoop {
         if (route == null) {
             return Answer.text(HTTP_NOT_FOUND, "not found; / lists the paths\n");
         }
-        final Answer atOnce = make(route.atOnce(), request);
+        final Answer atOnce = render(route.atOnce(), request);
         if (atOnce != null) {
             return atOnce;
         }
-        if (isBeyondShare(connection, route.maxWaiting())) {
+        if (isQueueFull(connection, route.maxWaiting())) {
             return Answer.text(HTTP_UNAVAILABLE, "too many requests wait for this page; try again\n");
         }
-        makers.computeIfAbsent(request.path(), this::newMaker).execute(() -> {
-            final Answer page = Objects.requireNonNull(make(route.page(), request));
+        workers.computeIfAbsent(request.path(), this::newWorker).execute(() -> {
+            final Answer page = Objects.requireNonNull(render(route.page(), request));
             later(() -> connection.begin(page));
         });
         return null;
     }
 
-    private ExecutorService newMaker(final String path) {
+    private ExecutorService newWorker(final String path) {
         return Executors.newSingleThreadExecutor(Thread.ofPlatform()
                 .name(thread.getName() + path.replace('/', '-'))
                 .daemon()
                 .factory());
     }
 
-    private boolean isBeyondShare(final Connection asking, final int maxWaiting) {
+    private boolean isQueueFull(final Connection requester, final int maxWaiting) {
         final List<Connection> waiting = connections.stream()
-                .filter(each -> each.state() == State.WAITING && each.path().equals(asking.path()))
+                .filter(each -> each.state() == State.WAITING && each.path().equals(requester.path()))
                 .toList();
         final long ofCaller = waiting.stream()
-                .filter(each -> each.caller().equals(asking.caller()))
+                .filter(each -> each.caller().equals(requester.caller()))
                 .count();
-        return waiting.size() > maxWaiting || ofCaller > HttpPort.MAX_WAITING_OF_CALLER;
+        return waiting.size() > maxWaiting || ofCaller > HttpPort.MAX_WAITING_PER_ADDRESS;
     }
 
-    private @Nullable Answer make(final Function<Request, ? extends @Nullable Answer> page, final Request request) {
+    private @Nullable Answer render(final Function<Request, ? extends @Nullable Answer> page, final Request request) {
         try {
             return page.apply(request);
         } catch (final RuntimeException | Error e) {
-            later(() -> complain(request.path() + " could not be generated: " + e));
+            later(() -> logThrottled(request.path() + " could not be generated: " + e));
             return Answer.text(HTTP_INTERNAL_ERROR, "the page could not be generated; the server's log says why\n");
         }
     }
 
     /** Schedules a task on the listener thread. */
     private void later(final Runnable step) {
-        made.add(step);
+        pendingTasks.add(step);
         wakeUp();
     }
 
@@ -240,31 +240,31 @@ final class PortLoop {
             Connection worst = held.getFirst();
             for (final Connection each : held) {
                 final int more = counts.getOrDefault(each.caller(), 0) - counts.getOrDefault(worst.caller(), 0);
-                if (more > 0 || (more == 0 && each.movedNs() - worst.movedNs() < 0)) {
+                if (more > 0 || (more == 0 && each.lastProgressNs() - worst.lastProgressNs() < 0)) {
                     worst = each;
                 }
             }
             held.remove(worst);
             counts.merge(worst.caller(), -1, Integer::sum);
-            cutOff(worst, "too many connections");
+            evict(worst, "too many connections");
         }
     }
 
-    private void cutOff(final Connection connection, final String why) {
+    private void evict(final Connection connection, final String why) {
         if (connection.state() != State.ENDING) {
-            complain(connection.caller().getHostAddress() + " was disconnected: " + why);
+            logThrottled(connection.caller().getHostAddress() + " was disconnected: " + why);
         }
         connection.close();
     }
 
-    private void complain(final String what) {
+    private void logThrottled(final String what) {
         final long nowNs = clock.nanoTime();
-        if (nowNs - nextComplaintNs < 0) {
-            untoldCount++;
+        if (nowNs - nextLogNs < 0) {
+            suppressedCount++;
             return;
         }
-        log.accept(untoldCount == 0 ? what : what + " (and " + untoldCount + " more since the last such line)");
-        nextComplaintNs = nowNs + COMPLAINT_INTERVAL_NS;
-        untoldCount = 0;
+        log.accept(suppressedCount == 0 ? what : what + " (and " + suppressedCount + " more since the last such line)");
+        nextLogNs = nowNs + LOG_INTERVAL_NS;
+        suppressedCount = 0;
     }
 }

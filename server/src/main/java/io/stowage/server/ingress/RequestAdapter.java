@@ -25,13 +25,13 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     private final Origin origin;
     private final SessionAdapter sessions;
     private final SessionSupervisor supervisor;
-    private final RequestScreen screen;
+    private final RequestValidator validator;
     private final RequestBatch batch;
     private final JournalState journal;
-    private final QuietRequests quiet;
+    private final UnloggedKeepAlives keepAlives;
     private final int maxFrameLength;
     private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this);
-    private final ControlledFragmentHandler pieces = this::onPiece;
+    private final ControlledFragmentHandler rawFragments = this::onRawFragment;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final RefusalFrame refusal = new RefusalFrame();
     private long nowNs;
@@ -45,7 +45,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     /**
      * Creates the adapter for one subscription.
      *
-     * @param quiet answers the requests that need not be logged.
+     * @param keepAlives answers the requests that need not be logged.
      */
     public RequestAdapter(
             final Origin origin,
@@ -57,15 +57,15 @@ public final class RequestAdapter implements ControlledFragmentHandler {
             final int maxFrameLength,
             final RequestBatch batch,
             final JournalState journal,
-            final QuietRequests quiet) {
+            final UnloggedKeepAlives keepAlives) {
         this.origin = origin;
         this.sessions = sessions;
         this.supervisor = supervisor;
-        this.screen = new RequestScreen(authorisation, clusterHigh, clusterLow, maxFrameLength);
+        this.validator = new RequestValidator(authorisation, clusterHigh, clusterLow, maxFrameLength);
         this.maxFrameLength = maxFrameLength;
         this.batch = batch;
         this.journal = journal;
-        this.quiet = quiet;
+        this.keepAlives = keepAlives;
     }
 
     /**
@@ -76,7 +76,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
      */
     public int poll(final Subscription subscription, final int fragmentLimit, final long now) {
         nowNs = now;
-        return subscription.controlledPoll(pieces, fragmentLimit);
+        return subscription.controlledPoll(rawFragments, fragmentLimit);
     }
 
     /**
@@ -102,7 +102,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
      * Reassembles fragmented frames only for open sessions, and drops other fragments. Handshake frames are never
      * fragmented.
      */
-    private Action onPiece(final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader) {
+    private Action onRawFragment(final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader) {
         if ((aeronHeader.flags() & FrameDescriptor.UNFRAGMENTED) != FrameDescriptor.UNFRAGMENTED) {
             final Session session = origin.sessionOf(aeronHeader.sessionId());
             if (session == null || !session.isOpen()) {
@@ -115,7 +115,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
 
     @Override
     public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader) {
-        if (length <= maxFrameLength && !batch.hasRoom(length)) {
+        if (length <= maxFrameLength && !batch.canAccept(length)) {
             return Action.ABORT;
         }
         final Session session = origin.sessionOf(aeronHeader.sessionId());
@@ -126,7 +126,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
         // Prefetch the cache lines of a typical request from the CPU that wrote them, so that the misses overlap.
         touched = buffer.getByte(offset + (length >> 1)) ^ buffer.getByte(offset + length - 1);
         header.wrap(buffer, offset);
-        if (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && SessionAdapter.takes(header.templateId())) {
+        if (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && SessionAdapter.handles(header.templateId())) {
             final Image image = (Image) aeronHeader.context();
             if (!sessions.onFrame(origin, image, session, buffer, offset, length, nowNs)) {
                 droppedCount++;
@@ -134,16 +134,16 @@ public final class RequestAdapter implements ControlledFragmentHandler {
         } else if (session == null || !session.isOpen()) {
             droppedCount++;
         } else {
-            session.heard(nowNs);
+            session.onFrameReceived(nowNs);
             onRequest(session, buffer, offset, length);
         }
         return Action.CONTINUE;
     }
 
     private void onRequest(final Session session, final DirectBuffer buffer, final int offset, final int length) {
-        switch (screen.check(session, buffer, offset, length)) {
+        switch (validator.check(session, buffer, offset, length)) {
             case COMMAND -> {
-                if (quiet.answers(session.id(), buffer, offset, length)) {
+                if (keepAlives.tryAnswer(session.id(), buffer, offset, length)) {
                     break;
                 }
                 if (journal.hasSpace()) {
@@ -153,7 +153,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
                 }
             }
             case QUERY -> batch.addQuery(session.id(), buffer, offset, length);
-            case REFUSE -> refuse(session, screen.result(), screen.reason(), screen.expected(), screen.found());
+            case REFUSE -> refuse(session, validator.result(), validator.reason(), validator.expected(), validator.found());
             case DROP -> droppedCount++;
         }
     }
@@ -167,7 +167,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
         refusedCount++;
         supervisor.send(
                 session,
-                refusal.encode(screen.correlationId(), journal.position(), result, reason, expected, found),
+                refusal.encode(validator.correlationId(), journal.position(), result, reason, expected, found),
                 0,
                 RefusalFrame.LENGTH);
     }

@@ -90,7 +90,7 @@ public final class RequestBatch implements RequestSink {
     }
 
     @Override
-    public boolean hasRoom(final int length) {
+    public boolean canAccept(final int length) {
         return requestCount() < maxRequests
                 && appender.fits(length)
                 && queriesEnd + queryLength(length) <= queries.capacity();
@@ -100,7 +100,7 @@ public final class RequestBatch implements RequestSink {
      * Returns whether one of the host's own entries fits into the batch. The limit on the number of requests does not
      * apply to these.
      */
-    public boolean hasSpace(final int length) {
+    public boolean fitsHostEntry(final int length) {
         return appender.fits(length);
     }
 

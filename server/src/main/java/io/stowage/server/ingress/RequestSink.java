@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 /** Receives validated requests. */
 public interface RequestSink {
     /** Returns whether a command or query of this length can be added now. */
-    boolean hasRoom(int length);
+    boolean canAccept(int length);
 
     /**
      * Adds a command, which must fit.

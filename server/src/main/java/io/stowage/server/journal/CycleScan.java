@@ -31,7 +31,7 @@ record CycleScan(
     static CycleScan scan(final CycleFile file) {
         try (MappedCycle cycle = new MappedCycle(file)) {
             final ExcerptCursor cursor = new ExcerptCursor(cycle);
-            ExcerptState state = cursor.look(true);
+            ExcerptState state = cursor.peek(true);
             long start = 0;
             long position = 0;
             long batches = 0;
@@ -44,12 +44,12 @@ record CycleScan(
                     batches++;
                     cursor.advance();
                     goodEnd = cursor.offset();
-                    state = cursor.look(position, true);
+                    state = cursor.peek(position, true);
                 }
-                tail = TailSearch.behind(cycle, cursor, goodEnd);
+                tail = TailSearch.after(cycle, cursor, goodEnd);
                 // A live writer may have appended meanwhile, in which case the data found is simply the next batch.
                 if (tail.validFollows()) {
-                    state = batches == 0 ? cursor.look(true) : cursor.look(position, true);
+                    state = batches == 0 ? cursor.peek(true) : cursor.peek(position, true);
                 }
             } while (state == ExcerptState.VALID);
             final boolean marked = state == ExcerptState.SEALED;
@@ -80,7 +80,7 @@ record CycleScan(
         try (MappedCycle cycle = new MappedCycle(file)) {
             final ExcerptCursor cursor = new ExcerptCursor(cycle);
             long position = 0;
-            while (cursor.look(false) == ExcerptState.VALID) {
+            while (cursor.peek(false) == ExcerptState.VALID) {
                 position = cursor.endPosition();
                 cursor.advance();
             }
@@ -92,7 +92,7 @@ record CycleScan(
     static long startPosition(final CycleFile file) {
         try (MappedCycle cycle = new MappedCycle(file)) {
             final ExcerptCursor cursor = new ExcerptCursor(cycle);
-            return cursor.look(false) == ExcerptState.VALID ? cursor.startPosition() : 0;
+            return cursor.peek(false) == ExcerptState.VALID ? cursor.startPosition() : 0;
         }
     }
 

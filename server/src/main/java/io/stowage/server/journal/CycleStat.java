@@ -46,7 +46,7 @@ public record CycleStat(
         long lastTimestampMs = 0;
         try (MappedCycle mapped = new MappedCycle(file)) {
             final ExcerptCursor cursor = new ExcerptCursor(mapped);
-            while (batches < most && cursor.look(false) == ExcerptState.VALID) {
+            while (batches < most && cursor.peek(false) == ExcerptState.VALID) {
                 if (batches == 0) {
                     firstPosition = cursor.startPosition();
                     firstTimestampMs = cursor.timestampMs();

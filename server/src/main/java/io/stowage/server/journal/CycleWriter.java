@@ -85,12 +85,12 @@ final class CycleWriter implements AutoCloseable {
 
     private final @Nullable PageToucher toucher;
 
-    private final JournalHelper helper = new JournalHelper();
-    private final BlocksAhead blocks;
-    private final JournalHelper.Job beginCycle = this::beginCycle;
-    private final JournalHelper.Job endCycle = this::endCycle;
-    private final JournalHelper.Job allot = this::allot;
-    private final JournalHelper.Job forceFile = this::forceWholeFile;
+    private final JournalWorker worker = new JournalWorker();
+    private final BlockPremapper blocks;
+    private final JournalWorker.Job beginCycle = this::beginCycle;
+    private final JournalWorker.Job endCycle = this::endCycle;
+    private final JournalWorker.Job preallocate = this::preallocate;
+    private final JournalWorker.Job forceFile = this::forceWholeFile;
     /** The current file. Null, like {@code block}, until its first excerpt is written. */
     private @Nullable FileChannel channel;
 
@@ -130,7 +130,7 @@ final class CycleWriter implements AutoCloseable {
         this.advice = advice;
         this.toucher = advice == null ? null : new PageToucher(advice.pieceLength());
         this.force = force;
-        this.blocks = new BlocksAhead(helper, blockBytes, this::advise);
+        this.blocks = new BlockPremapper(worker, blockBytes, this::advise);
         this.queue = SingleChronicleQueueBuilder.binary(runDirectory)
                 .rollCycle(ROLL_CYCLE)
                 .timeProvider(() -> (long) cycle * ROLL_CYCLE.lengthInMillis())
@@ -153,11 +153,11 @@ final class CycleWriter implements AutoCloseable {
         final MappedBlock current = block;
         if (file == null || current == null) {
             source.set(BufferUtil.address(content), content.remaining());
-            helper.await(beginCycle);
+            worker.await(beginCycle);
         } else {
             append(file, offset < current.end() ? current : enterNextBlock(), content);
         }
-        blocks.at(offset);
+        blocks.onWriterOffset(offset);
         if (isForced) {
             forceExcerpt();
         } else if (touchedEnd - offset < TOUCH_AHEAD_BYTES / 2) {
@@ -171,7 +171,7 @@ final class CycleWriter implements AutoCloseable {
         if (isForced) {
             fileExcerpts.zeroAhead(file, offset, length, reservedEnd);
             fileExcerpts.write(file, offset, content);
-        } else if (end > allottedEnd()) {
+        } else if (end > preallocatedEnd()) {
             fileExcerpts.write(file, offset, content);
         } else {
             mapped.write(offset, content);
@@ -217,7 +217,7 @@ final class CycleWriter implements AutoCloseable {
         if (current != null && current.contains(offset)) {
             return current;
         }
-        final MappedBlock next = helper.isBusy() ? null : blocks.newest();
+        final MappedBlock next = worker.isBusy() ? null : blocks.newest();
         return next != null && next.contains(offset) ? next : null;
     }
 
@@ -225,23 +225,23 @@ final class CycleWriter implements AutoCloseable {
     void prefetch() {
         final MappedBlock current = block;
         if (current != null && !isForced) {
-            current.prefetch(offset, allottedEnd());
+            current.prefetch(offset, preallocatedEnd());
         }
     }
 
     /** Returns the offset up to which the file's disk blocks are known to be allocated. */
-    private long allottedEnd() {
+    private long preallocatedEnd() {
         return canAllocate ? reservedEnd : 0;
     }
 
     /** Flushes the current cycle file, and its directory if the file is new. */
     void forceFile() throws IOException {
-        helper.await(forceFile);
+        worker.await(forceFile);
     }
 
     /** Finishes the current cycle file, so that the next commit starts a new one. */
     void roll() throws IOException {
-        helper.await(endCycle);
+        worker.await(endCycle);
         cycle++;
     }
 
@@ -256,7 +256,7 @@ final class CycleWriter implements AutoCloseable {
             if (target > from) {
                 reserveFrom = from;
                 reserveTarget = target;
-                helper.await(allot);
+                worker.await(preallocate);
             }
         }
     }
@@ -272,8 +272,8 @@ final class CycleWriter implements AutoCloseable {
     }
 
     /** Returns the background worker, which runs until the writer is closed. */
-    JournalHelper helper() {
-        return helper;
+    JournalWorker worker() {
+        return worker;
     }
 
     /** Returns the path of the current cycle file, which exists after its first commit. */
@@ -308,7 +308,7 @@ final class CycleWriter implements AutoCloseable {
         if (toucher != null) {
             toucher.close();
         }
-        helper.close();
+        worker.close();
         blocks.release();
     }
 
@@ -326,12 +326,12 @@ final class CycleWriter implements AutoCloseable {
         if (reservedEnd > 0) {
             // Chronicle has only now written the previous file's end marker, and a large page around it may have
             // reallocated blocks.
-            giveBack(JournalFiles.cyclePath(runDirectory, cycle - 1));
+            freeUnusedBlocks(JournalFiles.cyclePath(runDirectory, cycle - 1));
         }
         final MappedBytes written = (MappedBytes) bytes();
         offset = endAfter(written.writePosition());
         block = new MappedBlock(Objects.requireNonNull(written.bytesStore(), "written to"));
-        blocks.in(written.mappedFile());
+        blocks.beginFile(written.mappedFile());
         reservedEnd = 0;
         touchedEnd = 0;
         fileExcerpts.begin();
@@ -346,7 +346,7 @@ final class CycleWriter implements AutoCloseable {
         try (MappedCycle mapped = new MappedCycle(new CycleFile(cycle, path()))) {
             final ExcerptCursor cursor = new ExcerptCursor(mapped);
             cursor.moveTo((int) excerptEnd);
-            cursor.look(false);
+            cursor.peek(false);
             return cursor.offset();
         }
     }
@@ -361,7 +361,7 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    private void allot() throws IOException {
+    private void preallocate() throws IOException {
         canAllocate = BlockAllocation.allocate(path(), reserveFrom, reserveTarget - reserveFrom);
         reservedEnd = reserveTarget;
         advise(block);
@@ -370,13 +370,13 @@ final class CycleWriter implements AutoCloseable {
 
     private void advise(final @Nullable MappedBlock mapped) {
         if (mapped != null && advice != null && canAllocate) {
-            advice.give(mapped.mapping(), reservedEnd);
+            advice.apply(mapped.mapping(), reservedEnd);
         }
     }
 
     private void endCycle() throws IOException {
         if (toucher != null) {
-            toucher.forget();
+            toucher.cancel();
         }
         block = null;
         blocks.release();
@@ -384,7 +384,7 @@ final class CycleWriter implements AutoCloseable {
             unusedFrom = unusedFrom(offset);
             // Chronicle writes its end marker at this position when it starts the next cycle.
             bytes().writePosition(offset);
-            giveBack(path());
+            freeUnusedBlocks(path());
             closeChannel();
         }
     }
@@ -398,7 +398,7 @@ final class CycleWriter implements AutoCloseable {
     }
 
     /** Frees a file's unused preallocated blocks. A failure only wastes space, so it is reported but not fatal. */
-    private void giveBack(final Path file) {
+    private void freeUnusedBlocks(final Path file) {
         if (reservedEnd > unusedFrom) {
             try {
                 canAllocate = BlockAllocation.free(file, unusedFrom, reservedEnd - unusedFrom);

@@ -54,15 +54,15 @@ final class ExcerptCursor {
     /**
      * Skips metadata and classifies the next excerpt, without moving past it. A batch may start at any log position.
      */
-    ExcerptState look(final boolean verifyChecksum) {
-        return look(ANY_POSITION, verifyChecksum);
+    ExcerptState peek(final boolean verifyChecksum) {
+        return peek(ANY_POSITION, verifyChecksum);
     }
 
     /**
      * Skips metadata and classifies the next excerpt, without moving past it. A batch that does not start at the
      * expected log position is damaged.
      */
-    ExcerptState look(final long expectedPosition, final boolean verifyChecksum) {
+    ExcerptState peek(final long expectedPosition, final boolean verifyChecksum) {
         while (true) {
             if (offset + WORD_LENGTH > cycle.length()) {
                 return ExcerptState.END;

@@ -45,9 +45,9 @@ final class FileExcerpts {
     /**
      * Zeroes some blocks after an excerpt that is about to be flushed, unless they are zeroed already.
      *
-     * @param allottedEnd the offset up to which the file's disk blocks are allocated.
+     * @param preallocatedEnd the offset up to which the file's disk blocks are allocated.
      */
-    void zeroAhead(final FileChannel channel, final long offset, final int length, final long allottedEnd)
+    void zeroAhead(final FileChannel channel, final long offset, final int length, final long preallocatedEnd)
             throws IOException {
         final long unused = CycleWriter.unusedFrom(offset + ExcerptCursor.WORD_LENGTH + length);
         if (unused > zeroedEnd) {
@@ -55,7 +55,7 @@ final class FileExcerpts {
             writeZeros(
                     channel,
                     Math.max(zeroedEnd, CycleWriter.unusedFrom(offset)),
-                    Math.min(BitUtil.align(unused, piece) + PIECES_AHEAD * piece, allottedEnd),
+                    Math.min(BitUtil.align(unused, piece) + PIECES_AHEAD * piece, preallocatedEnd),
                     piece);
         }
     }

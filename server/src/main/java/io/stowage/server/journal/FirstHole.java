@@ -18,7 +18,7 @@ record FirstHole(CycleScan scan, long position, List<CycleFile> later) {
      * @param firstPosition the position to use if the journal has no batches.
      */
     static FirstHole find(final List<CycleFile> cycles, final long durablePosition, final long firstPosition) {
-        int index = JournalDurability.firstBehind(cycles, durablePosition);
+        int index = JournalDurability.firstFileAfter(cycles, durablePosition);
         CycleScan scan = CycleScan.scan(cycles.get(index));
         while (index + 1 < cycles.size() && scan.batches() > 0 && scan.tornBytes() == 0 && !scan.validFollows()) {
             final CycleScan next = CycleScan.scan(cycles.get(index + 1));

@@ -146,7 +146,7 @@ public final class Journal implements AutoCloseable {
         try {
             if (appender != null) {
                 if (isGivenUp) {
-                    appender.giveUp();
+                    appender.markFailed();
                 }
                 appender.close();
                 if (!appender.isFailed()) {

@@ -32,7 +32,7 @@ public final class JournalAppender implements AutoCloseable {
     private final BatchBuffer batch;
     private final CycleWriter writer;
     private final SpaceWatch space;
-    private final JournalHelper.Job look;
+    private final JournalWorker.Job spaceCheck;
     private final ErrorHandler errorHandler;
     private final long cycleBytes;
     private final long reserveBytes;
@@ -50,7 +50,7 @@ public final class JournalAppender implements AutoCloseable {
         this.batch = new BatchBuffer(context.maxBatchBytes());
         this.writer = writer;
         this.space = new SpaceWatch(context.directory(), context.minFreeBytes());
-        this.look = space::look;
+        this.spaceCheck = space::refresh;
         this.errorHandler = context.errorHandler();
         this.cycleBytes = context.cycleBytes();
         this.reserveBytes = context.reserveBytes();
@@ -183,7 +183,7 @@ public final class JournalAppender implements AutoCloseable {
             return hasSpace();
         }
         try {
-            writer.helper().await(look);
+            writer.worker().await(spaceCheck);
             if (space.hasSpace()) {
                 reserveAhead();
             }
@@ -232,7 +232,7 @@ public final class JournalAppender implements AutoCloseable {
     }
 
     /** Marks the appender as failed after a flush elsewhere has failed, so that it neither writes nor flushes again. */
-    void giveUp() {
+    void markFailed() {
         if (failure == null) {
             fail(new IOException("it could not be synced to disk"));
         }

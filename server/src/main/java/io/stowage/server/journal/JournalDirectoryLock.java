@@ -1,6 +1,6 @@
 package io.stowage.server.journal;
 
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -59,7 +59,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
     public static JournalDirectoryLock acquire(final Path directory, final EpochClock clock) {
         final Path key;
         try {
-            OwnerOnly.createFolder(directory);
+            OwnerOnly.createDirectory(directory);
             key = directory.toRealPath();
         } catch (final IOException ex) {
             throw notWritable(directory, ex);
@@ -90,9 +90,9 @@ public final class JournalDirectoryLock implements AutoCloseable {
                 throw inUse(directory);
             }
             final MarkFile before = MarkFile.read(directory);
-            final boolean isCopy = before == null || MarkSignature.isOfAnother(directory, before);
+            final boolean isCopy = before == null || MarkSignature.isCopy(directory, before);
             final MarkFile mark = new MarkFile(
-                    before == null ? RulesLevel.V0_1 : before.level(),
+                    before == null ? FeatureLevel.V0_1 : before.level(),
                     ProcessHandle.current().pid(),
                     clock.time(),
                     before == null ? 0 : before.clusterHigh(),
@@ -100,7 +100,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
                     before == null ? MarkFile.NOT_CLOSED : before.closedPosition());
             mark.write(directory, before == null);
             if (isCopy) {
-                MarkSignature.keepAsCopy(directory);
+                MarkSignature.markAsCopy(directory);
             }
             if (before == null) {
                 JournalFiles.forceDirectory(directory);
@@ -128,7 +128,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
 
     /** Treats the directory as an outdated copy until it is signed, because its journal may have lost entries. */
     void markAsCopy() throws IOException {
-        MarkSignature.keepAsCopy(directory);
+        MarkSignature.markAsCopy(directory);
         isCopy = true;
     }
 

@@ -27,7 +27,7 @@ public final class JournalDurability {
     static void force(final Path directory, final long position, final CycleForce cycleForce) {
         final List<CycleFile> cycles = JournalFiles.cycles(directory);
         try {
-            for (int i = firstBehind(cycles, position); i < cycles.size(); i++) {
+            for (int i = firstFileAfter(cycles, position); i < cycles.size(); i++) {
                 force(cycles.get(i).path(), cycleForce);
             }
             for (final Path run : JournalFiles.runs(directory)) {
@@ -52,7 +52,7 @@ public final class JournalDurability {
      * Returns the index of the first file that may hold entries after a position. Files without a batch, which the
      * writer has just created or never wrote to, are passed over.
      */
-    static int firstBehind(final List<CycleFile> cycles, final long position) {
+    static int firstFileAfter(final List<CycleFile> cycles, final long position) {
         int first = cycles.size() - 1;
         while (first > 0) {
             final long start = CycleScan.startPosition(cycles.get(first));

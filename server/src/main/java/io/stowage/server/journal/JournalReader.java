@@ -149,13 +149,13 @@ public final class JournalReader implements AutoCloseable {
         for (int i = cycles.size() - 1; i >= 0; i--) {
             open(i);
             final ExcerptCursor first = cursor();
-            if (first.look(false) == ExcerptState.VALID && first.startPosition() <= fromPosition) {
+            if (first.peek(false) == ExcerptState.VALID && first.startPosition() <= fromPosition) {
                 position = first.startPosition();
                 isStarted = true;
                 return true;
             }
         }
-        if (cursor().look(true) == ExcerptState.VALID) {
+        if (cursor().peek(true) == ExcerptState.VALID) {
             throw new JournalException("position " + fromPosition + " is no longer in the journal of " + directory
                     + ", which begins at " + cursor().startPosition()
                     + ": states are available from the oldest valid snapshot after that ('stowage journal stat'"
@@ -167,18 +167,18 @@ public final class JournalReader implements AutoCloseable {
 
     /** Moves to the next batch, in the next file if necessary. Returns false if there is none yet. */
     private boolean toNextBatch() {
-        if (look() == ExcerptState.VALID) {
+        if (peek() == ExcerptState.VALID) {
             return true;
         }
         file().refresh();
-        if (look() == ExcerptState.VALID) {
+        if (peek() == ExcerptState.VALID) {
             return true;
         }
         if (index + 1 == cycles.size()) {
             listAgain();
         }
         // Once its successor exists, a cycle file is no longer written, so its current end is final.
-        final ExcerptState state = look();
+        final ExcerptState state = peek();
         if (state == ExcerptState.VALID) {
             return true;
         }
@@ -222,7 +222,7 @@ public final class JournalReader implements AutoCloseable {
         }
         final int offset = cursor().offset();
         open(index + 1);
-        final ExcerptState first = look();
+        final ExcerptState first = peek();
         if (first == ExcerptState.VALID && state != ExcerptState.INCOMPLETE) {
             return true;
         }
@@ -281,19 +281,19 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /** Classifies the excerpt at the cursor. Checksums are not verified for batches before the start position. */
-    private ExcerptState look() {
+    private ExcerptState peek() {
         final ExcerptCursor at = cursor();
         if (position < fromPosition) {
-            final ExcerptState state = at.look(position, false);
-            return state == ExcerptState.VALID && at.endPosition() > fromPosition ? at.look(position, true) : state;
+            final ExcerptState state = at.peek(position, false);
+            return state == ExcerptState.VALID && at.endPosition() > fromPosition ? at.peek(position, true) : state;
         }
-        return at.look(position, true);
+        return at.peek(position, true);
     }
 
     private void refuseUnlessTorn() {
         final ExcerptCursor at = cursor();
         final String reason = at.reason();
-        if (at.look(true) == ExcerptState.VALID) {
+        if (at.peek(true) == ExcerptState.VALID) {
             throw new JournalDamagedException(position, file().file().path(), reason);
         }
         checkTail();

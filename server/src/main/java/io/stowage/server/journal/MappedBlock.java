@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * overlap with the next one. Its content is written before its header word, so a reader that sees the word also sees
  * the content.
  *
- * <p>The {@link JournalHelper} creates it and makes all calls to Chronicle. The writer thread then uses it without
+ * <p>The {@link JournalWorker} creates it and makes all calls to Chronicle. The writer thread then uses it without
  * allocating.
  */
 final class MappedBlock {
@@ -76,10 +76,10 @@ final class MappedBlock {
      * become visible in program order, so a cache miss here would also delay the reply that follows.
      *
      * @param offset the file offset after the last excerpt.
-     * @param allottedEnd the offset up to which the file's disk blocks are allocated.
+     * @param preallocatedEnd the offset up to which the file's disk blocks are allocated.
      */
-    void prefetch(final long offset, final long allottedEnd) {
-        if (!isPrefetched && offset + PREFETCHED_LENGTH <= Math.min(end, allottedEnd)) {
+    void prefetch(final long offset, final long preallocatedEnd) {
+        if (!isPrefetched && offset + PREFETCHED_LENGTH <= Math.min(end, preallocatedEnd)) {
             final int next = (int) (offset - start);
             for (int at = 0; at < PREFETCHED_LENGTH; at += CACHE_LINE_LENGTH) {
                 memory.putInt(next + at, 0);

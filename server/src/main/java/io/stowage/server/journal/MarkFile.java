@@ -1,6 +1,6 @@
 package io.stowage.server.journal;
 
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The first two fields must never move, so that a release that does not support the level refuses the directory
  * before changing anything. Version 0.1, which predates feature levels, reads the level as a format version.
  *
- * @param level the feature level; see {@link RulesLevel}.
+ * @param level the feature level; see {@link FeatureLevel}.
  * @param pid the process ID of the current or last owner.
  * @param startTimeMs when the owner locked the directory, in epoch milliseconds.
  * @param clusterHigh the upper half of the cluster's UUID, or 0 until it is known.
@@ -97,11 +97,11 @@ public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, 
                     path + " is not the mark file of a journal; choose another --dir, or restore the file");
         }
         final int level = bytes.getInt(LEVEL_OFFSET);
-        if (level > RulesLevel.NEWEST) {
+        if (level > FeatureLevel.NEWEST) {
             final int release = bytes.capacity() < LENGTH ? 0 : bytes.getInt(RELEASE_OFFSET);
             throw new JournalException("the log in " + path.getParent() + " uses feature level " + level
-                    + ", but this program supports levels up to " + RulesLevel.NEWEST + "; start "
-                    + (release == 0 ? "a newer version" : "Stowage " + RulesLevel.releaseText(release) + " or newer")
+                    + ", but this program supports levels up to " + FeatureLevel.NEWEST + "; start "
+                    + (release == 0 ? "a newer version" : "Stowage " + FeatureLevel.releaseText(release) + " or newer")
                     + ", or choose another --dir");
         }
         if (bytes.capacity() < LENGTH || bytes.getInt(CRC_OFFSET) != crc(bytes)) {
@@ -127,7 +127,7 @@ public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, 
         bytes.putLong(CLUSTER_LOW_OFFSET, clusterLow);
         bytes.putLong(CLOSED_POSITION_OFFSET, closedPosition);
         bytes.putInt(CRC_OFFSET, crc(bytes));
-        bytes.putInt(RELEASE_OFFSET, RulesLevel.release(level));
+        bytes.putInt(RELEASE_OFFSET, FeatureLevel.release(level));
         try (FileChannel channel = FileChannel.open(
                 directory.resolve(JournalFiles.MARK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.write(bytes, 0);

@@ -20,38 +20,38 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class MarkSignature {
     /** A signature that matches no stamp file. */
-    private static final long OF_A_COPY = -1;
+    private static final long COPY_SIGNATURE = -1;
 
     /** The tolerance for comparing file times, since a mark file is created shortly before it is written. */
-    private static final long MOMENT_MS = 2_000;
+    private static final long TOLERANCE_MS = 2_000;
 
     private static final long LONGEST_TICK_NS = TimeUnit.MILLISECONDS.toNanos(11);
 
     private MarkSignature() {}
 
     /** Returns whether the mark file was copied from another directory, or restored over a newer one. */
-    static boolean isOfAnother(final Path directory, final MarkFile mark) throws IOException {
+    static boolean isCopy(final Path directory, final MarkFile mark) throws IOException {
         final Path file = directory.resolve(JournalFiles.MARK_FILE);
         final Path stamp = directory.resolve(JournalFiles.STAMP_FILE);
         final byte[] bytes = Files.readAllBytes(file);
         if (bytes.length >= MarkFile.LENGTH + Long.BYTES) {
             final long signature =
                     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(MarkFile.LENGTH);
-            return !Files.exists(stamp) || signature != changed(stamp).to(TimeUnit.NANOSECONDS);
+            return !Files.exists(stamp) || signature != changeTime(stamp).to(TimeUnit.NANOSECONDS);
         }
-        return Files.exists(stamp) || isCopyOfReleased(file, mark);
+        return Files.exists(stamp) || isUnsignedCopy(file, mark);
     }
 
     /**
      * Returns whether an unsigned mark file, from an older release, is a copy: it was created after the start time that
      * it records, or its modification time was set back.
      */
-    private static boolean isCopyOfReleased(final Path file, final MarkFile mark) throws IOException {
+    private static boolean isUnsignedCopy(final Path file, final MarkFile mark) throws IOException {
         final BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
         // Where a file system keeps no birth time, Java gives the time of the last write in its place.
         final boolean isYounger = !times.creationTime().equals(times.lastModifiedTime())
-                && times.creationTime().toMillis() > mark.startTimeMs() + MOMENT_MS;
-        return isYounger || changed(file).toMillis() > times.lastModifiedTime().toMillis() + MOMENT_MS;
+                && times.creationTime().toMillis() > mark.startTimeMs() + TOLERANCE_MS;
+        return isYounger || changeTime(file).toMillis() > times.lastModifiedTime().toMillis() + TOLERANCE_MS;
     }
 
     /** Marks the directory as the original, by recreating the stamp file and recording its change time. */
@@ -60,7 +60,7 @@ final class MarkSignature {
         Files.deleteIfExists(stamp);
         Files.createFile(stamp);
         JournalFiles.forceDirectory(directory);
-        write(directory, changed(stamp).to(TimeUnit.NANOSECONDS));
+        write(directory, changeTime(stamp).to(TimeUnit.NANOSECONDS));
         // File times advance in kernel ticks. Wait for the next, or an immediate copy would get the same time.
         final long endNs = System.nanoTime() + LONGEST_TICK_NS;
         while (System.nanoTime() - endNs < 0) {
@@ -69,8 +69,8 @@ final class MarkSignature {
     }
 
     /** Marks the directory as a copy until it is signed, even if the mark file is rewritten. */
-    static void keepAsCopy(final Path directory) throws IOException {
-        write(directory, OF_A_COPY);
+    static void markAsCopy(final Path directory) throws IOException {
+        write(directory, COPY_SIGNATURE);
     }
 
     private static void write(final Path directory, final long signature) throws IOException {
@@ -83,7 +83,7 @@ final class MarkSignature {
         }
     }
 
-    private static FileTime changed(final Path file) throws IOException {
+    private static FileTime changeTime(final Path file) throws IOException {
         return (FileTime) Files.getAttribute(file, "unix:ctime");
     }
 }

@@ -63,8 +63,8 @@ final class PageAdvice {
      * Applies the advice to the preallocated part of a mapped block, because faulting in a huge page needs disk blocks
      * for all of it. Failures are ignored.
      */
-    void give(final BytesStore<?, ?> block, final long allottedEnd) {
-        final long end = Math.min(allottedEnd, block.realCapacity());
+    void apply(final BytesStore<?, ?> block, final long preallocatedEnd) {
+        final long end = Math.min(preallocatedEnd, block.realCapacity());
         if (end > block.start()) {
             // Otherwise each fault triggers read-ahead of unwritten data, megabytes on some devices.
             MemoryPages.adviseRandomAccess(pages(block, end));

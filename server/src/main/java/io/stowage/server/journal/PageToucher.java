@@ -29,7 +29,7 @@ final class PageToucher implements AutoCloseable {
      * Consecutive failures after which pre-faulting is disabled. A single one may be due to a file that was just
      * rolled.
      */
-    private static final int REFUSALS = 3;
+    private static final int MAX_FAILURES = 3;
 
     /**
      * The pending request: the first page number, with the page count in the low bits, packed so that it is passed
@@ -70,7 +70,7 @@ final class PageToucher implements AutoCloseable {
      * Cancels the pending request and waits for a running one, so that pages no longer needed do not allocate disk
      * blocks. Thread-safe.
      */
-    void forget() {
+    void cancel() {
         wanted.set(NOTHING);
         while (isBusy) {
             YieldingIdleStrategy.INSTANCE.idle();
@@ -100,7 +100,7 @@ final class PageToucher implements AutoCloseable {
         for (long done = 0; done < length; done += pieceLength) {
             final MemorySegment piece = pages.asSlice(done, Math.min(pieceLength, length - done));
             if (MemoryPages.populateForWrite(piece) instanceof Reading.Unavailable<Long> refused) {
-                if (++refusals == REFUSALS) {
+                if (++refusals == MAX_FAILURES) {
                     isRefused = true;
                     LOGGER.info(
                             "the journal's pages are not being prefaulted ahead of the writer: {}", refused.reason());

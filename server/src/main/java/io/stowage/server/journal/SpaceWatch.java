@@ -14,11 +14,11 @@ final class SpaceWatch {
     SpaceWatch(final Path directory, final long minFreeBytes) throws IOException {
         this.store = Files.getFileStore(directory);
         this.minFreeBytes = minFreeBytes;
-        look();
+        refresh();
     }
 
     /** Measures the free space, which costs a system call and a small allocation. */
-    void look() throws IOException {
+    void refresh() throws IOException {
         freeBytes = store.getUsableSpace();
     }
 

@@ -21,7 +21,7 @@ final class TailSearch {
      * @param goodEnd the offset after the last good batch. The data from there to the cursor appeared to be Chronicle's
      *     metadata, and is searched too.
      */
-    static TailSearch behind(final MappedCycle cycle, final ExcerptCursor cursor, final int goodEnd) {
+    static TailSearch after(final MappedCycle cycle, final ExcerptCursor cursor, final int goodEnd) {
         final UnsafeBuffer buffer = cycle.buffer();
         final int length = cycle.length();
         int usedEnd = cursor.offset();

@@ -42,7 +42,7 @@ public final class DiskFaults {
     }
 
     /** Returns the disk failure that caused an arbitrary error, or null if nothing points to the disk. */
-    public @Nullable HostFailedException behind(final Throwable error) {
+    public @Nullable HostFailedException causeOf(final Throwable error) {
         final boolean isFileError = chain(error).anyMatch(each -> isFileError(each) || each instanceof InternalError);
         final boolean isReadOnly = mentions(error, READ_ONLY) && !Files.isWritable(directory);
         return isReadOnly || mentions(error, IO_ERROR) || isArchiveFull(error) || (isFileError && isFull())
@@ -56,7 +56,7 @@ public final class DiskFaults {
      */
     public ErrorHandler escalatingTo(final ErrorHandler errors) {
         return error -> errors.onError(
-                isArchiveFull(error) || isOfRecording(error) || chain(error).anyMatch(DiskFaults::isFileError)
+                isArchiveFull(error) || isRecordingError(error) || chain(error).anyMatch(DiskFaults::isFileError)
                         ? failure(error)
                         : error);
     }
@@ -78,7 +78,7 @@ public final class DiskFaults {
         return error.getClass() == IOException.class || error.getClass() == FileSystemException.class;
     }
 
-    private static boolean isOfRecording(final Throwable error) {
+    private static boolean isRecordingError(final Throwable error) {
         // An interrupt closes the file, which is no fault of the disk.
         return chain(error).noneMatch(ClosedByInterruptException.class::isInstance)
                 && Arrays.stream(error.getStackTrace())

@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ErrorRelay implements ErrorHandler {
-    private final @Nullable ErrorHandler second;
+    private final @Nullable ErrorHandler applicationHandler;
     private final CompletableFuture<HostFailedException> failure = new CompletableFuture<>();
     private volatile @Nullable ServerErrorLog log;
 
     /**
      * Creates a relay that has no error log yet.
      *
-     * @param second the application's error handler, or null.
+     * @param applicationHandler the application's error handler, or null.
      */
-    public ErrorRelay(final @Nullable ErrorHandler second) {
-        this.second = second;
+    public ErrorRelay(final @Nullable ErrorHandler applicationHandler) {
+        this.applicationHandler = applicationHandler;
     }
 
     /** Sets the error log that records all later errors. */
@@ -50,8 +50,8 @@ public final class ErrorRelay implements ErrorHandler {
         if (error instanceof final HostFailedException fatal) {
             failure.complete(fatal);
         }
-        if (second != null) {
-            second.onError(error);
+        if (applicationHandler != null) {
+            applicationHandler.onError(error);
         }
         // Last, because the error log is on the disk that may have failed.
         final ServerErrorLog current = log;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Aeron Cluster needs the proof before a frame enters the log, and rejects a client without a reason. A member also
- * gives no reason when it closes a session that exceeds {@link SessionShares}. A datagram's source can be forged, so
+ * gives no reason when it closes a session that exceeds {@link SessionQuotas}. A datagram's source can be forged, so
  * its sender learns nothing about the cluster before the proof.
  *
  * <p>Stateless and thread-safe. Listeners record the results in {@link Refusals}.
@@ -43,10 +43,10 @@ public final class Admission {
     }
 
     private static final Refusal NOT_LEADING = new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "");
-    private static final Refusal NO_CHUNK = new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "");
-    private static final Refusal NO_MEMBER =
+    private static final Refusal CHUNKS_ONLY = new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "");
+    private static final Refusal MEMBER_NOT_ALLOWED =
             new Refusal(ResultCode.NOT_AUTHORISED, Reason.NONE, "members cannot connect over TLS");
-    private static final Refusal NO_ROLE = new Refusal(
+    private static final Refusal UNKNOWN_ROLE = new Refusal(
             ResultCode.MALFORMED, Reason.UNKNOWN_ROLE, "there is no such role; use a role that the schema defines");
     private static final Refusal CREDENTIALS_NEEDED = new Refusal(
             ResultCode.NOT_AUTHORISED,
@@ -67,7 +67,7 @@ public final class Admission {
      * address, not even a refusal.
      */
     boolean mayAnswer(final ConnectAttempt attempt) {
-        return !settings.secrets().isEmpty() || !attempt.isAnsweredElsewhere();
+        return !settings.secrets().isEmpty() || !attempt.repliesToThirdParty();
     }
 
     /**
@@ -79,7 +79,7 @@ public final class Admission {
         if (refusal != null) {
             return refusal;
         }
-        return settings.secrets().isEmpty() && !isLocal ? CREDENTIALS_NEEDED : room(claim, sessions);
+        return settings.secrets().isEmpty() && !isLocal ? CREDENTIALS_NEEDED : sessionLimit(claim, sessions);
     }
 
     /**
@@ -93,7 +93,7 @@ public final class Admission {
             final ProofFrame answer,
             final OpenSessions sessions) {
         final Refusal refusal = proof(claim, isLocal, nonce, answer);
-        return refusal != null ? refusal : room(claim, sessions);
+        return refusal != null ? refusal : sessionLimit(claim, sessions);
     }
 
     /**
@@ -115,9 +115,9 @@ public final class Admission {
      */
     public Refusal whyRejected(final ClientClaim claim) {
         if (!isRole(claim.role())) {
-            return NO_ROLE;
+            return UNKNOWN_ROLE;
         }
-        return hasSecret(claim) ? wrongProof(claim) : CREDENTIALS_NEEDED.withoutWords();
+        return hasSecret(claim) ? wrongProof(claim) : CREDENTIALS_NEEDED.withoutDetail();
     }
 
     /** Returns whether the response to a member's challenge is valid. */
@@ -130,13 +130,13 @@ public final class Admission {
      * not change:</b> all members must decide identically, including older releases. It therefore reads no settings,
      * and new checks belong in {@link #onCredentials}.
      */
-    public @Nullable Refusal onLoggedRequest(final ClientClaim claim, final Speaker proved) {
+    public @Nullable Refusal onLoggedRequest(final ClientClaim claim, final SessionIdentity identity) {
         final Refusal refusal = versionClusterAndRole(claim);
-        if (refusal == null && (claim.role() != proved.role() || claim.sender() != proved.sender())) {
+        if (refusal == null && (claim.role() != identity.role() || claim.sender() != identity.sender())) {
             return new Refusal(
                     ResultCode.NOT_AUTHORISED,
                     Reason.SENDER_MISMATCH,
-                    "the credentials were those of " + proved + ", the connect request names " + claim.role() + " "
+                    "the credentials were those of " + identity + ", the connect request names " + claim.role() + " "
                             + Integer.toUnsignedString(claim.sender()) + "; send the same in both");
         }
         return refusal;
@@ -149,7 +149,7 @@ public final class Admission {
     public @Nullable Refusal onDatagramRequest(final ClientClaim claim, final boolean isLeading) {
         final Refusal refusal = version(claim);
         if (refusal != null) {
-            return refusal.withoutWords();
+            return refusal.withoutDetail();
         }
         return isLeading ? null : NOT_LEADING;
     }
@@ -167,11 +167,11 @@ public final class Admission {
             final int maxSessions) {
         final ClientClaim claim = answer.claim();
         if (claim.role() != Role.CHUNK) {
-            return NO_CHUNK;
+            return CHUNKS_ONLY;
         }
         final Refusal unproved = proof(claim, isLocal, nonce, answer);
         if (unproved != null) {
-            return (hasSecret(claim) ? unproved : CREDENTIALS_NEEDED).withoutWords();
+            return (hasSecret(claim) ? unproved : CREDENTIALS_NEEDED).withoutDetail();
         }
         final Refusal refusal = cluster(claim);
         if (refusal != null) {
@@ -197,7 +197,7 @@ public final class Admission {
             return refusal;
         }
         if (claim.role() == Role.MEMBER) {
-            return NO_MEMBER;
+            return MEMBER_NOT_ALLOWED;
         }
         return settings.secrets().isEmpty() && !isKnown ? CREDENTIALS_NEEDED : null;
     }
@@ -245,7 +245,7 @@ public final class Admission {
 
     private static @Nullable Refusal role(final ClientClaim claim) {
         if (!isRole(claim.role())) {
-            return NO_ROLE;
+            return UNKNOWN_ROLE;
         }
         if (claim.role() == Role.EXTENT_MANAGER && claim.sender() == 0) {
             return new Refusal(
@@ -267,9 +267,9 @@ public final class Admission {
                         + "; give this client the secret that the server has for it");
     }
 
-    private @Nullable Refusal room(final ClientClaim claim, final OpenSessions sessions) {
+    private @Nullable Refusal sessionLimit(final ClientClaim claim, final OpenSessions sessions) {
         final int maxSessions = settings.maxSessions();
-        return SessionShares.hasRoom(claim.role(), maxSessions, sessions.openCount(), sessions::openCount)
+        return SessionQuotas.hasCapacity(claim.role(), maxSessions, sessions.openCount(), sessions::openCount)
                 ? null
                 : tooMany(maxSessions + " sessions; close some or raise the limit");
     }

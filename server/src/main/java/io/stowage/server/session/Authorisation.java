@@ -64,7 +64,7 @@ public final class Authorisation {
             && templateId != DiskGoneDecoder.TEMPLATE_ID);
 
     /** Operator commands that exist only in a cluster. */
-    private static final int[] OF_OPERATORS_OF_MEMBERS = {MemberControlDecoder.TEMPLATE_ID};
+    private static final int[] OF_CLUSTER_OPERATORS = {MemberControlDecoder.TEMPLATE_ID};
 
     /** Commands that a standalone server recognises, but refuses because it has no members. */
     private static final int[] ABOUT_MEMBERS = {SetMemberListDecoder.TEMPLATE_ID};
@@ -111,7 +111,7 @@ public final class Authorisation {
     public static Authorisation ofMember(final boolean operatorMayActForOthers) {
         final Authorisation authorisation = new Authorisation(operatorMayActForOthers);
         authorisation.hasMembers = true;
-        authorisation.allow(Role.OPERATOR, OF_OPERATORS_OF_MEMBERS);
+        authorisation.allow(Role.OPERATOR, OF_CLUSTER_OPERATORS);
         authorisation.allow(Role.MEMBER, OF_MEMBERS);
         return authorisation;
     }
@@ -148,7 +148,7 @@ public final class Authorisation {
      *
      * @param named the role in the command's header.
      */
-    public boolean maySpeakAs(final Role session, final Role named) {
+    public boolean mayActAs(final Role session, final Role named) {
         return session == named
                 || (operatorMayActForOthers
                         && session == Role.OPERATOR

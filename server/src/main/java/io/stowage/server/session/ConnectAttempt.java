@@ -16,7 +16,7 @@ record ConnectAttempt(
     }
 
     /** Returns whether replies would go to a remote address other than the request's source. */
-    boolean isAnsweredElsewhere() {
+    boolean repliesToThirdParty() {
         return !channel.loopback() && !channel.isAt(source);
     }
 }

@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
  */
 public final class ConnectFrame {
     /** The length of the fields that all versions have, because clients may be older than this server. */
-    private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(ConnectRequestDecoder.class);
+    private static final int MIN_BLOCK_LENGTH = FirstBlock.length(ConnectRequestDecoder.class);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ConnectRequestDecoder connect = new ConnectRequestDecoder();
@@ -28,7 +28,7 @@ public final class ConnectFrame {
         final int textOffset = textLengthOffset + ConnectRequestDecoder.responseChannelHeaderLength();
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
                 || header.templateId() != ConnectRequestDecoder.TEMPLATE_ID
-                || header.blockLength() < LEAST_BLOCK_LENGTH
+                || header.blockLength() < MIN_BLOCK_LENGTH
                 || length < textOffset) {
             return false;
         }

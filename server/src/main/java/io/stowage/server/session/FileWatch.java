@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Reloads files that belong together when they change, and retries a failed load every second. It has its own thread. */
 public final class FileWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(FileWatch.class);
-    private static final long LOOK_INTERVAL_MS = 1_000;
+    private static final long CHECK_INTERVAL_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
     private static final Map<String, Object> MISSING = Map.of();
 
@@ -36,7 +36,7 @@ public final class FileWatch implements AutoCloseable {
     public FileWatch(final String threadName, final List<Path> files, final boolean isRead, final Runnable reader) {
         this.files = files;
         this.reader = reader;
-        this.task = new PeriodicTask(threadName, LOOK_INTERVAL_MS, this::look, this::onFailure);
+        this.task = new PeriodicTask(threadName, CHECK_INTERVAL_MS, this::check, this::onFailure);
         this.loaded = isRead ? versions() : Collections.nCopies(files.size(), MISSING);
         this.seen = loaded;
     }
@@ -78,7 +78,7 @@ public final class FileWatch implements AutoCloseable {
      * Reloads changed files once they are the same in two consecutive checks, so that partly written files are not
      * read.
      */
-    private void look() {
+    private void check() {
         final List<Map<String, Object>> now = versions();
         final boolean isSettled = now.equals(seen);
         seen = now;

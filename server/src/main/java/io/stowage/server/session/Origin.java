@@ -28,11 +28,11 @@ public final class Origin {
         return identity.startsWith("aeron:ipc") ? "" : HostPort.beforePort(identity);
     }
 
-    void tie(final int aeronSessionId, final Session session) {
+    void bind(final int aeronSessionId, final Session session) {
         sessionByImage.put(aeronSessionId, session);
     }
 
-    void untie(final Session session) {
+    void unbind(final Session session) {
         final int aeronSessionId = session.attempt().aeronSessionId();
         if (sessionByImage.get(aeronSessionId) == session) {
             sessionByImage.remove(aeronSessionId);

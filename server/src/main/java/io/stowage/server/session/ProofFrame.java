@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ProofFrame {
     /** The length of the fields that all versions have, because clients may be older than this server. */
-    private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(ChallengeResponseDecoder.class);
+    private static final int MIN_BLOCK_LENGTH = FirstBlock.length(ChallengeResponseDecoder.class);
 
     private static final byte[] NO_SECRET = {};
 
@@ -44,7 +44,7 @@ public final class ProofFrame {
             return false;
         }
         header.wrap(buffer, offset);
-        if (header.blockLength() < LEAST_BLOCK_LENGTH || length < length()) {
+        if (header.blockLength() < MIN_BLOCK_LENGTH || length < length()) {
             return false;
         }
         response.wrapAndApplyHeader(buffer, offset, header);

@@ -10,7 +10,7 @@ import io.stowage.codecs.ResultCode;
  */
 public record Refusal(ResultCode result, Reason reason, String detail) {
     /** Returns a copy without the detail text, for replies that must be short. */
-    public Refusal withoutWords() {
+    public Refusal withoutDetail() {
         return new Refusal(result, reason, "");
     }
 }

@@ -46,7 +46,7 @@ public final class Refusals {
     }
 
     /** The latest refusal with one reason, and the number of such refusals not yet logged. */
-    private record News(ClientClaim claim, String address, Refusal refusal, long count) {
+    private record UnloggedRefusals(ClientClaim claim, String address, Refusal refusal, long count) {
         String line() {
             return "refused " + (claim.role() == Role.NULL_VAL ? "a client" : claim.role())
                     + (claim.sender() == 0 ? "" : " " + Integer.toUnsignedString(claim.sender()))
@@ -59,7 +59,7 @@ public final class Refusals {
 
     private final NanoClock clock;
     private final LinkedHashMap<Key, Lockout> lockouts = new LinkedHashMap<>();
-    private final LinkedHashMap<Reason, News> news = new LinkedHashMap<>();
+    private final LinkedHashMap<Reason, UnloggedRefusals> unlogged = new LinkedHashMap<>();
     private volatile long count;
     private volatile long secretCount;
 
@@ -88,8 +88,8 @@ public final class Refusals {
         }
         count = count + 1;
         final Reason reason = refusal.reason();
-        final News untold = news.get(reason);
-        news.put(reason, new News(claim, address, refusal, untold == null ? 1 : untold.count() + 1));
+        final UnloggedRefusals earlier = unlogged.get(reason);
+        unlogged.put(reason, new UnloggedRefusals(claim, address, refusal, earlier == null ? 1 : earlier.count() + 1));
         if (reason == Reason.CREDENTIALS_WRONG || reason == Reason.CREDENTIALS_NEEDED) {
             secretCount = secretCount + 1;
             final long times = before == null ? 1 : before.count() + 1;
@@ -118,12 +118,12 @@ public final class Refusals {
     }
 
     /** Returns one log line for each refusal reason that has occurred since the last call. */
-    public List<String> takeNews() {
-        final List<News> taken;
+    public List<String> drainLogLines() {
+        final List<UnloggedRefusals> taken;
         synchronized (this) {
-            taken = new ArrayList<>(news.values());
-            news.clear();
+            taken = new ArrayList<>(unlogged.values());
+            unlogged.clear();
         }
-        return taken.stream().map(News::line).toList();
+        return taken.stream().map(UnloggedRefusals::line).toList();
     }
 }

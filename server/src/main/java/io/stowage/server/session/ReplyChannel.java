@@ -26,7 +26,7 @@ public final class ReplyChannel {
      *
      * @param memory provides the queue's buffers and size limit.
      */
-    public ReplyChannel(final ReplyMemory memory) {
+    public ReplyChannel(final ReplyBufferPool memory) {
         this(memory, NO_PREFIX);
     }
 
@@ -36,7 +36,7 @@ public final class ReplyChannel {
      * @param memory provides the queue's buffers and size limit.
      * @param prefix the header, which is read when a frame is sent rather than when it is queued.
      */
-    public ReplyChannel(final ReplyMemory memory, final DirectBuffer prefix) {
+    public ReplyChannel(final ReplyBufferPool memory, final DirectBuffer prefix) {
         this.queue = new ReplyQueue(memory);
         this.prefix = prefix;
     }

@@ -27,7 +27,7 @@ final class ReplyQueue {
     private static final int WRAP = -1;
     private static final UnsafeBuffer NONE = new UnsafeBuffer(new byte[0]);
 
-    private final ReplyMemory memory;
+    private final ReplyBufferPool memory;
     private UnsafeBuffer buffer = NONE;
     private int capacity;
     /** Offset of the oldest frame. */
@@ -38,7 +38,7 @@ final class ReplyQueue {
     private int used;
 
     /** Creates a queue that takes a buffer from the pool only when a frame is added. */
-    ReplyQueue(final ReplyMemory memory) {
+    ReplyQueue(final ReplyBufferPool memory) {
         this.memory = memory;
     }
 
@@ -131,7 +131,7 @@ final class ReplyQueue {
     /** Returns the buffer to the pool. The queue must be empty. */
     void release() {
         if (capacity > 0) {
-            memory.give(buffer);
+            memory.release(buffer);
             hold(NONE, 0);
         }
     }

@@ -19,16 +19,16 @@ public final class SecretsWatch {
      * Starts to watch a secrets file.
      *
      * @param isRead whether it is already loaded; if not, it is loaded as soon as it exists.
-     * @param taker receives the new secrets after each change, on the watch's thread.
+     * @param consumer receives the new secrets after each change, on the watch's thread.
      * @return the watch, to be closed by the caller.
      */
-    public static FileWatch start(final Path file, final boolean isRead, final Consumer<Secrets> taker) {
-        return new FileWatch("stowage-secrets", List.of(file), isRead, () -> read(file, taker)).start();
+    public static FileWatch start(final Path file, final boolean isRead, final Consumer<Secrets> consumer) {
+        return new FileWatch("stowage-secrets", List.of(file), isRead, () -> read(file, consumer)).start();
     }
 
-    private static void read(final Path file, final Consumer<Secrets> taker) {
+    private static void read(final Path file, final Consumer<Secrets> consumer) {
         final Secrets secrets = SecretsFile.read(file);
-        taker.accept(secrets);
+        consumer.accept(secrets);
         LOGGER.info("the secrets in {} have changed and were reloaded: {}", file, secrets);
     }
 }

@@ -5,7 +5,7 @@ import io.stowage.codecs.wire.SessionProof;
 import org.jspecify.annotations.Nullable;
 
 /** A client session of a standalone server: its identity, state and reply channel. Confined to the server thread. */
-public final class Session implements Speaker {
+public final class Session implements SessionIdentity {
     private final long id;
     private final Origin origin;
     private final ConnectAttempt attempt;
@@ -17,11 +17,11 @@ public final class Session implements Speaker {
 
     private byte[] nonce = new byte[0];
 
-    private long lastHeardNs;
+    private long lastReceivedNs;
     private long deadlineNs;
-    private boolean isAsked;
-    private long askedNs;
-    private boolean attended;
+    private boolean isAwaitingClient;
+    private long awaitingSinceNs;
+    private boolean hasPendingWork;
 
     /**
      * Creates a session in the CONNECTING state.
@@ -29,7 +29,7 @@ public final class Session implements Speaker {
      * @param id a positive ID, unique since the server started.
      * @param memory the pool for its reply queue.
      */
-    Session(final long id, final Origin origin, final ConnectAttempt attempt, final ReplyMemory memory) {
+    Session(final long id, final Origin origin, final ConnectAttempt attempt, final ReplyBufferPool memory) {
         this.id = id;
         this.origin = origin;
         this.attempt = attempt;
@@ -61,8 +61,8 @@ public final class Session implements Speaker {
     }
 
     /** Records that a frame has arrived, which restarts the session timeout. */
-    public void heard(final long nowNs) {
-        lastHeardNs = nowNs;
+    public void onFrameReceived(final long nowNs) {
+        lastReceivedNs = nowNs;
     }
 
     Origin origin() {
@@ -87,8 +87,8 @@ public final class Session implements Speaker {
         refusal = why;
     }
 
-    long lastHeardNs() {
-        return lastHeardNs;
+    long lastReceivedNs() {
+        return lastReceivedNs;
     }
 
     long deadlineNs() {
@@ -104,12 +104,12 @@ public final class Session implements Speaker {
      * is false while the handshake is still queued.
      */
     boolean isWaitingFor(final long timeNs, final long nowNs) {
-        return isAsked && nowNs - askedNs > timeNs;
+        return isAwaitingClient && nowNs - awaitingSinceNs > timeNs;
     }
 
-    void asked(final long nowNs) {
-        isAsked = true;
-        askedNs = nowNs;
+    void startAwaitingClient(final long nowNs) {
+        isAwaitingClient = true;
+        awaitingSinceNs = nowNs;
     }
 
     ReplyChannel replies() {
@@ -130,19 +130,19 @@ public final class Session implements Speaker {
     /**
      * Returns whether the session is polled in each duty cycle, because it is connecting, ending or has queued frames.
      */
-    boolean attended() {
-        return attended;
+    boolean hasPendingWork() {
+        return hasPendingWork;
     }
 
-    void attended(final boolean value) {
-        attended = value;
+    void hasPendingWork(final boolean value) {
+        hasPendingWork = value;
     }
 
     /**
      * Changes the session's state. Returns false, and changes nothing, if {@link SessionState} does not allow the
      * transition.
      */
-    boolean become(final SessionState next, final @Nullable EndReason why) {
+    boolean transitionTo(final SessionState next, final @Nullable EndReason why) {
         if (!state.mayBecome(next)) {
             return false;
         }

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionAdapter {
     /** The length of the fields that all versions have, because clients may be older than this server. */
-    private static final int LEAST_KEEP_ALIVE_LENGTH = FirstBlock.length(SessionKeepAliveDecoder.class);
+    private static final int MIN_KEEP_ALIVE_LENGTH = FirstBlock.length(SessionKeepAliveDecoder.class);
 
-    private static final int LEAST_CLOSE_LENGTH = FirstBlock.length(SessionCloseDecoder.class);
+    private static final int MIN_CLOSE_LENGTH = FirstBlock.length(SessionCloseDecoder.class);
 
     private final SessionGate gate;
     private final SessionSupervisor supervisor;
@@ -41,7 +41,7 @@ public final class SessionAdapter {
     }
 
     /** Returns whether a message type is a session message, to be passed to {@link #onFrame}. */
-    public static boolean takes(final int templateId) {
+    public static boolean handles(final int templateId) {
         return templateId == ConnectRequestDecoder.TEMPLATE_ID
                 || templateId == ChallengeResponseDecoder.TEMPLATE_ID
                 || templateId == SessionKeepAliveDecoder.TEMPLATE_ID
@@ -92,7 +92,7 @@ public final class SessionAdapter {
                 && session.attempt().claim().correlationId() == connect.correlationId()) {
             // Waiting clients repeat their connect request to detect a restart. On a slow server all do so at once, so
             // do not allocate.
-            session.heard(nowNs);
+            session.onFrameReceived(nowNs);
             return true;
         }
         final ResponseChannel channel = ResponseChannel.parse(connect.responseChannel());
@@ -119,20 +119,20 @@ public final class SessionAdapter {
 
     private boolean onKeepAlive(
             final @Nullable Session session, final DirectBuffer buffer, final int offset, final long nowNs) {
-        if (session == null || header.blockLength() < LEAST_KEEP_ALIVE_LENGTH) {
+        if (session == null || header.blockLength() < MIN_KEEP_ALIVE_LENGTH) {
             return false;
         }
         keepAlive.wrapAndApplyHeader(buffer, offset, header);
         if (keepAlive.sessionId() != session.id()) {
             return false;
         }
-        session.heard(nowNs);
+        session.onFrameReceived(nowNs);
         return true;
     }
 
     private boolean onClose(
             final @Nullable Session session, final DirectBuffer buffer, final int offset, final long nowNs) {
-        if (session == null || header.blockLength() < LEAST_CLOSE_LENGTH) {
+        if (session == null || header.blockLength() < MIN_CLOSE_LENGTH) {
             return false;
         }
         close.wrapAndApplyHeader(buffer, offset, header);

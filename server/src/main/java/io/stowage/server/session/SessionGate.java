@@ -9,9 +9,9 @@ import io.stowage.codecs.wire.SessionProof;
 final class SessionGate {
     private final Admission admission;
     private final SessionContext settings;
-    private final ReplyMemory memory;
+    private final ReplyBufferPool memory;
     private final SessionTable table;
-    private final HandshakePlaces places;
+    private final HandshakeLimiter limiter;
     private final SessionSupervisor supervisor;
 
     SessionGate(
@@ -21,9 +21,9 @@ final class SessionGate {
             final SessionSupervisor supervisor) {
         this.admission = admission;
         this.settings = settings;
-        this.memory = new ReplyMemory(settings.replyQueueBytes());
+        this.memory = new ReplyBufferPool(settings.replyQueueBytes());
         this.table = table;
-        this.places = new HandshakePlaces(table, supervisor);
+        this.limiter = new HandshakeLimiter(table, supervisor);
         this.supervisor = supervisor;
     }
 
@@ -36,7 +36,7 @@ final class SessionGate {
         if (before != null
                 && before.attempt().claim().correlationId() == attempt.claim().correlationId()) {
             // A retransmitted request: continue the existing handshake.
-            before.heard(nowNs);
+            before.onFrameReceived(nowNs);
             if (before.state() == SessionState.CHALLENGED) {
                 supervisor.challenge(before);
             }
@@ -45,7 +45,7 @@ final class SessionGate {
         if (before != null) {
             supervisor.end(before, EndReason.SUPERSEDED, nowNs);
         }
-        if (!admission.mayAnswer(attempt) || !places.mayBegin(attempt, nowNs)) {
+        if (!admission.mayAnswer(attempt) || !limiter.mayBegin(attempt, nowNs)) {
             return false;
         }
         final Refusal refusal = admission.onRequest(attempt.claim(), attempt.isLocal(), table);
@@ -70,7 +70,7 @@ final class SessionGate {
         final Refusal refusal = admission.onProof(attempt.claim(), attempt.isLocal(), session.nonce(), answer, table);
         settings.refusals().note(attempt.claim(), attempt.source(), refusal);
         if (refusal == null) {
-            session.heard(nowNs);
+            session.onFrameReceived(nowNs);
             supervisor.open(session);
         } else {
             supervisor.refuse(session, refusal, nowNs);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Manages a standalone server's sessions: connects their response channels, sends queued frames, and ends them. It
- * never blocks: {@link #attend} does the pending work, and {@link #tick} checks the timeouts. Confined to the server
+ * never blocks: {@link #doWork} does the pending work, and {@link #tick} checks the timeouts. Confined to the server
  * thread.
  */
 public final class SessionSupervisor {
@@ -24,13 +24,13 @@ public final class SessionSupervisor {
      * The limit on response channels being opened concurrently. The media driver opens them one by one. With hundreds
      * queued, as after a restart, it would spend its time on clients that have already given up.
      */
-    static final int OPENED_AT_ONCE = 16;
+    static final int MAX_OPENING = 16;
 
     /**
      * The timeout for connecting to a response address other than the request's source. The driver sends it ten setup
      * frames per second, so a short timeout limits traffic amplification.
      */
-    private static final long UNPROVED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long THIRD_PARTY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final String NO_LINGER = "|linger=0";
 
@@ -40,7 +40,7 @@ public final class SessionSupervisor {
     private final SessionEvents events;
     private final SessionListener listener;
     private final ErrorHandler errorHandler;
-    private final List<Session> attended = new ArrayList<>();
+    private final List<Session> pending = new ArrayList<>();
     private final List<Session> lostImages = new ArrayList<>();
     private final Deque<Session> waiting = new ArrayDeque<>();
     private int openingCount;
@@ -76,7 +76,7 @@ public final class SessionSupervisor {
         if (outcome == SendOutcome.TOO_LONG) {
             return false;
         }
-        settle(session, outcome);
+        onSendOutcome(session, outcome);
         return true;
     }
 
@@ -93,15 +93,15 @@ public final class SessionSupervisor {
     /** Returns the bytes currently queued for all clients, including queue headers. */
     public long waitingBytes() {
         long bytes = 0;
-        for (int i = 0; i < attended.size(); i++) {
-            bytes += attended.get(i).replies().waitingBytes();
+        for (int i = 0; i < pending.size(); i++) {
+            bytes += pending.get(i).replies().waitingBytes();
         }
         return bytes;
     }
 
     /** Returns whether any session is connecting, ending or has queued frames. */
-    public boolean isAttending() {
-        return !attended.isEmpty();
+    public boolean hasPendingWork() {
+        return !pending.isEmpty();
     }
 
     /** Returns whether any session is open, opening or ending. */
@@ -110,21 +110,21 @@ public final class SessionSupervisor {
     }
 
     /** Advances connecting and ending sessions, and sends queued frames. Returns the work count. */
-    public int attend(final long nowNs) {
+    public int doWork(final long nowNs) {
         int workCount = 0;
         for (int i = lostImages.size() - 1; i >= 0; i--) {
             close(lostImages.remove(i), EndReason.IMAGE_LOST);
             workCount++;
         }
         workCount += openNext(nowNs);
-        for (int i = attended.size() - 1; i >= 0; i--) {
-            final Session session = attended.get(i);
+        for (int i = pending.size() - 1; i >= 0; i--) {
+            final Session session = pending.get(i);
             workCount += advance(session, nowNs);
-            if (!needsAttention(session)) {
-                session.attended(false);
-                final Session last = attended.removeLast();
-                if (i < attended.size()) {
-                    attended.set(i, last);
+            if (!isPending(session)) {
+                session.hasPendingWork(false);
+                final Session last = pending.removeLast();
+                if (i < pending.size()) {
+                    pending.set(i, last);
                 }
             }
         }
@@ -159,11 +159,11 @@ public final class SessionSupervisor {
         final SessionState before = session.state();
         if (before == SessionState.CONNECTING) {
             close(session, why);
-        } else if (session.become(SessionState.ENDING, why)) {
+        } else if (session.transitionTo(SessionState.ENDING, why)) {
             session.deadlineNs(nowNs + ENDING_TIMEOUT_NS);
             leave(session, why, before == SessionState.OPEN);
-            settle(session, before == SessionState.OPEN ? events.closed(session, why) : events.refused(session, why));
-            attendTo(session);
+            onSendOutcome(session, before == SessionState.OPEN ? events.closed(session, why) : events.refused(session, why));
+            markPending(session);
         }
     }
 
@@ -186,40 +186,40 @@ public final class SessionSupervisor {
 
     /** Adds a new session, and queues the opening of its response channel. */
     void connect(final Session session, final long nowNs) {
-        session.heard(nowNs);
+        session.onFrameReceived(nowNs);
         table.add(session);
-        session.origin().tie(session.attempt().aeronSessionId(), session);
+        session.origin().bind(session.attempt().aeronSessionId(), session);
         waiting.add(session);
     }
 
     /** Opens a session whose proof is valid, and notifies the client. */
     void open(final Session session) {
-        if (session.become(SessionState.OPEN, null)) {
+        if (session.transitionTo(SessionState.OPEN, null)) {
             listener.onOpened(session);
-            settle(session, events.opened(session));
+            onSendOutcome(session, events.opened(session));
         }
     }
 
     /** Refuses a session whose response channel is connected, and sends the reason. */
     void refuse(final Session session, final Refusal why, final long nowNs) {
         session.refuse(why);
-        if (session.become(SessionState.ENDING, EndReason.REFUSED)) {
+        if (session.transitionTo(SessionState.ENDING, EndReason.REFUSED)) {
             session.deadlineNs(nowNs + ENDING_TIMEOUT_NS);
             listener.onRefused(session, why);
             leave(session, EndReason.REFUSED, false);
-            settle(session, events.refused(session, why));
-            attendTo(session);
+            onSendOutcome(session, events.refused(session, why));
+            markPending(session);
         }
     }
 
     /** Sends or resends a session's challenge. */
     void challenge(final Session session) {
-        settle(session, events.challenge(session));
+        onSendOutcome(session, events.challenge(session));
     }
 
     private int openNext(final long nowNs) {
         int workCount = 0;
-        while (openingCount < OPENED_AT_ONCE && !waiting.isEmpty()) {
+        while (openingCount < MAX_OPENING && !waiting.isEmpty()) {
             final Session session = waiting.remove();
             if (session.state() == SessionState.CONNECTING) {
                 open(session, nowNs);
@@ -236,17 +236,17 @@ public final class SessionSupervisor {
                 : settings.responseTermBufferLength();
         try {
             final String channel = attempt.channel().withTermLength(termLength);
-            final boolean isUnproved = attempt.isAnsweredElsewhere();
-            session.replies().open(aeron, isUnproved ? channel + NO_LINGER : channel, attempt.responseStreamId());
+            final boolean isThirdParty = attempt.repliesToThirdParty();
+            session.replies().open(aeron, isThirdParty ? channel + NO_LINGER : channel, attempt.responseStreamId());
             openingCount++;
-            session.asked(nowNs);
+            session.startAwaitingClient(nowNs);
             session.deadlineNs(nowNs
-                    + (isUnproved
-                            ? Math.min(UNPROVED_TIMEOUT_NS, settings.handshakeTimeoutNs())
+                    + (isThirdParty
+                            ? Math.min(THIRD_PARTY_TIMEOUT_NS, settings.handshakeTimeoutNs())
                             : settings.handshakeTimeoutNs()));
-            attendTo(session);
-        } catch (final RuntimeException noRoomForTheCommand) {
-            errorHandler.onError(noRoomForTheCommand);
+            markPending(session);
+        } catch (final RuntimeException driverQueueFull) {
+            errorHandler.onError(driverQueueFull);
             close(session, EndReason.RESPONSE_LOST);
         }
     }
@@ -275,8 +275,8 @@ public final class SessionSupervisor {
             if (refusal != null) {
                 refuse(session, refusal, nowNs);
             } else {
-                session.become(SessionState.CHALLENGED, null);
-                session.asked(nowNs);
+                session.transitionTo(SessionState.CHALLENGED, null);
+                session.startAwaitingClient(nowNs);
                 session.deadlineNs(nowNs + settings.handshakeTimeoutNs());
                 challenge(session);
             }
@@ -310,18 +310,18 @@ public final class SessionSupervisor {
     }
 
     private @Nullable EndReason whyToEnd(final Session session, final long nowNs) {
-        if (nowNs - session.lastHeardNs() > settings.sessionTimeoutNs()) {
+        if (nowNs - session.lastReceivedNs() > settings.sessionTimeoutNs()) {
             return EndReason.TIMED_OUT;
         }
         return session.replies().isConnected() ? null : EndReason.RESPONSE_LOST;
     }
 
-    private void settle(final Session session, final SendOutcome outcome) {
+    private void onSendOutcome(final Session session, final SendOutcome outcome) {
         switch (outcome) {
             case SENT, TOO_LONG -> {}
             case QUEUED -> {
                 queuedCount++;
-                attendTo(session);
+                markPending(session);
             }
             case QUEUE_FULL -> close(session, EndReason.TOO_SLOW);
             case GONE -> close(session, EndReason.RESPONSE_LOST);
@@ -331,7 +331,7 @@ public final class SessionSupervisor {
     /** Closes a session immediately, without notifying the client. */
     void close(final Session session, final EndReason why) {
         final SessionState before = session.state();
-        if (!session.become(SessionState.CLOSED, why)) {
+        if (!session.transitionTo(SessionState.CLOSED, why)) {
             return;
         }
         if (before != SessionState.ENDING) {
@@ -345,18 +345,18 @@ public final class SessionSupervisor {
     }
 
     private void leave(final Session session, final EndReason why, final boolean wasOpen) {
-        session.origin().untie(session);
+        session.origin().unbind(session);
         listener.onEnded(session, why, wasOpen);
     }
 
-    private void attendTo(final Session session) {
-        if (!session.attended() && session.state() != SessionState.CLOSED) {
-            session.attended(true);
-            attended.add(session);
+    private void markPending(final Session session) {
+        if (!session.hasPendingWork() && session.state() != SessionState.CLOSED) {
+            session.hasPendingWork(true);
+            pending.add(session);
         }
     }
 
-    private static boolean needsAttention(final Session session) {
+    private static boolean isPending(final Session session) {
         return switch (session.state()) {
             case CONNECTING, ENDING -> true;
             case CHALLENGED, OPEN -> session.replies().hasQueued();

@@ -57,7 +57,7 @@ public final class SessionTable implements Admission.OpenSessions {
      *
      * @param id the ID of the extent manager or chunk addressed, or 0 for all clients of the role.
      */
-    public static boolean concerns(final Session session, final Role role, final int id) {
+    public static boolean isRecipient(final Session session, final Role role, final int id) {
         return session.isOpen() && session.role() == role && (id == 0 || id == session.sender());
     }
 

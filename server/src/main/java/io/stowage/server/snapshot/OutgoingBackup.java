@@ -54,15 +54,15 @@ public final class OutgoingBackup implements AutoCloseable {
     }
 
     /**
-     * Reads up to {@code most} bytes of the snapshot, and deletes it after its last byte. Returns null if the snapshot
+     * Reads up to {@code maxBytes} bytes of the snapshot, and deletes it after its last byte. Returns null if the snapshot
      * at that position is no longer kept, or the offset is outside it.
      */
-    public synchronized byte @Nullable [] read(final long position, final long offset, final int most) {
+    public synchronized byte @Nullable [] read(final long position, final long offset, final int maxBytes) {
         final SnapshotFile kept = current;
         if (kept == null || kept.position() != position || offset < 0 || offset >= kept.bytes()) {
             return null;
         }
-        final byte[] piece = new byte[(int) Math.min(most, kept.bytes() - offset)];
+        final byte[] piece = new byte[(int) Math.min(maxBytes, kept.bytes() - offset)];
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             in.seek(offset);
             in.readFully(piece);

@@ -45,8 +45,8 @@ public final class SnapshotMaker {
      * @param replayed the number of journal entries applied.
      * @param warnings one for each existing snapshot that could not be used.
      */
-    public record Made(SnapshotFile file, long stateHash, long replayed, List<String> warnings) {
-        public Made {
+    public record Result(SnapshotFile file, long stateHash, long replayed, List<String> warnings) {
+        public Result {
             warnings = List.copyOf(warnings);
         }
     }
@@ -59,12 +59,12 @@ public final class SnapshotMaker {
      * @throws SnapshotException if the snapshot cannot be written.
      * @throws io.stowage.server.journal.JournalException if the journal is damaged or cannot be read.
      */
-    public Made make(final ReplayProgress progress) {
+    public Result make(final ReplayProgress progress) {
         SnapshotStore.Restored restored = start.get();
         while (true) {
             final long from = restored.engine().position();
             try (Engine engine = restored.engine()) {
-                return goOn(engine, restored.warnings(), progress);
+                return replayAndPublish(engine, restored.warnings(), progress);
             } catch (final JournalFailedException e) {
                 // A second flush could succeed without writing anything.
                 throw e;
@@ -78,10 +78,10 @@ public final class SnapshotMaker {
         }
     }
 
-    private Made goOn(final Engine engine, final List<String> warnings, final ReplayProgress progress) {
+    private Result replayAndPublish(final Engine engine, final List<String> warnings, final ReplayProgress progress) {
         final long from = engine.position();
         final JournalReplay.Result result = JournalReplay.run(home, engine, JournalReplay.TO_THE_END, progress);
         JournalDurability.force(home, from);
-        return new Made(store.publish(engine), engine.stateHash(), result.entries(), warnings);
+        return new Result(store.publish(engine), engine.stateHash(), result.entries(), warnings);
     }
 }

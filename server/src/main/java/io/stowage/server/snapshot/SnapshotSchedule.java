@@ -33,7 +33,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private final BooleanSupplier isWantedEarly;
     private final ErrorHandler errors;
     private final Consumer<JournalFailedException> journalFailed;
-    private final PeriodicTask task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::look, this::onError);
+    private final PeriodicTask task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, this::onError);
     private long nextPosition;
     private long nextEarlyNs = System.nanoTime();
 
@@ -101,12 +101,12 @@ public final class SnapshotSchedule implements AutoCloseable {
         return schedule;
     }
 
-    private void look() {
+    private void check() {
         final boolean isEarly = System.nanoTime() - nextEarlyNs >= 0 && isWantedEarly.getAsBoolean();
         if (isEarly || position.getAsLong() >= nextPosition) {
             nextPosition = position.getAsLong() + settings.intervalBytes();
             final long before = store.newestPosition();
-            makeAndLetGo();
+            snapshotAndPrune();
             nextEarlyNs = System.nanoTime() + (store.newestPosition() > before ? 0 : EARLY_RETRY_NS);
         }
     }
@@ -121,10 +121,10 @@ public final class SnapshotSchedule implements AutoCloseable {
         }
     }
 
-    private void makeAndLetGo() {
+    private void snapshotAndPrune() {
         try {
             final long startNs = System.nanoTime();
-            final SnapshotMaker.Made made = maker.make((entries, at, timestampMs) -> stopIfClosing());
+            final SnapshotMaker.Result made = maker.make((entries, at, timestampMs) -> stopIfClosing());
             made.warnings().forEach(LOGGER::warn);
             LOGGER.info(
                     "snapshot at position {}: {} bytes, {} entries replayed for it in {} ms",
@@ -145,14 +145,14 @@ public final class SnapshotSchedule implements AutoCloseable {
             return;
         }
         try {
-            letGo();
+            prune();
         } catch (final RuntimeException | Error e) {
             LOGGER.error("old snapshots and journal files were not removed: {}; retrying later", String.valueOf(e));
             errors.onError(e);
         }
     }
 
-    private void letGo() {
+    private void prune() {
         final long needed = store.prune(settings.keep());
         final int removed =
                 JournalRetention.remove(home, needed, settings.journalKeepBytes(), settings.journalKeepMs());

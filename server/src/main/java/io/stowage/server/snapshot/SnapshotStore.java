@@ -50,7 +50,7 @@ public final class SnapshotStore {
     private final Path home;
 
     /** The files that have been verified, which stays true because they never change. */
-    private final Set<Path> good = new HashSet<>();
+    private final Set<Path> verified = new HashSet<>();
 
     /** Creates the store for a data directory, without accessing it. */
     public SnapshotStore(final Path home) {
@@ -165,19 +165,19 @@ public final class SnapshotStore {
      * Loads the newest valid snapshot at or before a log position and time, or returns an empty engine at position 0 if
      * there is none.
      *
-     * @param mostTimestampMs the latest acceptable log time, in epoch milliseconds.
+     * @param maxTimestampMs the latest acceptable log time, in epoch milliseconds.
      * @throws SnapshotException if a valid snapshot exceeds the limits, so that a replay would give a different state.
      */
-    public Restored restore(final Limits limits, final long mostPosition, final long mostTimestampMs) {
+    public Restored restore(final Limits limits, final long maxPosition, final long maxTimestampMs) {
         final List<String> warnings = new ArrayList<>();
         for (final SnapshotFile file : list()) {
-            if (file.position() <= mostPosition) {
+            if (file.position() <= maxPosition) {
                 final Engine engine = new Engine(limits);
                 String fault = null;
                 boolean isUsed = false;
                 try {
                     fault = load(file, engine);
-                    isUsed = fault == null && engine.timestampMs() <= mostTimestampMs;
+                    isUsed = fault == null && engine.timestampMs() <= maxTimestampMs;
                 } finally {
                     if (!isUsed) {
                         engine.close();
@@ -185,7 +185,7 @@ public final class SnapshotStore {
                 }
                 if (isUsed) {
                     try {
-                        requireDecidedByThese(file.position(), mostPosition, mostTimestampMs, warnings);
+                        requireSameLimits(file.position(), maxPosition, maxTimestampMs, warnings);
                     } catch (final SnapshotException e) {
                         engine.close();
                         throw e;
@@ -198,7 +198,7 @@ public final class SnapshotStore {
                 }
             }
         }
-        requireDecidedByThese(0, mostPosition, mostTimestampMs, warnings);
+        requireSameLimits(0, maxPosition, maxTimestampMs, warnings);
         return new Restored(new Engine(limits), warnings);
     }
 
@@ -206,10 +206,10 @@ public final class SnapshotStore {
      * Throws if a replay from the position would cross the last change of limits. Requests for a position before that
      * change, or for a point in time, are allowed.
      */
-    private void requireDecidedByThese(
-            final long position, final long mostPosition, final long mostTimestampMs, final List<String> warnings) {
+    private void requireSameLimits(
+            final long position, final long maxPosition, final long maxTimestampMs, final List<String> warnings) {
         final long since = limitsSince();
-        if (position < since && mostPosition >= since && mostTimestampMs == Long.MAX_VALUE) {
+        if (position < since && maxPosition >= since && maxTimestampMs == Long.MAX_VALUE) {
             throw new SnapshotException("the limits were changed at position " + since
                     + ", and no later snapshot can be loaded; replaying the earlier log with the new limits would"
                     + " give a different state: restore a snapshot from a backup ("
@@ -275,13 +275,13 @@ public final class SnapshotStore {
     }
 
     private boolean isGood(final SnapshotFile file) {
-        if (good.contains(file.path())) {
+        if (verified.contains(file.path())) {
             return true;
         }
         try {
             final boolean isGood = read(file, (buffer, length) -> SnapshotCheck.fault(buffer, 0, length)) == null;
             if (isGood) {
-                good.add(file.path());
+                verified.add(file.path());
             }
             return isGood;
         } catch (final IOException e) {
@@ -290,12 +290,12 @@ public final class SnapshotStore {
     }
 
     /** Examines a snapshot's bytes, and returns a description of its fault, or null. */
-    private interface Look {
+    private interface Inspector {
         @Nullable
-        String at(UnsafeBuffer buffer, int length);
+        String inspect(UnsafeBuffer buffer, int length);
     }
 
-    private static @Nullable String read(final SnapshotFile file, final Look look) throws IOException {
+    private static @Nullable String read(final SnapshotFile file, final Inspector inspector) throws IOException {
         try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.READ)) {
             if (channel.size() > Integer.MAX_VALUE) {
                 return "it is longer than a snapshot can be";
@@ -305,7 +305,7 @@ public final class SnapshotStore {
             }
             final MappedByteBuffer mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
             try {
-                return look.at(new UnsafeBuffer(mapped), mapped.capacity());
+                return inspector.inspect(new UnsafeBuffer(mapped), mapped.capacity());
             } catch (final InternalError e) {
                 // The JVM throws this when a mapped page cannot be read.
                 throw new IOException("it cannot be read from the disk (" + e.getMessage() + ")", e);
@@ -366,7 +366,7 @@ public final class SnapshotStore {
             for (final SnapshotFile file : list()) {
                 if (left == 0) {
                     Files.deleteIfExists(file.path());
-                    good.remove(file.path());
+                    verified.remove(file.path());
                 } else if (isGood(file) && --left == 0) {
                     oldest = file.position();
                 }
@@ -394,7 +394,7 @@ public final class SnapshotStore {
                             file.path(),
                             aside.resolve(String.valueOf(file.path().getFileName())),
                             StandardCopyOption.REPLACE_EXISTING);
-                    good.remove(file.path());
+                    verified.remove(file.path());
                 }
             }
         } catch (final IOException e) {

@@ -3,12 +3,12 @@ package io.stowage.server.standalone;
 import io.stowage.engine.Engine;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.admin.StateQueries;
 import io.stowage.server.events.EventHistory;
 import io.stowage.server.events.EventRecorder;
-import io.stowage.server.host.DiskNotice;
+import io.stowage.server.host.FullDiskReporter;
 import io.stowage.server.ingress.JournalState;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.JournalAppender;
@@ -26,7 +26,7 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
     private final EventRecorder recorder;
     private final LoopMeter meter;
     private final long neededBytes;
-    private final DiskNotice disk;
+    private final FullDiskReporter disk;
     private ReplySink sink = ReplySink.NONE;
     private long timestampMs;
     private long position;
@@ -43,7 +43,7 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
         this.recorder = new EventRecorder(engine, events);
         this.meter = meter;
         this.neededBytes = neededBytes;
-        this.disk = new DiskNotice(engine, DiskNotice.ALONE, directory, neededBytes);
+        this.disk = new FullDiskReporter(engine, FullDiskReporter.STANDALONE, directory, neededBytes);
         checkSpace();
     }
 
@@ -72,7 +72,7 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
      * a step would make all chunks appear unresponsive.
      */
     void readClock(final RequestBatch batch) {
-        batch.readClock(engine.level() >= RulesLevel.V0_2);
+        batch.readClock(engine.level() >= FeatureLevel.V0_2);
     }
 
     /** Uses an idle cycle to prefetch journal memory and precompute the next placement. */
@@ -114,7 +114,7 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
      * not for every batch.
      */
     boolean checkSpace() {
-        disk.tell(appender.checkSpace(), appender.freeBytes());
+        disk.report(appender.checkSpace(), appender.freeBytes());
         return appender.hasSpace();
     }
 

@@ -1,7 +1,7 @@
 package io.stowage.server.standalone;
 
 import io.stowage.server.host.HostEntryFrames;
-import io.stowage.server.ingress.QuietRequests;
+import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.ingress.RequestBatch;
 import org.agrona.collections.LongArrayList;
 
@@ -51,11 +51,11 @@ final class HostEntries {
      * Moves as many queued entries into the batch as fit. The list of chunks that sent a keepalive precedes the tick,
      * so that the tick does not mark them unresponsive.
      */
-    void drainTo(final RequestBatch batch, final QuietRequests quiet) {
+    void drainTo(final RequestBatch batch, final UnloggedKeepAlives keepAlives) {
         int drained = 0;
         while (drained < closedSessions.size()) {
             final int length = frames.sessionClosed(closedSessions.getLong(drained));
-            if (!batch.hasSpace(length)) {
+            if (!batch.fitsHostEntry(length)) {
                 break;
             }
             add(batch, length);
@@ -68,15 +68,15 @@ final class HostEntries {
                 closedSessions.removeAt(0);
             }
         }
-        if (tickDue && quiet.wordCount() > 0) {
-            final int length = frames.chunksHeard(quiet.heard(), quiet.wordCount());
-            if (!batch.hasSpace(length + HostEntryFrames.TICK_LENGTH)) {
+        if (tickDue && keepAlives.wordCount() > 0) {
+            final int length = frames.chunksHeard(keepAlives.liveChunks(), keepAlives.wordCount());
+            if (!batch.fitsHostEntry(length + HostEntryFrames.TICK_LENGTH)) {
                 return;
             }
             add(batch, length);
-            quiet.told();
+            keepAlives.clear();
         }
-        if (tickDue && batch.hasSpace(HostEntryFrames.TICK_LENGTH)) {
+        if (tickDue && batch.fitsHostEntry(HostEntryFrames.TICK_LENGTH)) {
             add(batch, frames.tick(++tickSequence));
             tickDue = false;
         }

@@ -3,7 +3,7 @@ package io.stowage.server.standalone;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.ServerException;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.UpgradePolicy;
@@ -12,7 +12,7 @@ import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.host.LimitsFile;
 import io.stowage.server.host.NewChunkIds;
-import io.stowage.server.host.RulesUpgrade;
+import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
@@ -45,13 +45,13 @@ record RecoveredState(
     private static final Logger LOGGER = LoggerFactory.getLogger(RecoveredState.class);
 
     static RecoveredState open(final StandaloneServer.Context ctx, final Journal journal, final HostStatus status) {
-        final ReplayProgress progress = toldProgress(journal, status);
+        final ReplayProgress progress = progressReporter(journal, status);
         final String cut = journal.recovery().message();
         if (cut != null) {
             LOGGER.warn("{}", cut);
         }
         HostDirectory.requireNothingLost(ctx.directory(), journal);
-        final long changed = settleOldLimits(ctx, journal);
+        final long changed = snapshotIfLimitsChanged(ctx, journal);
         final Engine engine = restore(ctx);
         boolean isOpen = false;
         try {
@@ -61,7 +61,7 @@ record RecoveredState(
                         + LimitsFile.of(ctx.directory()));
             }
             replay(ctx, journal, engine, progress);
-            HostDirectory.requireSound(ctx, engine);
+            HostDirectory.requireValidState(ctx, engine);
             final UUID clusterId = clusterOf(ctx, engine);
             final long high = clusterId.getMostSignificantBits();
             final long low = clusterId.getLeastSignificantBits();
@@ -84,11 +84,11 @@ record RecoveredState(
                     entries.addStartAfresh(batch, firstChunkAfresh(ctx, engine), ctx.startAfresh());
                 }
             }
-            final RulesUpgrade upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
+            final FeatureLevelUpgrade upgrade = new FeatureLevelUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
             upgrade.markLoaded();
-            final int level = upgrade.raiseAlone((raised, release) -> entries.addRaiseLevel(batch, raised, release));
+            final int level = upgrade.raiseStandalone((raised, release) -> entries.addRaiseLevel(batch, raised, release));
             final boolean isCopy = journal.lock().isCopy() && engine.isStarted();
-            final boolean canRaiseIds = level >= RulesLevel.V0_3;
+            final boolean canRaiseIds = level >= FeatureLevel.V0_3;
             if (isCopy && canRaiseIds) {
                 LOGGER.info(
                         "{} is a copy, or may have lost commands: chunks that it does not know keep their ids, and new chunks get higher ids",
@@ -115,7 +115,7 @@ record RecoveredState(
             if (changed > 0) {
                 new SnapshotStore(ctx.directory()).changeLimits(changed);
             }
-            LimitsFile.keep(ctx.directory(), ctx.limits());
+            LimitsFile.write(ctx.directory(), ctx.limits());
             isOpen = true;
             return new RecoveredState(engine, log, batch, entries, meter, clusterId);
         } finally {
@@ -129,7 +129,7 @@ record RecoveredState(
      * If the limits have changed, takes a snapshot using the old ones, because a replay with the new ones could grant
      * or refuse different commands. Returns the position up to which the old limits apply, or 0 if they are unchanged.
      */
-    private static long settleOldLimits(final StandaloneServer.Context ctx, final Journal journal) {
+    private static long snapshotIfLimitsChanged(final StandaloneServer.Context ctx, final Journal journal) {
         final Limits before = LimitsFile.read(ctx.directory());
         final long end = journal.recovery().position();
         if (before == null || before.equals(ctx.limits()) || end == 0) {
@@ -146,7 +146,7 @@ record RecoveredState(
         return end;
     }
 
-    private static ReplayProgress toldProgress(final Journal journal, final HostStatus status) {
+    private static ReplayProgress progressReporter(final Journal journal, final HostStatus status) {
         final AtomicLong replayed = new AtomicLong();
         final long end = journal.recovery().position();
         status.waitsFor(() -> "the journal to be replayed: " + replayed + " of " + end + " bytes done");

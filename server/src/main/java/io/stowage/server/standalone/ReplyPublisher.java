@@ -63,7 +63,7 @@ final class ReplyPublisher implements ReplySink {
         // event.
         for (int i = table.size() - 1; i >= 0; i--) {
             final Session session = table.at(i);
-            if (SessionTable.concerns(session, role, id)) {
+            if (SessionTable.isRecipient(session, role, id)) {
                 sentCount++;
                 supervisor.send(session, buffer, offset, length);
             }

@@ -13,7 +13,7 @@ import io.stowage.server.admin.StateQueries;
 import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.host.Host;
 import io.stowage.server.host.MachineSetup;
-import io.stowage.server.ingress.QuietRequests;
+import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.ingress.RequestAdapter;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.session.SessionSupervisor;
@@ -60,7 +60,7 @@ final class ServerAgent implements Agent {
             List<Ingress> ingresses,
             @Nullable DatagramAdapter datagrams,
             SessionSupervisor supervisor,
-            QuietRequests quiet,
+            UnloggedKeepAlives keepAlives,
             ReplyPublisher replies) {}
 
     private final Aeron aeron;
@@ -80,7 +80,7 @@ final class ServerAgent implements Agent {
     private final MachineSetup machine;
     private final int fragmentLimit;
     private final HostEntries hostEntries;
-    private final QuietRequests quiet;
+    private final UnloggedKeepAlives keepAlives;
     private final ReplyPublisher replies;
     private final ServerCounters counters;
     private final LongSupplier errorCount;
@@ -93,7 +93,7 @@ final class ServerAgent implements Agent {
     private long nextLogTickNs;
     private long nextSpaceCheckNs;
     private long nextPublishNs;
-    private boolean hasNews;
+    private boolean countersChanged;
     private boolean hadSpace = true;
     private volatile @Nullable Throwable fault;
     private volatile @Nullable Throwable failure;
@@ -124,7 +124,7 @@ final class ServerAgent implements Agent {
         this.machine = new MachineSetup(ctx.machine());
         this.fragmentLimit = ctx.maxBatchCommands();
         this.hostEntries = state.entries();
-        this.quiet = clients.quiet();
+        this.keepAlives = clients.keepAlives();
         this.replies = clients.replies();
         this.counters = counters;
         this.errorCount = host.errors()::count;
@@ -156,18 +156,18 @@ final class ServerAgent implements Agent {
         }
         workCount += pollIngress();
         workCount += addHostEntries();
-        workCount += logApplyAnswer();
-        workCount += supervisor.attend(nowNs);
+        workCount += processBatch();
+        workCount += supervisor.doWork(nowNs);
         if (nowNs - nextSlowTickNs >= 0) {
             workCount += slowTick();
         }
         if (workCount == 0) {
             prepareNext();
         }
-        hasNews |= workCount > 0;
-        if (hasNews && nowNs - nextPublishNs >= 0) {
+        countersChanged |= workCount > 0;
+        if (countersChanged && nowNs - nextPublishNs >= 0) {
             nextPublishNs = nowNs + PUBLISH_INTERVAL_NS;
-            hasNews = false;
+            countersChanged = false;
             publishCounters();
         }
         return workCount;
@@ -185,9 +185,9 @@ final class ServerAgent implements Agent {
             nowNs = nanoClock.nanoTime();
             supervisor.endAll(nowNs);
             final long deadlineNs = nowNs + SessionSupervisor.ENDING_TIMEOUT_NS;
-            while (supervisor.isAttending() && nowNs - deadlineNs < 0 && !aeron.isClosed()) {
+            while (supervisor.hasPendingWork() && nowNs - deadlineNs < 0 && !aeron.isClosed()) {
                 nowNs = nanoClock.nanoTime();
-                idleStrategy.idle(supervisor.attend(nowNs) + invokeDriverAndClient());
+                idleStrategy.idle(supervisor.doWork(nowNs) + invokeDriverAndClient());
             }
         }
         ended = true;
@@ -241,7 +241,7 @@ final class ServerAgent implements Agent {
         if (datagrams != null) {
             workCount += datagrams.poll(fragmentLimit);
         }
-        meter.queues(isFull, meter.isRecorded() ? supervisor.waitingBytes() : 0);
+        meter.recordBacklog(isFull, meter.isRecorded() ? supervisor.waitingBytes() : 0);
         return workCount;
     }
 
@@ -249,11 +249,11 @@ final class ServerAgent implements Agent {
         if (hostEntries.isEmpty() || !log.hasSpace()) {
             return 0;
         }
-        hostEntries.drainTo(batch, quiet);
+        hostEntries.drainTo(batch, keepAlives);
         return 1;
     }
 
-    private int logApplyAnswer() {
+    private int processBatch() {
         try {
             return log.process(batch, replies, nowNs);
         } catch (final RuntimeException | Error e) {
@@ -272,9 +272,9 @@ final class ServerAgent implements Agent {
     private int slowTick() {
         nextSlowTickNs = nowNs + SLOW_TICK_INTERVAL_NS;
         lastSlowTickNs = nowNs;
-        final Throwable beside = fault;
-        if (beside != null) {
-            throw fail(beside);
+        final Throwable externalFault = fault;
+        if (externalFault != null) {
+            throw fail(externalFault);
         }
         if (nowNs - nextLogTickNs >= 0) {
             nextLogTickNs = nowNs + tickIntervalNs;

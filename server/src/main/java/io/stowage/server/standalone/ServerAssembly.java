@@ -14,7 +14,7 @@ import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.admin.ServerCounters;
 import io.stowage.server.datagram.DatagramAdapter;
-import io.stowage.server.datagram.DatagramDoor;
+import io.stowage.server.datagram.DatagramListener;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.door.DoorHost;
@@ -25,7 +25,7 @@ import io.stowage.server.driver.UdpEndpoint;
 import io.stowage.server.host.Host;
 import io.stowage.server.host.LimitsFile;
 import io.stowage.server.host.MachineSetup;
-import io.stowage.server.ingress.QuietRequests;
+import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.ingress.RequestAdapter;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalDirectoryLock;
@@ -74,7 +74,7 @@ public final class ServerAssembly implements AutoCloseable {
     private final RecoveredState state;
     private final ServerCounters counters;
     private final @Nullable String endpoint;
-    private final @Nullable DatagramDoor datagramDoor;
+    private final @Nullable DatagramListener datagramListener;
     private final ServerAgent agent;
     private final @Nullable AgentInvoker invoker;
 
@@ -121,7 +121,7 @@ public final class ServerAssembly implements AutoCloseable {
         final long high = state.clusterId().getMostSignificantBits();
         final long low = state.clusterId().getLeastSignificantBits();
         final Engine engine = state.engine();
-        engine.troublesOfHost(host.doors()::tell);
+        engine.troublesOfHost(host.authenticationMonitor()::addFaults);
         final DatagramLink datagrams =
                 udp == null || ctx.datagramPort() == StandaloneServer.Context.NO_DATAGRAMS ? null : new DatagramLink();
         final SessionSupervisor supervisor = new SessionSupervisor(
@@ -134,8 +134,8 @@ public final class ServerAssembly implements AutoCloseable {
         final SessionAdapter sessions = new SessionAdapter(high, low, ctx.sessions(), table, supervisor);
         final Authorisation authorisation = new Authorisation(ctx.sessions().operatorMayActForOthers());
         final ReplyPublisher replies = new ReplyPublisher(table, supervisor, datagrams);
-        final QuietRequests quiet =
-                new QuietRequests(engine, replies, ctx.limits().chunks());
+        final UnloggedKeepAlives keepAlives =
+                new UnloggedKeepAlives(engine, replies, ctx.limits().chunks());
         final List<ServerAgent.Ingress> ingresses = new ArrayList<>();
         for (final String channel : channels(udp)) {
             final RequestAdapter adapter = new RequestAdapter(
@@ -148,26 +148,26 @@ public final class ServerAssembly implements AutoCloseable {
                     ctx.maxCommandBytes(),
                     state.batch(),
                     state.log(),
-                    quiet);
+                    keepAlives);
             ingresses.add(new ServerAgent.Ingress(subscribe(aeron, channel, adapter, udp), adapter));
         }
         this.endpoint = udp == null ? null : resolve(ctx, aeron, driverInvoker, udp, ingresses.getLast());
         final DatagramAdapter datagramAdapter = datagrams == null
                 ? null
                 : new DatagramAdapter(
-                        datagrams, authorisation, high, low, ctx.maxCommandBytes(), state.batch(), state.log(), quiet);
+                        datagrams, authorisation, high, low, ctx.maxCommandBytes(), state.batch(), state.log(), keepAlives);
         final ServerAgent.Clients clients =
-                new ServerAgent.Clients(ingresses, datagramAdapter, supervisor, quiet, replies);
+                new ServerAgent.Clients(ingresses, datagramAdapter, supervisor, keepAlives, replies);
         this.agent = new ServerAgent(ctx, aeron, driverInvoker, host, state, clients, counters);
         host.watchSecrets();
         this.invoker = ctx.useAgentInvoker() ? new AgentInvoker(errors, null, agent) : null;
         final DoorHost.ChunkWay chunks = datagrams == null
                 ? null
-                : new DoorHost.ChunkWay(datagrams, new Door(table, counters, ctx.maxCommandBytes()));
-        this.datagramDoor = chunks == null || udp == null ? null : openDoor(ctx, udp, high, low, chunks, errors);
-        if (datagramDoor != null) {
-            host.keep(datagramDoor);
-            status.overflowCount(datagramDoor::overflowCount);
+                : new DoorHost.ChunkWay(datagrams, new StandaloneDatagramHost(table, counters, ctx.maxCommandBytes()));
+        this.datagramListener = chunks == null || udp == null ? null : openDatagramListener(ctx, udp, high, low, chunks, errors);
+        if (datagramListener != null) {
+            host.keep(datagramListener);
+            status.overflowCount(datagramListener::overflowCount);
         }
         logStart(udp);
         // Runs after the snapshot schedule is closed: a scheduled snapshot at the final position would write the same
@@ -185,7 +185,7 @@ public final class ServerAssembly implements AutoCloseable {
         host.openTls(state.clusterId(), Protocol.IPC_CHANNEL, DoorHost.Leadership.ALONE, chunks);
         status.endedBy(this::failure);
         status.leadsWhen(this::isRunning);
-        status.waitsFor(this::obstacle);
+        status.waitsFor(this::notReadyReason);
     }
 
     /**
@@ -207,7 +207,7 @@ public final class ServerAssembly implements AutoCloseable {
         }
     }
 
-    private String obstacle() {
+    private String notReadyReason() {
         return counters.get(ServerCounter.DISK_FULL) == 0
                 ? ""
                 : "free space on the journal's disk: commands are refused until there is some";
@@ -223,7 +223,7 @@ public final class ServerAssembly implements AutoCloseable {
 
     /** Returns the port of the datagram listener, or -1 if there is none. */
     public int datagramPort() {
-        return datagramDoor == null ? StandaloneServer.Context.NO_DATAGRAMS : datagramDoor.port();
+        return datagramListener == null ? StandaloneServer.Context.NO_DATAGRAMS : datagramListener.port();
     }
 
     public long journalPosition() {
@@ -235,8 +235,8 @@ public final class ServerAssembly implements AutoCloseable {
     }
 
     public @Nullable Throwable failure() {
-        final Throwable ofLoop = agent.failure();
-        return ofLoop == null ? host.failure() : ofLoop;
+        final Throwable loopFailure = agent.failure();
+        return loopFailure == null ? host.failure() : loopFailure;
     }
 
     public @Nullable AgentInvoker invoker() {
@@ -266,7 +266,7 @@ public final class ServerAssembly implements AutoCloseable {
         final Engine engine = state.engine();
         host.summarise(engine);
         if (ctx.snapshots().isOn() && failure() == null) {
-            saveLast(engine);
+            writeFinalSnapshot(engine);
         }
     }
 
@@ -274,7 +274,7 @@ public final class ServerAssembly implements AutoCloseable {
      * Writes a final snapshot, so that the next start has nothing to replay. If it cannot be written, the journal still
      * has all commands.
      */
-    private void saveLast(final Engine engine) {
+    private void writeFinalSnapshot(final Engine engine) {
         try {
             final SnapshotStore store = new SnapshotStore(ctx.directory());
             JournalDurability.force(ctx.directory(), store.newestPosition());
@@ -298,7 +298,7 @@ public final class ServerAssembly implements AutoCloseable {
                 endpoint == null ? "" : " and UDP " + endpoint);
         host.logSetup(LOGGER);
         if (udp != null && !udp.isLoopback()) {
-            LOGGER.warn(UdpEndpoint.OPEN_NETWORK);
+            LOGGER.warn(UdpEndpoint.UNENCRYPTED_WARNING);
         }
         if (ctx.sessions().secrets().isEmpty()) {
             LOGGER.warn(
@@ -316,7 +316,7 @@ public final class ServerAssembly implements AutoCloseable {
     }
 
     /** Supplies a standalone server's session IDs and log position to the datagram listener. */
-    private record Door(SessionTable table, ServerCounters counters, int maxCommandLength) implements DatagramHost {
+    private record StandaloneDatagramHost(SessionTable table, ServerCounters counters, int maxCommandLength) implements DatagramHost {
         @Override
         public int member() {
             return STANDALONE;
@@ -342,17 +342,17 @@ public final class ServerAssembly implements AutoCloseable {
      * Opens the datagram listener, or logs a warning and returns null. A port in use is not fatal, because chunks can
      * also connect through Aeron streams.
      */
-    private static @Nullable DatagramDoor openDoor(
+    private static @Nullable DatagramListener openDatagramListener(
             final StandaloneServer.Context ctx,
             final UdpEndpoint udp,
             final long clusterHigh,
             final long clusterLow,
             final DoorHost.ChunkWay chunks,
             final ErrorHandler errors) {
-        final UdpEndpoint door = new UdpEndpoint(udp.host(), ctx.datagramPort());
+        final UdpEndpoint listenEndpoint = new UdpEndpoint(udp.host(), ctx.datagramPort());
         try {
-            return DatagramDoor.open(
-                    door.address(),
+            return DatagramListener.open(
+                    listenEndpoint.address(),
                     ctx.sessions(),
                     clusterHigh,
                     clusterLow,
@@ -364,8 +364,8 @@ public final class ServerAssembly implements AutoCloseable {
             LOGGER.warn(
                     "cannot listen for chunk datagrams on {}:{} ({}): free the port, or choose another with"
                             + " server.datagram-port",
-                    door.host(),
-                    door.port(),
+                    listenEndpoint.host(),
+                    listenEndpoint.port(),
                     e.getMessage());
             return null;
         }

@@ -72,7 +72,7 @@ final class Certificates implements AutoCloseable {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        watch = new FileWatch("stowage-tls-files", watched, true, this::readAgain);
+        watch = new FileWatch("stowage-tls-files", watched, true, this::reload);
         try {
             context = read();
         } catch (final StowageException unusable) {
@@ -150,11 +150,11 @@ final class Certificates implements AutoCloseable {
         final SSLContext read = files.read();
         read.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
         final List<X509Certificate> chain = files.chain();
-        final Stream<Instant> ofClients = certificatesIn(files.ca()).stream().map(Certificates::endOf);
+        final Stream<Instant> ofClients = certificatesIn(files.ca()).stream().map(Certificates::expiryOf);
         caExpiry = Stream.concat(ofClients, issuerExpiry(chain.getLast()).stream())
                 .min(Instant::compareTo)
                 .orElse(null);
-        expiry = chain.stream().map(Certificates::endOf).min(Instant::compareTo).orElseThrow();
+        expiry = chain.stream().map(Certificates::expiryOf).min(Instant::compareTo).orElseThrow();
         names = CertificateNames.of(chain.getFirst());
         return read;
     }
@@ -168,7 +168,7 @@ final class Certificates implements AutoCloseable {
             return certificatesIn(issuerFile).stream()
                     .filter(ca ->
                             !ca.equals(issued) && ca.getSubjectX500Principal().equals(issued.getIssuerX500Principal()))
-                    .map(Certificates::endOf)
+                    .map(Certificates::expiryOf)
                     .max(Instant::compareTo);
         } catch (final StowageException absent) {
             return Optional.empty();
@@ -180,11 +180,11 @@ final class Certificates implements AutoCloseable {
     }
 
     @SuppressWarnings("JavaUtilDate") // X509Certificate offers only Date.
-    private static Instant endOf(final X509Certificate certificate) {
+    private static Instant expiryOf(final X509Certificate certificate) {
         return certificate.getNotAfter().toInstant();
     }
 
-    private void readAgain() {
+    private void reload() {
         context = read();
         LOGGER.info("the TLS files have changed and were reloaded: the certificate expires at {}", expiry);
     }

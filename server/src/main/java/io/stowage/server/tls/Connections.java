@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class Connections {
-    static final int MAX_STRANGERS = 1_024;
-    static final int MAX_STRANGERS_OF_ADDRESS = 128;
+    static final int MAX_UNAUTHENTICATED = 1_024;
+    static final int MAX_UNAUTHENTICATED_PER_ADDRESS = 128;
 
     /** A connection younger than this is not evicted. Otherwise, no handshake would complete under heavy load. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int maxConnections;
     private final Set<Caller> all = new LinkedHashSet<>();
-    private final SequencedSet<Caller> strangers = new LinkedHashSet<>();
-    private final Map<InetAddress, SequencedSet<Caller>> strangersByAddress = new HashMap<>();
+    private final SequencedSet<Caller> unauthenticated = new LinkedHashSet<>();
+    private final Map<InetAddress, SequencedSet<Caller>> unauthenticatedByAddress = new HashMap<>();
 
     Connections(final int maxConnections) {
         this.maxConnections = maxConnections;
@@ -39,37 +39,37 @@ public final class Connections {
 
     /** Registers a new connection as unauthenticated. Returns null if a limit is reached and none can be evicted. */
     @Nullable
-    Caller enter(final Channel channel, final long nowNs) {
+    Caller register(final Channel channel, final long nowNs) {
         final Caller caller = new Caller(this, channel, nowNs);
-        final SequencedSet<Caller> neighbours = strangersByAddress.get(caller.address());
-        if (neighbours != null && neighbours.size() >= MAX_STRANGERS_OF_ADDRESS && !givesWay(neighbours, nowNs)) {
+        final SequencedSet<Caller> sameAddress = unauthenticatedByAddress.get(caller.address());
+        if (sameAddress != null && sameAddress.size() >= MAX_UNAUTHENTICATED_PER_ADDRESS && !evictOldest(sameAddress, nowNs)) {
             return null;
         }
-        if ((strangers.size() >= MAX_STRANGERS || all.size() >= maxConnections) && !givesWay(strangers, nowNs)) {
+        if ((unauthenticated.size() >= MAX_UNAUTHENTICATED || all.size() >= maxConnections) && !evictOldest(unauthenticated, nowNs)) {
             return null;
         }
         all.add(caller);
-        strangers.add(caller);
-        strangersByAddress
+        unauthenticated.add(caller);
+        unauthenticatedByAddress
                 .computeIfAbsent(caller.address(), address -> new LinkedHashSet<>())
                 .add(caller);
-        final var _ = channel.closeFuture().addListener(closed -> leave(caller));
+        final var _ = channel.closeFuture().addListener(closed -> unregister(caller));
         return caller;
     }
 
     public void admit(final Caller caller) {
-        if (strangers.remove(caller)) {
-            strangersByAddress.computeIfPresent(caller.address(), (address, neighbours) -> {
-                neighbours.remove(caller);
-                return neighbours.isEmpty() ? null : neighbours;
+        if (unauthenticated.remove(caller)) {
+            unauthenticatedByAddress.computeIfPresent(caller.address(), (address, sameAddress) -> {
+                sameAddress.remove(caller);
+                return sameAddress.isEmpty() ? null : sameAddress;
             });
         }
     }
 
     /** Closes the unauthenticated connections that were accepted before the given time. */
-    void closeStrangers(final long beforeNs) {
-        while (!strangers.isEmpty() && strangers.getFirst().acceptedNs() - beforeNs < 0) {
-            close(strangers.getFirst());
+    void closeUnauthenticated(final long beforeNs) {
+        while (!unauthenticated.isEmpty() && unauthenticated.getFirst().acceptedNs() - beforeNs < 0) {
+            close(unauthenticated.getFirst());
         }
     }
 
@@ -77,7 +77,7 @@ public final class Connections {
         List.copyOf(all).forEach(this::close);
     }
 
-    private boolean givesWay(final SequencedSet<Caller> among, final long nowNs) {
+    private boolean evictOldest(final SequencedSet<Caller> among, final long nowNs) {
         if (among.isEmpty() || nowNs - among.getFirst().acceptedNs() < GRACE_NS) {
             return false;
         }
@@ -86,11 +86,11 @@ public final class Connections {
     }
 
     private void close(final Caller caller) {
-        leave(caller);
+        unregister(caller);
         final var _ = caller.channel().close();
     }
 
-    private void leave(final Caller caller) {
+    private void unregister(final Caller caller) {
         admit(caller);
         all.remove(caller);
     }

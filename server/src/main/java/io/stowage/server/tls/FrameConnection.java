@@ -36,7 +36,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
      * The frame limit before authentication. It is enough for a handshake, and bounds the memory that an
      * unauthenticated client can use.
      */
-    static final int MAX_STRANGER_FRAME = 1 << 10;
+    static final int MAX_UNAUTHENTICATED_FRAME = 1 << 10;
 
     private static final int WRITE_LENGTH = 16 << 10;
     private static final Refusal NOT_FRAMED = new Refusal(
@@ -46,7 +46,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     private static final Refusal NO_SESSION = new Refusal(
             ResultCode.NOT_READY, Reason.NONE, "the first frames have to be ConnectRequest and ChallengeResponse");
 
-    private final FrameSide side;
+    private final FrameServer server;
     private final DoorHost host;
     private final FrameHandshakes handshakes;
     private final SessionContext settings;
@@ -56,26 +56,26 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     private final Framing framing = new Framing();
     private final UnsafeBuffer inView = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer outView = new UnsafeBuffer(0, 0);
-    private final Int2ObjectHashMap<DoorSession> sessions = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<TlsClientSession> sessions = new Int2ObjectHashMap<>();
     private ByteBuf in = Unpooled.EMPTY_BUFFER;
     private @Nullable ByteBuf out;
-    private int unprovedCount;
+    private int pendingHandshakes;
     private long lastSessionNs;
-    private boolean isProved;
+    private boolean isAuthenticated;
     private boolean isStalled;
-    private boolean isAttended;
+    private boolean isScheduled;
     private boolean isUnflushed;
     private boolean isClosing;
 
-    FrameConnection(final FrameSide side, final FrameHandshakes handshakes, final DoorHost host, final Caller caller) {
-        this.side = side;
+    FrameConnection(final FrameServer server, final FrameHandshakes handshakes, final DoorHost host, final Caller caller) {
+        this.server = server;
         this.host = host;
         this.handshakes = handshakes;
         this.settings = host.context().sessions();
         this.maxCommandLength = host.context().maxCommandBytes();
         this.caller = caller;
         this.channel = caller.channel();
-        this.lastSessionNs = side.nowNs();
+        this.lastSessionNs = server.nowNs();
     }
 
     Caller caller() {
@@ -85,13 +85,13 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message) {
         in = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), in, (ByteBuf) message);
-        takeFrames();
+        processFrames();
     }
 
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext context) {
         if (isStalled) {
-            askForAttention();
+            schedule();
         }
     }
 
@@ -99,7 +99,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     public void channelInactive(final ChannelHandlerContext context) {
         isClosing = true;
         new ArrayList<>(sessions.values()).forEach(this::forget);
-        side.remove(this);
+        server.remove(this);
         dropInput();
         if (out != null) {
             out.release();
@@ -107,13 +107,13 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private int takeFrames() {
+    private int processFrames() {
         final int available = in.readableBytes();
         inView.wrap(in.nioBuffer());
         int start = 0;
         boolean isTaken = true;
         while (isTaken && !isClosing) {
-            final int limit = isProved ? maxCommandLength : MAX_STRANGER_FRAME;
+            final int limit = isAuthenticated ? maxCommandLength : MAX_UNAUTHENTICATED_FRAME;
             final Framing.Found found = framing.read(inView, start, available - start, limit);
             if (found == Framing.Found.PART) {
                 break;
@@ -141,7 +141,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
      * reply queues for a thousand such clients would take a gigabyte.
      */
     private boolean mayBeAnswered() {
-        return isProved || channel.isWritable();
+        return isAuthenticated || channel.isWritable();
     }
 
     private Refusal tooLong(final int limit) {
@@ -149,7 +149,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
                 ResultCode.MALFORMED,
                 Reason.LIMIT_REACHED,
                 "a message of " + framing.messageLength() + " bytes is too long: a frame may have " + limit
-                        + (isProved ? "; send a smaller request" : " before a session is open"));
+                        + (isAuthenticated ? "; send a smaller request" : " before a session is open"));
     }
 
     private void dropInput() {
@@ -162,10 +162,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             isStalled = isPushedBack;
             channel.config().setAutoRead(!isPushedBack);
             // Time during which reading was paused must not count towards a session's timeout.
-            sessions.values().forEach(session -> session.heardNs = side.nowNs());
+            sessions.values().forEach(session -> session.lastReceivedNs = server.nowNs());
         }
         if (isStalled && mayBeAnswered()) {
-            askForAttention();
+            schedule();
         }
     }
 
@@ -178,30 +178,30 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             }
             return true;
         }
-        final DoorSession session = sessions.get(stream);
-        final DoorSession.Way way = session == null ? null : session.way;
-        if (session == null || way == null) {
+        final TlsClientSession session = sessions.get(stream);
+        final TlsClientSession.Upstream upstream = session == null ? null : session.upstream;
+        if (session == null || upstream == null) {
             // An authenticated client may have sent this before it learned that its session had ended.
-            if ((session == null || !handshakes.onProof(session, inView, offset, length)) && !isProved) {
+            if ((session == null || !handshakes.onProof(session, inView, offset, length)) && !isAuthenticated) {
                 close(NO_SESSION);
             }
             return true;
         }
         if (!host.hasLedSince(session.beganNs)) {
-            end(session, FrameSide.LEADS_NO_LONGER);
+            end(session, FrameServer.LEADERSHIP_LOST);
             return true;
         }
         if (!session.isOpen()) {
             return false;
         }
-        session.heardNs = side.nowNs();
+        session.lastReceivedNs = server.nowNs();
         switch (templateId) {
             case SessionKeepAliveDecoder.TEMPLATE_ID -> send(stream, inView, offset, length);
             case SessionCloseDecoder.TEMPLATE_ID -> forget(session);
             case ChallengeResponseDecoder.TEMPLATE_ID -> {}
             default -> {
                 if (length <= session.maxFrameLength) {
-                    return way.offer(inView, offset, length);
+                    return upstream.offer(inView, offset, length);
                 }
                 end(session, tooLong(session.maxFrameLength));
             }
@@ -210,37 +210,37 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Registers a session that is starting its handshake, and ends any earlier session on its stream. */
-    void begin(final DoorSession session) {
-        final DoorSession before = sessions.get(session.stream);
+    void begin(final TlsClientSession session) {
+        final TlsClientSession before = sessions.get(session.stream);
         if (before != null) {
-            handshakes.tell(this, before, refusalOf(EndReason.SUPERSEDED));
+            handshakes.sendSessionEvent(this, before, refusalOf(EndReason.SUPERSEDED));
             forget(before);
         }
         sessions.put(session.stream, session);
-        unprovedCount++;
+        pendingHandshakes++;
     }
 
     /** Returns the number of sessions that are not open yet. */
-    int unprovedCount() {
-        return unprovedCount;
+    int pendingHandshakes() {
+        return pendingHandshakes;
     }
 
     /** Marks the connection as authenticated, once any of its sessions is. */
-    void proved() {
-        isProved = true;
+    void markAuthenticated() {
+        isAuthenticated = true;
         caller.admit();
     }
 
-    void open(final DoorSession session, final int maxFrameLength) {
+    void open(final TlsClientSession session, final int maxFrameLength) {
         session.maxFrameLength = Math.min(maxFrameLength, maxCommandLength);
-        session.heardNs = side.nowNs();
-        unprovedCount--;
-        handshakes.tell(this, session, null);
+        session.lastReceivedNs = server.nowNs();
+        pendingHandshakes--;
+        handshakes.sendSessionEvent(this, session, null);
     }
 
     /** Refuses or closes a session, and sends the reason to the client. */
-    void end(final DoorSession session, final Refusal why) {
-        handshakes.tell(this, session, why);
+    void end(final TlsClientSession session, final Refusal why) {
+        handshakes.sendSessionEvent(this, session, why);
         forget(session);
         // Close the connection with its last session, so that a client that only sends notices too.
         isClosing |= sessions.isEmpty() && session.isOpen();
@@ -250,23 +250,23 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         new ArrayList<>(sessions.values()).forEach(session -> end(session, why));
     }
 
-    private void forget(final DoorSession session) {
+    private void forget(final TlsClientSession session) {
         if (sessions.remove(session.stream, session)) {
-            unprovedCount -= session.isOpen() ? 0 : 1;
-            lastSessionNs = session.way == null ? lastSessionNs : side.nowNs();
-            if (session.way != null) {
-                session.way.close();
+            pendingHandshakes -= session.isOpen() ? 0 : 1;
+            lastSessionNs = session.upstream == null ? lastSessionNs : server.nowNs();
+            if (session.upstream != null) {
+                session.upstream.close();
             }
         }
     }
 
     private void close(final Refusal why) {
         if (sessions.isEmpty()) {
-            handshakes.tell(this, null, why);
+            handshakes.sendSessionEvent(this, null, why);
         }
         endSessions(why);
         isClosing = true;
-        askForAttention();
+        schedule();
     }
 
     /** Returns whether the client has read enough of the output for more to be sent. */
@@ -290,7 +290,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         if (buffer.readableBytes() >= WRITE_LENGTH) {
             write();
         }
-        askForAttention();
+        schedule();
     }
 
     private void write() {
@@ -305,10 +305,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
                 channel.bytesBeforeWritable() > settings.replyQueueBytes() + settings.responseTermBufferLength() / 8;
     }
 
-    private void askForAttention() {
-        if (!isAttended) {
-            isAttended = true;
-            side.attend(this);
+    private void schedule() {
+        if (!isScheduled) {
+            isScheduled = true;
+            server.schedule(this);
         }
     }
 
@@ -316,9 +316,9 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
      * Retries frames held by back pressure, flushes the output, and closes the connection if due. Returns the work
      * count.
      */
-    int attend() {
-        isAttended = false;
-        final int work = (isStalled ? takeFrames() : 0) + (out == null ? 0 : 1);
+    int doPendingWork() {
+        isScheduled = false;
+        final int work = (isStalled ? processFrames() : 0) + (out == null ? 0 : 1);
         write();
         // Netty's TLS handler queues an empty write for each empty flush, and a stalled connection gets here in every
         // duty cycle.
@@ -333,11 +333,11 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     }
 
     void tick() {
-        final long nowNs = side.nowNs();
-        for (final DoorSession session : new ArrayList<>(sessions.values())) {
-            if (session.way == null && nowNs - session.heardNs > settings.handshakeTimeoutNs()) {
+        final long nowNs = server.nowNs();
+        for (final TlsClientSession session : new ArrayList<>(sessions.values())) {
+            if (session.upstream == null && nowNs - session.lastReceivedNs > settings.handshakeTimeoutNs()) {
                 end(session, refusalOf(EndReason.HANDSHAKE_TIMEOUT));
-            } else if (nowNs - session.heardNs > settings.sessionTimeoutNs() && !(isStalled && session.isOpen())) {
+            } else if (nowNs - session.lastReceivedNs > settings.sessionTimeoutNs() && !(isStalled && session.isOpen())) {
                 end(session, refusalOf(session.isOpen() ? EndReason.TIMED_OUT : EndReason.HANDSHAKE_TIMEOUT));
             }
         }

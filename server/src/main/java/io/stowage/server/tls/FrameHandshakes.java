@@ -22,24 +22,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameHandshakes {
     /** The limit on concurrent handshakes per connection, enough for the chunks of a large node. */
-    static final int MAX_UNPROVED = 256;
+    static final int MAX_PENDING_HANDSHAKES = 256;
 
     private static final Refusal TOO_MANY = new Refusal(
             ResultCode.BUSY,
             Reason.TOO_MANY_SESSIONS,
-            "this connection has " + MAX_UNPROVED + " handshakes under way; connect again");
+            "this connection has " + MAX_PENDING_HANDSHAKES + " handshakes under way; connect again");
 
     private final DoorHost host;
-    private final FrameSide side;
+    private final FrameServer server;
     private final SessionContext settings;
     private final Admission admission;
     private final ConnectFrame request = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
     private long lastId;
 
-    FrameHandshakes(final DoorHost host, final FrameSide side) {
+    FrameHandshakes(final DoorHost host, final FrameServer server) {
         this.host = host;
-        this.side = side;
+        this.server = server;
         this.settings = host.context().sessions();
         this.admission = new Admission(host.clusterId(), settings);
     }
@@ -57,16 +57,16 @@ final class FrameHandshakes {
         final ClientClaim claim = request.claim();
         final Caller caller = connection.caller();
         final boolean isCertified = caller.certified().contains(claim.role());
-        final DoorSession session = new DoorSession(connection, stream, ++lastId, claim, side.nowNs());
+        final TlsClientSession session = new TlsClientSession(connection, stream, ++lastId, claim, server.nowNs());
         connection.begin(session);
         Refusal refusal = admission.onTlsRequest(claim, isCertified || isLocal(caller));
-        if (refusal == null && connection.unprovedCount() > MAX_UNPROVED) {
+        if (refusal == null && connection.pendingHandshakes() > MAX_PENDING_HANDSHAKES) {
             refusal = TOO_MANY;
         }
         if (refusal != null || isCertified) {
             decide(session, refusal);
         } else if (!host.isLeading()) {
-            sendOn(session);
+            redirectToLeader(session);
         } else {
             final byte[] nonce = new byte[SessionProof.NONCE_LENGTH];
             settings.random().nextBytes(nonce);
@@ -78,7 +78,7 @@ final class FrameHandshakes {
     }
 
     /** Handles a challenge response. Returns false if it is malformed or matches no outstanding challenge. */
-    boolean onProof(final DoorSession session, final DirectBuffer buffer, final int offset, final int length) {
+    boolean onProof(final TlsClientSession session, final DirectBuffer buffer, final int offset, final int length) {
         final byte[] nonce = session.nonce;
         if (nonce == null || !answer.wrap(buffer, offset, length) || answer.sessionId() != session.id) {
             return false;
@@ -88,20 +88,20 @@ final class FrameHandshakes {
         return true;
     }
 
-    private void decide(final DoorSession session, final @Nullable Refusal refusal) {
+    private void decide(final TlsClientSession session, final @Nullable Refusal refusal) {
         final FrameConnection connection = session.connection;
         settings.refusals().note(session.claim, connection.caller().address().getHostAddress(), refusal);
         if (refusal != null) {
             connection.end(session, refusal);
         } else if (!host.isLeading()) {
-            sendOn(session);
+            redirectToLeader(session);
         } else {
-            connection.proved();
-            side.connect(session);
+            connection.markAuthenticated();
+            server.connect(session);
         }
     }
 
-    private void sendOn(final DoorSession session) {
+    private void redirectToLeader(final TlsClientSession session) {
         // Clients read any detail as the leader's endpoint.
         final Reason reason = host.lacksMajority() ? Reason.NO_MAJORITY : Reason.NONE;
         session.connection.end(session, new Refusal(ResultCode.NOT_LEADER, reason, host.doorOf(host.leaderMember())));
@@ -117,7 +117,7 @@ final class FrameHandshakes {
      * @param session the session, or null for the whole connection.
      * @param why the reason, or null if the session is open.
      */
-    void tell(final FrameConnection connection, final @Nullable DoorSession session, final @Nullable Refusal why) {
+    void sendSessionEvent(final FrameConnection connection, final @Nullable TlsClientSession session, final @Nullable Refusal why) {
         final SessionEventFrame event = new SessionEventFrame(
                 host.clusterId().getMostSignificantBits(),
                 host.clusterId().getLeastSignificantBits(),

@@ -21,21 +21,21 @@ import org.jspecify.annotations.Nullable;
  * pressure: replies that the connection cannot take stay in the host's bounded queue, whose overflow ends the session
  * as for any slow client.
  */
-final class RelayedSession implements DoorSession.Way, FrameHandler {
+final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
     /**
      * Replies are polled after this many requests. One read may bring thousands, and the host would otherwise close the
      * session as too slow.
      */
     private static final int DRAIN_INTERVAL = 8;
 
-    private final DoorSession session;
+    private final TlsClientSession session;
     private final DoorHost host;
     private final AsyncConnect connect;
     private @Nullable StowageClient client;
     private int unanswered;
     private boolean isClosed;
 
-    RelayedSession(final DoorSession session, final DoorHost host) {
+    RelayedSession(final TlsClientSession session, final DoorHost host) {
         final ClientClaim claim = session.claim;
         this.session = session;
         this.host = host;
@@ -106,7 +106,7 @@ final class RelayedSession implements DoorSession.Way, FrameHandler {
     @Override
     public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
         if (client != null && !host.maySubmit(client, session.beganNs)) {
-            session.connection.end(session, FrameSide.LEADS_NO_LONGER);
+            session.connection.end(session, FrameServer.LEADERSHIP_LOST);
             return true;
         }
         final long result = client == null ? OfferCode.NOT_CONNECTED : client.offer(buffer, offset, length);

@@ -1,9 +1,9 @@
 /**
- * The TLS listener: one TCP port for both SBE frames and JSON over HTTPS. {@link io.stowage.server.tls.TlsDoor} owns
+ * The TLS listener: one TCP port for both SBE frames and JSON over HTTPS. {@link io.stowage.server.tls.TlsListener} owns
  * the port and the thread, {@code FrameConnection} reads frames, and {@code FrameHandshakes} authenticates their
  * senders. The listener relays each client through an ordinary SDK session with this server ({@code RelayedSession}),
  * so roles, limits and ordering are the same as over Aeron. Only chunks, of which there are thousands, reach the main
- * loop directly, by the same path as datagrams ({@code ChunkRows}).
+ * loop directly, by the same path as datagrams ({@code TlsChunkSessions}).
  */
 @NullMarked
 package io.stowage.server.tls;

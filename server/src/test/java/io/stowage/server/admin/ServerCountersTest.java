@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ServerCountersTest {
     @Test
-    void shouldBeThereForWhoReadsThemWhenTheClientIsGone() {
+    void shouldStayReadableAfterAeronClientCloses() {
         // given
         try (MediaDriver driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
                 .aeronDirectoryName(CommonContext.generateRandomDirName())

@@ -36,7 +36,7 @@ class ClusterDatagramTest {
     private final Secrets secrets = Secrets.generate(new SecureRandom());
 
     @Test
-    void shouldServeChunksByWhoeverLeads() {
+    void shouldServeChunksAcrossFailover() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets).startAll();
                 DatagramChunks chunks = new DatagramChunks()) {
             // given: chunks that connect once all members have reported their versions and the feature level has risen
@@ -68,7 +68,7 @@ class ClusterDatagramTest {
                     "the member does not catch up");
             final List<ServerSummary> summaries =
                     IntStream.range(0, MEMBERS).mapToObj(cluster::stop).toList();
-            new JournalsOfMembers(directory, summaries).assertTheSame(CHUNKS);
+            new MemberJournals(directory, summaries).assertConsistent(CHUNKS);
         }
     }
 
@@ -77,7 +77,7 @@ class ClusterDatagramTest {
      * became leader again.
      */
     @Test
-    void shouldGiveChunksNoSessionAtAMemberThatHasHandedOver() {
+    void shouldOpenNoChunkSessionOnFormerLeader() {
         final byte[] secret = Objects.requireNonNull(secrets.of(Role.CHUNK));
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets).startAll();
                 DatagramChunks chunks = new DatagramChunks()) {
@@ -89,7 +89,7 @@ class ClusterDatagramTest {
 
             // when
             try (RawClusterClient operator = cluster.client().open(TestCluster.CLUSTER)) {
-                operator.send(operator.frames.handOver(former.memberId()));
+                operator.send(operator.frames.transferLeadership(former.memberId()));
                 final int next = cluster.awaitLeaderOtherThan(former.memberId()).memberId();
                 cluster.await(() -> former.leaderMember() == next, "it does not follow");
             }
@@ -109,7 +109,7 @@ class ClusterDatagramTest {
     }
 
     @Test
-    void shouldPutNoMoreIntoABatchThanItsChannelCarries() {
+    void shouldLimitBatchToMaximumMessageLength() {
         try (TestCluster cluster = new TestCluster(directory, 1, secrets);
                 DatagramChunks chunks = new DatagramChunks()) {
             // given: the smallest term buffer, which limits messages to 8 KiB

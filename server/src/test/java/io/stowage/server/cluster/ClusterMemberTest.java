@@ -64,7 +64,7 @@ class ClusterMemberTest {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().connect(new UUID(0, 0), Role.OPERATOR, 0)) {
             // when
-            final SessionEventDecoder event = client.sayConnect(Protocol.VERSION);
+            final SessionEventDecoder event = client.requestSession(Protocol.VERSION);
 
             // then
             assertThat(event.result()).isEqualTo(ResultCode.OK);
@@ -88,7 +88,7 @@ class ClusterMemberTest {
     }
 
     @Test
-    void shouldOpenASessionForWhoKnowsTheSecret() {
+    void shouldOpenSessionWithCorrectSecret() {
         try (TestCluster cluster = new TestCluster(directory, 1, secrets).startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
             assertThat(registerNode(client, 1)).isEqualTo(ResultCode.OK);
@@ -113,17 +113,17 @@ class ClusterMemberTest {
 
             // then
             assertRefused(client, ResultCode.NOT_READY, Reason.NONE);
-            assertThat(client.sayConnect(Protocol.VERSION).result()).isEqualTo(ResultCode.OK);
+            assertThat(client.requestSession(Protocol.VERSION).result()).isEqualTo(ResultCode.OK);
             assertThat(registerNode(client, 1)).isEqualTo(ResultCode.OK);
         }
     }
 
     @Test
-    void shouldTellWhyAConnectRequestIsRefusedAndCloseTheSession() {
+    void shouldExplainRefusedConnectAndCloseSession() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().connect(TestCluster.CLUSTER, Role.OPERATOR, 0)) {
             // when
-            final SessionEventDecoder event = client.sayConnect(Protocol.VERSION + (1 << 16));
+            final SessionEventDecoder event = client.requestSession(Protocol.VERSION + (1 << 16));
 
             // then
             assertThat(event.result()).isEqualTo(ResultCode.MALFORMED);
@@ -134,12 +134,12 @@ class ClusterMemberTest {
     }
 
     @Test
-    void shouldRefuseAConnectRequestInAnotherNameThanTheCredentials() {
+    void shouldRefuseConnectWhoseSenderDiffersFromCredentials() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().connect(TestCluster.CLUSTER, Role.EXTENT_MANAGER, 1)) {
             // when
             client.frames.as(TestCluster.CLUSTER, Role.EXTENT_MANAGER, 2);
-            final SessionEventDecoder event = client.sayConnect(Protocol.VERSION);
+            final SessionEventDecoder event = client.requestSession(Protocol.VERSION);
 
             // then
             assertThat(event.result()).isEqualTo(ResultCode.NOT_AUTHORISED);
@@ -148,13 +148,13 @@ class ClusterMemberTest {
     }
 
     @Test
-    void shouldRefuseWhatOnlyAHostMayWriteIntoTheLog() {
+    void shouldRefuseInternalLogEntriesFromClients() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
             final long hash = client.stateHash();
 
             // when
-            client.send(client.frames.bare(
+            client.send(client.frames.headerOnly(
                     SessionClosedDecoder.TEMPLATE_ID,
                     MessageHeaderDecoder.SCHEMA_ID,
                     CommandHeaderDecoder.ENCODED_LENGTH,
@@ -167,7 +167,7 @@ class ClusterMemberTest {
     }
 
     @Test
-    void shouldGoOnLeadingWhereNobodyElseCan() {
+    void shouldRefuseLeadershipTransferWithoutSuccessor() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)
                         .withoutTicks()
                         .startAll();
@@ -175,13 +175,13 @@ class ClusterMemberTest {
             final long position = cluster.member(0).position();
 
             // when
-            client.send(client.frames.handOver(0));
+            client.send(client.frames.transferLeadership(0));
 
             // then
             assertRefused(client, ResultCode.CONFLICT, Reason.NO_SUCCESSOR);
 
             // when
-            client.send(client.frames.handOver(7));
+            client.send(client.frames.transferLeadership(7));
 
             // then
             assertRefused(client, ResultCode.CONFLICT, Reason.NOT_LEADING);
@@ -191,11 +191,11 @@ class ClusterMemberTest {
     }
 
     @Test
-    void shouldTakeTheWordOfAnOperatorAloneForWhoLeads() {
+    void shouldAllowOnlyOperatorToTransferLeadership() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER, Role.SERVICE_MANAGER, 0)) {
             // when
-            client.send(client.frames.handOver(0));
+            client.send(client.frames.transferLeadership(0));
 
             // then
             assertRefused(client, ResultCode.NOT_AUTHORISED, Reason.NONE);
@@ -203,7 +203,7 @@ class ClusterMemberTest {
     }
 
     @Test
-    void shouldHoldASessionToItsRoleItsNameAndItsQueue() {
+    void shouldEnforceSessionRoleSenderIdAndQueueLimit() {
         try (TestCluster cluster = new TestCluster(directory, 1, secrets)) {
             final ClusterMemberContext ctx = cluster.context(0);
             ctx.sessions().responseTermBufferLength(64 << 10).replyQueueBytes(64 << 10);
@@ -221,11 +221,11 @@ class ClusterMemberTest {
 
                 // when: the extent manager sends queries without reading the replies
                 final UnsafeBuffer query = em.frames.statusQuery();
-                int asked = 0;
-                while (asked < 5_000
+                int queryCount = 0;
+                while (queryCount < 5_000
                         && !em.isClosed()
                         && !Thread.currentThread().isInterrupted()) {
-                    asked += em.offer(query) ? 1 : 0;
+                    queryCount += em.offer(query) ? 1 : 0;
                 }
 
                 // then: the chunk's reply shows that all those queries were processed
@@ -293,12 +293,12 @@ class ClusterMemberTest {
                 assertThat(client.stateHash()).isEqualTo(hash);
                 assertThat(registerNode(client, NODES + 1)).isEqualTo(ResultCode.OK);
             }
-            assertJournalGives(cluster.stop(0));
+            assertJournalReplaysTo(cluster.stop(0));
         }
     }
 
     @Test
-    void shouldHaveItsStateSavedAfterSoMuchLog() {
+    void shouldSnapshotAfterConfiguredLogGrowth() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).withoutTicks()) {
             // given
             final ClusterMember member =
@@ -332,39 +332,39 @@ class ClusterMemberTest {
             final ServerSummary summary = cluster.stop(0);
 
             // then
-            assertJournalGives(summary);
+            assertJournalReplaysTo(summary);
             assertThat(JournalVerifier.verify(cluster.directoryOf(0)).firstPosition())
                     .isZero();
         }
     }
 
     @Test
-    void shouldBeginItsJournalAnewBehindASnapshotWhereItWasLost() throws IOException {
+    void shouldRestartLostJournalFromSnapshot() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll()) {
             // given
             registerNodes(cluster);
             takeSnapshot(cluster);
             cluster.stop(0);
-            final Path home = cluster.directoryOf(0);
-            Files.move(home.resolve("journal"), home.resolve("lost"));
+            final Path memberDirectory = cluster.directoryOf(0);
+            Files.move(memberDirectory.resolve("journal"), memberDirectory.resolve("lost"));
 
             // when
             cluster.start(0);
             registerNodes(cluster);
 
             // then
-            assertJournalGives(cluster.stop(0));
-            final long first = JournalVerifier.verify(home).firstPosition();
+            assertJournalReplaysTo(cluster.stop(0));
+            final long first = JournalVerifier.verify(memberDirectory).firstPosition();
             assertThat(first).isPositive();
-            assertThat(new SnapshotStore(home).newestPosition()).isEqualTo(first);
+            assertThat(new SnapshotStore(memberDirectory).newestPosition()).isEqualTo(first);
 
             // when
             cluster.start(0);
             registerNodes(cluster);
 
             // then
-            assertJournalGives(cluster.stop(0));
-            assertThat(JournalVerifier.verify(home).firstPosition()).isEqualTo(first);
+            assertJournalReplaysTo(cluster.stop(0));
+            assertThat(JournalVerifier.verify(memberDirectory).firstPosition()).isEqualTo(first);
         }
     }
 
@@ -373,23 +373,23 @@ class ClusterMemberTest {
      */
     @ParameterizedTest(name = "in a file of {0} bytes of log")
     @ValueSource(longs = {1 << 10, 4 << 20})
-    void shouldBeginItsJournalAnewWhereItIsDamaged(final long cycleBytes) throws IOException {
+    void shouldReplaceDamagedJournal(final long cycleBytes) throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
             // given: damage that is found at startup or, in an older file, only when the journal is compared with the
             // replicated log
             cluster.start(0, withCycles(cluster, cycleBytes));
             registerNodes(cluster);
             cluster.stop(0);
-            final Path home = cluster.directoryOf(0);
-            damageTheOldestFile(home.resolve("journal"));
+            final Path memberDirectory = cluster.directoryOf(0);
+            damageTheOldestFile(memberDirectory.resolve("journal"));
 
             // when
             cluster.start(0, withCycles(cluster, cycleBytes));
             registerNodes(cluster);
 
             // then
-            assertJournalGives(cluster.stop(0));
-            assertThat(home).isDirectoryContaining("glob:**/journal.before-*");
+            assertJournalReplaysTo(cluster.stop(0));
+            assertThat(memberDirectory).isDirectoryContaining("glob:**/journal.before-*");
         }
     }
 
@@ -415,22 +415,22 @@ class ClusterMemberTest {
     }
 
     @Test
-    void shouldReplaceItsJournalWhereTheClusterLostWhatItHas() {
+    void shouldReplaceJournalIfReplicatedLogWasLost() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll()) {
             // given
             registerNodes(cluster);
             cluster.stop(0);
-            final Path home = cluster.directoryOf(0);
-            IoUtil.delete(home.resolve("cluster").toFile(), false);
-            IoUtil.delete(home.resolve("archive").toFile(), false);
+            final Path memberDirectory = cluster.directoryOf(0);
+            IoUtil.delete(memberDirectory.resolve("cluster").toFile(), false);
+            IoUtil.delete(memberDirectory.resolve("archive").toFile(), false);
 
             // when
             cluster.start(0);
             registerNodes(cluster);
 
             // then
-            assertJournalGives(cluster.stop(0));
-            assertThat(home).isDirectoryContaining("glob:**/journal.before-*");
+            assertJournalReplaysTo(cluster.stop(0));
+            assertThat(memberDirectory).isDirectoryContaining("glob:**/journal.before-*");
         }
     }
 
@@ -439,7 +439,7 @@ class ClusterMemberTest {
      * stop, which must not deadlock.
      */
     @Test
-    void shouldEndWithoutWaitingForItselfWhereTheMediaDriverGivesItsServiceUp() {
+    void shouldStopWithoutDeadlockWhenDriverTimesOutService() {
         final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
             // given
@@ -552,11 +552,11 @@ class ClusterMemberTest {
         cluster.await(() -> leader.snapshotCount() == 1, "the snapshot was not finished");
     }
 
-    private void assertJournalGives(final ServerSummary summary) {
-        final Path home = directory.resolve("0");
-        assertThat(JournalVerifier.verify(home).damage()).isNull();
-        try (Engine engine = new SnapshotStore(home).restore(Limits.small()).engine()) {
-            JournalReplay.run(home, engine);
+    private void assertJournalReplaysTo(final ServerSummary summary) {
+        final Path memberDirectory = directory.resolve("0");
+        assertThat(JournalVerifier.verify(memberDirectory).damage()).isNull();
+        try (Engine engine = new SnapshotStore(memberDirectory).restore(Limits.small()).engine()) {
+            JournalReplay.run(memberDirectory, engine);
             assertThat(engine.position()).isEqualTo(summary.position());
             assertThat(engine.commands()).isEqualTo(summary.commands());
             assertThat(engine.stateHash()).isEqualTo(summary.stateHash());

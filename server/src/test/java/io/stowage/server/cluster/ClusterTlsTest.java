@@ -45,26 +45,26 @@ class ClusterTlsTest {
 
     @Test
     @Tag("slow")
-    void shouldNameTheLeaderAndServeByWhoeverLeads() throws IOException {
+    void shouldRedirectToLeaderAndServeAcrossLeaderChanges() throws IOException {
         final Authority authority = new Authority(directory.resolve("ca"));
-        final Authority.Issued own = authority.server();
-        final TlsFiles trusting = new TlsFiles(authority.ca(), null, null);
+        final Authority.Issued serverCertificate = authority.server();
+        final TlsFiles caOnly = new TlsFiles(authority.ca(), null, null);
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets);
                 DatagramChunks chunks = new DatagramChunks()) {
             // given: each member listens for TLS on its base port + 1
-            final List<String> doors = new ArrayList<>();
+            final List<String> endpoints = new ArrayList<>();
             for (int id = 0; id < MEMBERS; id++) {
                 final ClusterMemberContext ctx = cluster.context(id);
-                doors.add("localhost:" + (ctx.members().member(id).port() + 1));
+                endpoints.add("localhost:" + (ctx.members().member(id).port() + 1));
                 ctx.config()
-                        .set(Key.TLS_ENDPOINT, doors.getLast())
-                        .set(Key.TLS_CERTIFICATE, own.certificate().toString())
-                        .set(Key.TLS_KEY, own.key().toString());
+                        .set(Key.TLS_ENDPOINT, endpoints.getLast())
+                        .set(Key.TLS_CERTIFICATE, serverCertificate.certificate().toString())
+                        .set(Key.TLS_KEY, serverCertificate.key().toString());
                 cluster.start(id, ctx);
             }
-            final TlsConnector node = new TlsConnector(trusting);
+            final TlsConnector node = new TlsConnector(caOnly);
             final Function<Role, SessionContext> sessions = role -> new SessionContext()
-                    .channel("tls:" + String.join(",", doors))
+                    .channel("tls:" + String.join(",", endpoints))
                     .tls(node)
                     .role(role)
                     .secret(Objects.requireNonNull(secrets.of(role)))
@@ -77,15 +77,15 @@ class ClusterTlsTest {
             final List<Integer> ids = chunks.ids();
             final int leader = cluster.awaitLeader().memberId();
             final ClusterMember follower = cluster.member((leader + 1) % MEMBERS);
-            cluster.await(() -> redirectOf(follower, trusting).equals(leader + " " + doors.get(leader)), "no redirect");
+            cluster.await(() -> redirectOf(follower, caOnly).equals(leader + " " + endpoints.get(leader)), "no redirect");
 
             // when: the leader is asked, over its own TLS listener, to transfer leadership
             try (StowageClient operator = StowageClient.connect(sessions.apply(Role.OPERATOR))) {
                 assertThat(operator.leaderMember()).isEqualTo(leader);
-                final UnsafeBuffer handOver = new FrameBuilder()
+                final UnsafeBuffer transferRequest = new FrameBuilder()
                         .as(TestCluster.CLUSTER, Role.OPERATOR, 0)
-                        .handOver(leader);
-                assertThat(operator.offer(handOver, 0, handOver.capacity())).isPositive();
+                        .transferLeadership(leader);
+                assertThat(operator.offer(transferRequest, 0, transferRequest.capacity())).isPositive();
                 chunks.await(() -> operator.poll((frame, offset, length) -> true) >= 0
                         && operator.state() == StowageClient.State.LOST);
             }
@@ -103,8 +103,8 @@ class ClusterTlsTest {
      * Returns the leader's member ID and endpoint from a follower's redirect. A follower names no leader while it
      * misses heartbeats, as on a busy machine.
      */
-    private static String redirectOf(final ClusterMember follower, final TlsFiles trusting) {
-        try (RawTlsClient client = new RawTlsClient(trusting.read(), follower.tlsPort())) {
+    private static String redirectOf(final ClusterMember follower, final TlsFiles caOnly) {
+        try (RawTlsClient client = new RawTlsClient(caOnly.read(), follower.tlsPort())) {
             final SessionEventDecoder verdict = client.open(TestCluster.CLUSTER, Role.OPERATOR, 0, new byte[32]);
             assertThat(verdict.result()).isEqualTo(ResultCode.NOT_LEADER);
             return verdict.leaderMember() + " " + verdict.detail();

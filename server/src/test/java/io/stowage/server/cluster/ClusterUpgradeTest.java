@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StatusReplyDecoder;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.UpgradePolicy;
 import io.stowage.server.journal.MarkFile;
 import io.stowage.server.session.Secrets;
@@ -37,7 +37,7 @@ class ClusterUpgradeTest {
             }
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 client.awaitUntil(() -> status(client).levelHeldBy() == 0b010, "it is not told who holds the level");
-                assertThat(status(client).level()).isEqualTo(RulesLevel.V0_1);
+                assertThat(status(client).level()).isEqualTo(FeatureLevel.V0_1);
 
                 // when
                 cluster.stop(1);
@@ -45,11 +45,11 @@ class ClusterUpgradeTest {
                 cluster.start(1);
 
                 // then
-                client.awaitUntil(() -> status(client).level() == RulesLevel.NEWEST, "the level does not rise");
+                client.awaitUntil(() -> status(client).level() == FeatureLevel.NEWEST, "the level does not rise");
                 assertThat(status(client).levelHeldBy()).isZero();
                 for (int id = 0; id < MEMBERS; id++) {
                     final Path member = cluster.directoryOf(id);
-                    client.awaitUntil(() -> marked(member) == RulesLevel.NEWEST, "a member did not follow");
+                    client.awaitUntil(() -> levelInMarkFile(member) == FeatureLevel.NEWEST, "a member did not follow");
                 }
                 registerNode(client);
             }
@@ -60,16 +60,16 @@ class ClusterUpgradeTest {
     }
 
     @Test
-    void shouldRaiseTheLevelOfAMemberThatIsAlone() {
+    void shouldRaiseLevelOfOneMemberCluster() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
-            client.awaitUntil(() -> status(client).level() == RulesLevel.NEWEST, "the level does not rise");
+            client.awaitUntil(() -> status(client).level() == FeatureLevel.NEWEST, "the level does not rise");
         }
     }
 
     private void registerNode(final RawClusterClient client) {
         final int number = ++nodes;
-        assertThat(client.insist(() -> client.frames.registerNode("10.0.0." + number, "n" + number)))
+        assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0." + number, "n" + number)))
                 .isEqualTo(ResultCode.OK);
     }
 
@@ -79,7 +79,7 @@ class ClusterUpgradeTest {
                 .wrapAndApplyHeader(client.await(StatusReplyDecoder.TEMPLATE_ID), 0, new MessageHeaderDecoder());
     }
 
-    private static int marked(final Path directory) {
+    private static int levelInMarkFile(final Path directory) {
         return Objects.requireNonNull(MarkFile.read(directory)).level();
     }
 }

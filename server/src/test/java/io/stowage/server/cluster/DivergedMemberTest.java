@@ -9,10 +9,10 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.engine.Limits;
 import io.stowage.engine.SlicedStateHash;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.ServerException;
 import io.stowage.server.admin.ServerCounter;
-import io.stowage.server.cluster.service.DoctoredSnapshot;
+import io.stowage.server.cluster.service.DivergedSnapshot;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ class DivergedMemberTest {
     private int registered;
 
     @Test
-    void shouldStopTheMemberWhoseStateIsNotThatOfTheMajority() throws IOException {
+    void shouldStopMemberWhoseStateDiffersFromMajority() throws IOException {
         // given: members that agree, and a snapshot
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets, NAME).startAll()) {
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
@@ -60,7 +60,7 @@ class DivergedMemberTest {
         }
 
         // when: one member restarts from an altered snapshot
-        DoctoredSnapshot.in(directory.resolve(Integer.toString(DIVERGED)));
+        DivergedSnapshot.renameFirstNode(directory.resolve(Integer.toString(DIVERGED)));
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets, NAME).startAll()) {
             final ClusterMember diverged = cluster.member(DIVERGED);
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
@@ -108,7 +108,7 @@ class DivergedMemberTest {
         }
 
         // when: the member's snapshot is altered; its journal is disabled, because it would reveal the difference first
-        DoctoredSnapshot.shorten(directory.resolve(Integer.toString(DIVERGED)));
+        DivergedSnapshot.lowerPosition(directory.resolve(Integer.toString(DIVERGED)));
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
             for (int id = 0; id < MEMBERS; id++) {
                 cluster.start(id, cluster.context(id).journal(id != DIVERGED));
@@ -128,16 +128,16 @@ class DivergedMemberTest {
 
     /** This must also hold if the differing member is the leader, which opens the other members' sessions. */
     @Test
-    void shouldStopTheMemberWhoseLimitsAreNotThoseOfTheMajority() {
+    void shouldStopMemberWhoseLimitsDifferFromMajority() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
             cluster.start(DIVERGED, atElectionsOnly(cluster, DIVERGED).limits(Limits.defaults()));
             cluster.start(0, atElectionsOnly(cluster, 0));
             cluster.start(1, atElectionsOnly(cluster, 1));
-            final ClusterMember odd = cluster.member(DIVERGED);
+            final ClusterMember mismatched = cluster.member(DIVERGED);
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 registerNodes(client);
-                client.awaitUntil(() -> !odd.isRunning(), "the member goes on with other limits");
-                assertThat(odd.failure())
+                client.awaitUntil(() -> !mismatched.isRunning(), "the member goes on with other limits");
+                assertThat(mismatched.failure())
                         .isInstanceOf(ServerException.class)
                         .hasMessageContaining("differ from the majority");
                 registerNodes(client);
@@ -160,24 +160,24 @@ class DivergedMemberTest {
      * ignored.
      */
     @Test
-    void shouldTakeTheMemberBackOnceAllHaveItsLimits() {
+    void shouldReadmitMemberOnceAllHaveItsLimits() {
         final Limits limits = Limits.defaults();
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
             cluster.startAll();
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 registerNodes(client);
-                final int odd = (cluster.awaitLeader().memberId() + 1) % MEMBERS;
-                cluster.stop(odd);
+                final int mismatched = (cluster.awaitLeader().memberId() + 1) % MEMBERS;
+                cluster.stop(mismatched);
                 final ClusterMember member =
-                        cluster.start(odd, cluster.context(odd).limits(limits));
+                        cluster.start(mismatched, cluster.context(mismatched).limits(limits));
                 client.awaitUntil(() -> !member.isRunning(), "the member goes on with other limits");
-                cluster.stop(odd);
+                cluster.stop(mismatched);
                 final ClusterMember leader = cluster.awaitLeader();
                 final long before = leader.snapshotCount();
                 cluster.await(leader::takeSnapshot, "no snapshot was begun");
                 cluster.await(() -> leader.snapshotCount() > before, "no snapshot was made");
                 for (int id = 0; id < MEMBERS; id++) {
-                    if (id != odd) {
+                    if (id != mismatched) {
                         cluster.stop(id);
                     }
                 }
@@ -202,30 +202,30 @@ class DivergedMemberTest {
     }
 
     @Test
-    void shouldAgreeOnAStateOfSeveralSlicesThatChangesWhileAMemberRestarts() {
+    void shouldAgreeOnMultiSliceHashAcrossMemberRestart() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
             for (int id = 0; id < MEMBERS; id++) {
                 cluster.start(id, cluster.context(id).limits(Limits.defaults()));
             }
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 // given
-                client.awaitUntil(() -> level(client) == RulesLevel.NEWEST, "the level does not rise");
+                client.awaitUntil(() -> level(client) == FeatureLevel.NEWEST, "the level does not rise");
                 // A chunk takes more than 512 bytes.
                 while (registered < 2 * SlicedStateHash.SLICE_BYTES / 512) {
                     registerChunk(client);
                 }
                 final ClusterMember leader = cluster.awaitLeader();
-                final int away = (leader.memberId() + 1) % MEMBERS;
+                final int restarted = (leader.memberId() + 1) % MEMBERS;
                 cluster.await(leader::takeSnapshot, "no snapshot was begun");
-                cluster.await(() -> cluster.member(away).snapshotCount() > 0, "no snapshot was made");
+                cluster.await(() -> cluster.member(restarted).snapshotCount() > 0, "no snapshot was made");
 
                 // when
-                cluster.stop(away);
+                cluster.stop(restarted);
                 registerChunk(client);
-                cluster.start(away, cluster.context(away).limits(Limits.defaults()));
+                cluster.start(restarted, cluster.context(restarted).limits(Limits.defaults()));
 
                 // then
-                try (Aeron aeron = connect(cluster, away)) {
+                try (Aeron aeron = connect(cluster, restarted)) {
                     cluster.await(
                             () -> {
                                 registerChunk(client);
@@ -247,21 +247,21 @@ class DivergedMemberTest {
     /** Registers the next chunk. The addresses repeat before {@code limits.chunks} is reached. */
     private void registerChunk(final RawClusterClient client) {
         final int number = registered++ % 10_000;
-        assertThat(client.insist(() -> client.frames.registerChunk("10.0.0." + (1 + number % 250), 1_000 + number)))
+        assertThat(client.sendWithRetry(() -> client.frames.registerChunk("10.0.0." + (1 + number % 250), 1_000 + number)))
                 .isEqualTo(ResultCode.OK);
     }
 
     private static Aeron connect(final TestCluster cluster, final int id) {
         return Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(cluster.member(id).aeronDirectoryName())
-                .errorHandler(toldByTheCluster -> {}));
+                .errorHandler(ignored -> {}));
     }
 
     private void registerNodes(final RawClusterClient client) {
         for (int i = 0; i < NODES; i++) {
             registered++;
             final int number = registered;
-            assertThat(client.insist(() -> client.frames.registerNode("10.0.0." + number, "n" + number)))
+            assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0." + number, "n" + number)))
                     .isEqualTo(ResultCode.OK);
         }
     }

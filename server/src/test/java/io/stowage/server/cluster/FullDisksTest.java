@@ -104,7 +104,7 @@ class FullDisksTest {
 
             disks.getFirst().free();
             client.awaitUntil(() -> Files.exists(journal), "the journal did not resume");
-            assertThat(client.insist(() -> client.frames.registerNode("10.0.0.1", "n1")))
+            assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0.1", "n1")))
                     .isEqualTo(ResultCode.OK);
 
             final ServerSummary stopped = cluster.stop(0);
@@ -145,7 +145,7 @@ class FullDisksTest {
                     () -> Files.notExists(cluster.directoryOf(id).resolve("journal")), "the journal was not given up");
             while (cluster.member(id).isRunning()) {
                 disks.get(id).fillUpTo(0);
-                client.insist(() -> client.frames.registerNode("10.0.0.1", "n1"));
+                client.sendWithRetry(() -> client.frames.registerNode("10.0.0.1", "n1"));
             }
             assertThat(cluster.member(id).failure()).hasMessageContaining(cause);
             cluster.stop(id);
@@ -184,7 +184,7 @@ class FullDisksTest {
 
     @Test
     @Tag("long")
-    void shouldGiveUpALogThatFillsTheDiskOnlyUnderAConfirmedLeader() throws IOException {
+    void shouldDiscardDiskFillingLogOnlyWithConfirmedLeader() throws IOException {
         try (TestCluster cluster = mount(DISK_BYTES, 4 * DISK_BYTES, 4 * DISK_BYTES)) {
             // Neither automatic snapshots nor a reserve: the state of a follower that has copied more log than fits.
             final IntFunction<ClusterMemberContext> settings = id -> {
@@ -217,7 +217,7 @@ class FullDisksTest {
             final TestCluster cluster,
             final RawClusterClient client,
             final IntFunction<ClusterMemberContext> settings) {
-        assertThat(client.insist(() -> client.frames.registerNode("10.0.0.1", "n1")))
+        assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0.1", "n1")))
                 .isEqualTo(ResultCode.OK);
         final long position = awaitCaughtUp(cluster, client);
         IntStream.range(0, MEMBERS).forEach(cluster::stop);
@@ -254,14 +254,14 @@ class FullDisksTest {
      * the journal.
      */
     private static void write(final TestCluster cluster, final RawClusterClient client, final long bytes) {
-        final Supplier<UnsafeBuffer> command = () -> client.frames.bare(
+        final Supplier<UnsafeBuffer> command = () -> client.frames.headerOnly(
                 RegisterNodeDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, COMMAND_BYTES, COMMAND_BYTES + 64);
         final long end = cluster.awaitLeader().position() + bytes;
         while (cluster.awaitLeader().position() < end) {
             for (int i = 1; i < COMMANDS_IN_FLIGHT; i++) {
                 client.offer(command.get());
             }
-            client.insist(command);
+            client.sendWithRetry(command);
         }
     }
 

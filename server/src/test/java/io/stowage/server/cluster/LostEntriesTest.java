@@ -77,7 +77,7 @@ class LostEntriesTest {
     }
 
     @Test
-    void shouldReplaceTheStateOfALateMemberThatHasWhatTheMajorityLost() throws IOException {
+    void shouldReplaceStateOfLateMemberWithEntriesTheMajorityLost() throws IOException {
         try (TestCluster cluster = start(3)) {
             final long old = commit(cluster, "old");
             commit(cluster, "lost");
@@ -97,7 +97,7 @@ class LostEntriesTest {
     }
 
     @Test
-    void shouldCutTheLogAtAHoleAndKeepWriting() throws IOException {
+    void shouldTruncateLogAtAHoleAndKeepWriting() throws IOException {
         try (TestCluster cluster = start(1)) {
             final long old = commit(cluster, "old");
             commit(cluster, "behind-the-hole");
@@ -129,7 +129,7 @@ class LostEntriesTest {
     }
 
     @Test
-    void shouldTellACrashFromAPowerCutByTheCountersInSharedMemory() throws IOException {
+    void shouldDistinguishCrashFromPowerLossBySharedMemoryCounters() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).withoutTicks()) {
             start(cluster, 0);
             final long old = commit(cluster, "old");

@@ -22,13 +22,13 @@ class MemberEndpointsTest {
     }
 
     @Test
-    void shouldTakeMembersInAnyOrderAndWithSpaces() {
+    void shouldAcceptMembersInAnyOrderAndWithSpaces() {
         assertThat(MemberEndpoints.parse("2=c:5710, 0=a:5710 ,1=b:5710"))
                 .isEqualTo(MemberEndpoints.parse("0=a:5710,1=b:5710,2=c:5710"));
     }
 
     @Test
-    void shouldTakeSeveralMembersOfOneHost() {
+    void shouldAcceptSeveralMembersOnOneHost() {
         assertThat(MemberEndpoints.parse("0=localhost:5710,1=localhost:5715,2=localhost:5720")
                         .size())
                 .isEqualTo(3);
@@ -42,7 +42,7 @@ class MemberEndpointsTest {
         "'0=localhost:5710,1=localhost:5715', ''",
         "0=host0:65531, ''"
     })
-    void shouldTakeDatagramsBehindItsOwnPorts(final String text, final String channel) {
+    void shouldUseNextPortForDatagramsIfAvailable(final String text, final String channel) {
         assertThat(MemberEndpoints.parse(text).datagramChannel()).isEqualTo(channel);
     }
 
@@ -52,7 +52,7 @@ class MemberEndpointsTest {
         "'0=localhost:5710,1=10.0.0.1:5710', false",
         "0=host0:5710, false"
     })
-    void shouldTellWhetherEverythingStaysOnThisMachine(final String text, final boolean areLoopback) {
+    void shouldDetectWhetherAllMembersAreOnLoopback(final String text, final boolean areLoopback) {
         assertThat(MemberEndpoints.parse(text).areLoopback()).isEqualTo(areLoopback);
     }
 
@@ -69,7 +69,7 @@ class MemberEndpointsTest {
         "0=a:1 1=b:1, has a host that is neither a name nor an address (write IPv6 in brackets)",
         "0=::1:5710, has a host that is neither a name nor an address (write IPv6 in brackets)",
     })
-    void shouldSayHowAMemberIsWritten(final String text, final String cause) {
+    void shouldExplainSyntaxErrors(final String text, final String cause) {
         assertThatThrownBy(() -> MemberEndpoints.parse(text))
                 .isInstanceOf(ServerException.class)
                 .hasMessage("'" + text + "' in the members '" + text + "' is not ID=HOST:PORT: it " + cause
@@ -78,7 +78,7 @@ class MemberEndpointsTest {
 
     @ParameterizedTest
     @CsvSource({"x=host0:5710, x", "-1=host0:5710, -1", "2147483648=host0:5710, 2147483648"})
-    void shouldRefuseWhatIsNoId(final String text, final String id) {
+    void shouldRefuseInvalidId(final String text, final String id) {
         assertThatThrownBy(() -> MemberEndpoints.parse(text))
                 .isInstanceOf(ServerException.class)
                 .hasMessage("'" + id + "' in the members '" + text
@@ -88,7 +88,7 @@ class MemberEndpointsTest {
 
     @ParameterizedTest
     @CsvSource({"0=host0:65532, 65532", "0=host0:65535, 65535"})
-    void shouldRefuseWhatIsNoPort(final String text, final String port) {
+    void shouldRefusePortThatIsTooHigh(final String text, final String port) {
         assertThatThrownBy(() -> MemberEndpoints.parse(text))
                 .isInstanceOf(ServerException.class)
                 .hasMessage("'" + port + "' in the members '" + text
@@ -97,7 +97,7 @@ class MemberEndpointsTest {
     }
 
     @Test
-    void shouldRefuseAnIdThatIsNamedTwice() {
+    void shouldRefuseDuplicateId() {
         assertThatThrownBy(() -> MemberEndpoints.parse("0=a:5710,0=b:5710"))
                 .isInstanceOf(ServerException.class)
                 .hasMessage("member 0 is named twice in '0=a:5710,0=b:5710'; give each its own id");
@@ -112,7 +112,7 @@ class MemberEndpointsTest {
     }
 
     @Test
-    void shouldSayWhichMembersThereAre() {
+    void shouldListMembersInUnknownIdError() {
         assertThatThrownBy(() -> MemberEndpoints.parse("0=a:5710,1=b:5710").member(2))
                 .isInstanceOf(ServerException.class)
                 .hasMessage("there is no member 2 among 0=a:5710,1=b:5710; correct the id, or the members");

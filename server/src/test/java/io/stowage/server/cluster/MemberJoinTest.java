@@ -82,12 +82,12 @@ class MemberJoinTest {
     }
 
     @Test
-    void shouldRefuseToStartBesideATwin() {
+    void shouldRefuseToStartIfMemberIdIsAlreadyRunning() {
         try (TestCluster cluster = start()) {
-            final ClusterMemberContext twin = cluster.context(2).directory(directory.resolve("twin"));
-            twin.members(twin.members().toString().replace("2=localhost", "2=127.0.0.2"));
+            final ClusterMemberContext duplicate = cluster.context(2).directory(directory.resolve("twin"));
+            duplicate.members(duplicate.members().toString().replace("2=localhost", "2=127.0.0.2"));
 
-            assertThat(failureOf(cluster, twin)).contains("member 2 is already running at 127.0.0.1");
+            assertThat(failureOf(cluster, duplicate)).contains("member 2 is already running at 127.0.0.1");
             assertThat(directory.resolve("twin/cluster")).doesNotExist();
             createPool(cluster, "later");
             awaitCaughtUp(cluster, 2);

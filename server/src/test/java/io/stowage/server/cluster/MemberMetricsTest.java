@@ -35,7 +35,7 @@ class MemberMetricsTest {
     }
 
     @Test
-    void shouldTellOfItselfAndOfTheClusterThatItLeads() throws Exception {
+    void shouldExportMemberAndClusterMetricsAsLeader() throws Exception {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
             final ClusterMember member =
                     cluster.start(0, cluster.context(0).admin(new AdminSettings("127.0.0.1", 0, "1.2.3")));
@@ -57,7 +57,7 @@ class MemberMetricsTest {
     }
 
     @Test
-    void shouldTellWhoIsInAndWhoIsLockedOut() {
+    void shouldExportSessionsAndRefusedSecrets() {
         final Secrets secrets = Secrets.generate(new SecureRandom());
         final byte[] wrong = new byte[Secrets.GENERATED_LENGTH];
         try (TestCluster cluster = new TestCluster(directory, 1, secrets);

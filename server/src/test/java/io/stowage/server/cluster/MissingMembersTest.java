@@ -33,7 +33,7 @@ class MissingMembersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
-    void shouldGoOnWithoutItsLeaderAndOthersAndTakeThemBack(final int size) {
+    void shouldSurviveLossOfMinorityIncludingLeaderAndCatchUp(final int size) {
         final List<ServerSummary> summaries = new ArrayList<>();
         try (TestCluster cluster = new TestCluster(directory, size, secrets)
                 .withLongElectionTimeout()
@@ -47,7 +47,7 @@ class MissingMembersTest {
             try (RawClusterClient operator = cluster.client().open(TestCluster.CLUSTER);
                     RawClusterClient em =
                             cluster.client(Role.EXTENT_MANAGER).open(TestCluster.CLUSTER, Role.EXTENT_MANAGER, EM)) {
-                assertThat(em.insist(em.frames::connectEm)).isEqualTo(ResultCode.OK);
+                assertThat(em.sendWithRetry(em.frames::connectEm)).isEqualTo(ResultCode.OK);
                 registerNodes(operator, 1);
 
                 // when
@@ -56,8 +56,8 @@ class MissingMembersTest {
                 // then
                 assertThat(cluster.awaitLeader().memberId()).isNotIn(missing);
                 registerNodes(operator, 1 + NODES);
-                assertThat(operator.isAnsweredInTheRunningTerm()).isTrue();
-                assertThat(em.insist(em.frames::connectEm)).isEqualTo(ResultCode.OK);
+                assertThat(operator.isLastReplyFromCurrentTerm()).isTrue();
+                assertThat(em.sendWithRetry(em.frames::connectEm)).isEqualTo(ResultCode.OK);
 
                 // when
                 missing.forEach(cluster::start);
@@ -77,13 +77,13 @@ class MissingMembersTest {
                 summaries.add(cluster.stop(id));
             }
         }
-        new JournalsOfMembers(directory, summaries).assertTheSame(3 * NODES);
+        new MemberJournals(directory, summaries).assertConsistent(3 * NODES);
     }
 
     private static void registerNodes(final RawClusterClient client, final int first) {
         for (int i = first; i < first + NODES; i++) {
             final int number = i;
-            assertThat(client.insist(() -> client.frames.registerNode("10.0.0." + number, "n" + number)))
+            assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0." + number, "n" + number)))
                     .isEqualTo(ResultCode.OK);
         }
     }

@@ -95,13 +95,13 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
             if (cluster == null || cluster.isClosed()) {
                 try {
                     connect(clusterId, newRole, newSender, ATTEMPT_NS);
-                } catch (final TimeoutException sentToALeaderThatWent) {
+                } catch (final TimeoutException leaderGone) {
                     continue;
                 }
             }
-            final UnsafeBuffer answer = exchange(frames.connect(Protocol.VERSION, 0, ""));
-            if (answer != null) {
-                final SessionEventDecoder event = sessionEvent(answer);
+            final UnsafeBuffer reply = exchange(frames.connect(Protocol.VERSION, 0, ""));
+            if (reply != null) {
+                final SessionEventDecoder event = sessionEvent(reply);
                 if (event.result() != ResultCode.OK) {
                     throw new AssertionError(
                             "refused: " + event.result() + " " + event.reason() + " " + event.detail());
@@ -117,7 +117,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
     }
 
     /** Sends Stowage's connect request, and returns the resulting session event. */
-    SessionEventDecoder sayConnect(final int protocolVersion) {
+    SessionEventDecoder requestSession(final int protocolVersion) {
         send(frames.connect(protocolVersion, 0, ""));
         return sessionEvent(await());
     }
@@ -159,16 +159,16 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
      * Sends an idempotent command until it gets a reply, and returns the result. Resends after a timeout, and
      * reconnects if the session is lost.
      */
-    ResultCode insist(final Supplier<UnsafeBuffer> command) {
+    ResultCode sendWithRetry(final Supplier<UnsafeBuffer> command) {
         final long deadline = System.nanoTime() + DEADLINE_NS;
         while (System.nanoTime() - deadline < 0) {
             if (cluster().isClosed()) {
                 open(TestCluster.CLUSTER, role, sender);
             }
-            final UnsafeBuffer answer = exchange(command.get());
-            if (answer != null) {
+            final UnsafeBuffer reply = exchange(command.get());
+            if (reply != null) {
                 return new ReplyHeaderDecoder()
-                        .wrap(answer, MessageHeaderDecoder.ENCODED_LENGTH)
+                        .wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH)
                         .result();
             }
         }
@@ -184,11 +184,11 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
                 .hash();
     }
 
-    void awaitUntil(final BooleanSupplier condition, final String otherwise) {
+    void awaitUntil(final BooleanSupplier condition, final String failureMessage) {
         final long deadline = System.nanoTime() + DEADLINE_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(otherwise);
+                throw new AssertionError(failureMessage);
             }
             idle.idle(poll());
         }
@@ -247,25 +247,25 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         final long correlationId = frames.lastCorrelationId();
         final long resendNs = System.nanoTime() + RESEND_NS;
         boolean isSent = false;
-        final int sentUnder = leaderChanges;
-        while (System.nanoTime() - resendNs < 0 && !cluster().isClosed() && sentUnder == leaderChanges) {
+        final int leaderChangesAtSend = leaderChanges;
+        while (System.nanoTime() - resendNs < 0 && !cluster().isClosed() && leaderChangesAtSend == leaderChanges) {
             isSent = isSent || cluster().offer(frame, 0, frame.capacity()) > 0;
             idle.idle(poll());
             while (!received.isEmpty()) {
-                final UnsafeBuffer answer = received.removeFirst();
-                if (correlationIdOf(answer) == correlationId) {
-                    return answer;
+                final UnsafeBuffer reply = received.removeFirst();
+                if (correlationIdOf(reply) == correlationId) {
+                    return reply;
                 }
             }
         }
         return null;
     }
 
-    private static long correlationIdOf(final UnsafeBuffer answer) {
-        return templateOf(answer) == SessionEventDecoder.TEMPLATE_ID
-                ? sessionEvent(answer).correlationId()
+    private static long correlationIdOf(final UnsafeBuffer reply) {
+        return templateOf(reply) == SessionEventDecoder.TEMPLATE_ID
+                ? sessionEvent(reply).correlationId()
                 : new ReplyHeaderDecoder()
-                        .wrap(answer, MessageHeaderDecoder.ENCODED_LENGTH)
+                        .wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH)
                         .correlationId();
     }
 
@@ -277,7 +277,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
     }
 
     /** Returns whether the Aeron header of the last received frame carries the current leadership term. */
-    boolean isAnsweredInTheRunningTerm() {
+    boolean isLastReplyFromCurrentTerm() {
         return termOfLastFrame == cluster().leadershipTermId();
     }
 

@@ -27,34 +27,34 @@ class StuckMemberTest {
     private Path directory;
 
     @Test
-    void shouldSayWhereItStandsAndJoinAgainWhereItsServiceHangs() {
+    void shouldLogElectionStepAndRejoinIfServiceHangs() {
         final Logger log = (Logger) LoggerFactory.getLogger(ClusterMember.class.getPackageName());
         try (TestCluster cluster = new TestCluster(directory, 3, Secrets.generate(new SecureRandom())).startAll()) {
             // given
-            final int away = cluster.awaitLeader().memberId();
+            final int formerLeader = cluster.awaitLeader().memberId();
             cluster.client().open(TestCluster.CLUSTER).close();
-            cluster.stop(away);
+            cluster.stop(formerLeader);
             final ClusterMember leader = cluster.awaitLeader();
             cluster.await(leader::takeSnapshot, "no snapshot is begun");
             cluster.await(() -> leader.snapshotCount() > 0, "no snapshot is taken");
-            final Trap trap = new Trap("member " + away + ": member " + leader.memberId() + " leads");
-            trap.start();
+            final BlockingAppender appender = new BlockingAppender("member " + formerLeader + ": member " + leader.memberId() + " leads");
+            appender.start();
             log.setLevel(Level.INFO);
-            log.addAppender(trap);
+            log.addAppender(appender);
 
             // when
-            final ClusterMemberContext impatient = cluster.context(away);
-            impatient.elections().electionTimeoutNs(TimeUnit.SECONDS.toNanos(1));
-            final ClusterMember back = cluster.start(away, impatient);
+            final ClusterMemberContext shortTimeout = cluster.context(formerLeader);
+            shortTimeout.elections().electionTimeoutNs(TimeUnit.SECONDS.toNanos(1));
+            final ClusterMember restarted = cluster.start(formerLeader, shortTimeout);
 
             // then
-            cluster.await(() -> trap.lines.stream().anyMatch(line -> line.endsWith("and rejoin")), "it stands silent");
+            cluster.await(() -> appender.lines.stream().anyMatch(line -> line.endsWith("and rejoin")), "it stands silent");
             final long position = leader.position();
             cluster.await(
-                    () -> back.position() > position && !MembersQuery.isInElection(back.aeronDirectoryName()),
+                    () -> restarted.position() > position && !MembersQuery.isInElection(restarted.aeronDirectoryName()),
                     "it does not follow");
-            assertThat(trap.lines).anyMatch(line -> line.contains("at step FOLLOWER_CATCHUP of the election"));
-            assertThat(back.isRunning()).isTrue();
+            assertThat(appender.lines).anyMatch(line -> line.contains("at step FOLLOWER_CATCHUP of the election"));
+            assertThat(restarted.isRunning()).isTrue();
         } finally {
             log.detachAndStopAllAppenders();
             log.setLevel(null);
@@ -65,19 +65,19 @@ class StuckMemberTest {
      * A log appender that collects all lines, and blocks the first thread that logs a given line until that thread is
      * interrupted.
      */
-    private static final class Trap extends UnsynchronizedAppenderBase<ILoggingEvent> {
+    private static final class BlockingAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         final List<String> lines = new CopyOnWriteArrayList<>();
-        private final AtomicBoolean hasSprung = new AtomicBoolean();
-        private final String bait;
+        private final AtomicBoolean hasBlocked = new AtomicBoolean();
+        private final String triggerPrefix;
 
-        Trap(final String bait) {
-            this.bait = bait;
+        BlockingAppender(final String triggerPrefix) {
+            this.triggerPrefix = triggerPrefix;
         }
 
         @Override
         protected void append(final ILoggingEvent event) {
             lines.add(event.getFormattedMessage());
-            if (event.getFormattedMessage().startsWith(bait) && !hasSprung.getAndSet(true)) {
+            if (event.getFormattedMessage().startsWith(triggerPrefix) && !hasBlocked.getAndSet(true)) {
                 while (!Thread.interrupted()) {
                     LockSupport.park();
                 }

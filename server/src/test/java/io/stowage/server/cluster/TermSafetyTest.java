@@ -11,7 +11,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.journal.MarkFile;
 import io.stowage.server.session.Secrets;
@@ -89,7 +89,7 @@ class TermSafetyTest {
             cluster.await(
                     () -> Objects.requireNonNull(MarkFile.read(cluster.directoryOf(voter)))
                                     .level()
-                            >= RulesLevel.V0_5,
+                            >= FeatureLevel.V0_5,
                     "the feature level does not rise");
             cluster.stop(voter);
             final long laterTerm = terms(cluster, leader).getLast().getFirst() + 1;

@@ -172,7 +172,7 @@ public final class TestCluster implements AutoCloseable {
         return awaitLeader();
     }
 
-    public void await(final BooleanSupplier condition, final String otherwise) {
+    public void await(final BooleanSupplier condition, final String failureMessage) {
         final long deadline = System.nanoTime() + DEADLINE_NS;
         final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
         while (!condition.getAsBoolean()) {
@@ -182,7 +182,7 @@ public final class TestCluster implements AutoCloseable {
                 }
             }
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(otherwise);
+                throw new AssertionError(failureMessage);
             }
             idle.idle();
         }

@@ -33,37 +33,37 @@ class TornLogTest {
     private Path directory;
 
     @Test
-    void shouldKeepALastEntryThatEndsInZerosBehindAPage() throws IOException {
+    void shouldKeepLastEntryWhoseSecondPageIsAllZeros() throws IOException {
         try (TestCluster cluster = start()) {
             // given
-            final Died died = dieBehind(cluster, entry -> entry.isSplit() && entry.endsInZeros());
+            final CrashCopy crashed = crashAfter(cluster, entry -> entry.crossesPage() && entry.endsInZeros());
 
             // when
-            cluster.start(0, cluster.context(0).directory(died.folder()));
+            cluster.start(0, cluster.context(0).directory(crashed.path()));
             cluster.awaitLeader();
 
             // then
-            assertThat(cluster.member(0).commands()).isEqualTo(died.commands());
+            assertThat(cluster.member(0).commands()).isEqualTo(crashed.commands());
         }
     }
 
     @Test
-    void shouldCutOffALastEntryOfWhichALossOfPowerLeftTheFirstPart() throws IOException {
+    void shouldTruncateTornLastEntry() throws IOException {
         try (TestCluster cluster = start()) {
             // given
-            final Died died = dieBehind(cluster, entry -> entry.isSplit() && !entry.endsInZeros());
-            final byte[] log = Files.readAllBytes(died.folder().resolve(LOG));
+            final CrashCopy crashed = crashAfter(cluster, entry -> entry.crossesPage() && !entry.endsInZeros());
+            final byte[] log = Files.readAllBytes(crashed.path().resolve(LOG));
             final Entry last = Entry.lastOf(log);
-            Arrays.fill(log, last.page(), last.end(), (byte) 0);
-            Files.write(died.folder().resolve(LOG), log);
+            Arrays.fill(log, last.nextPageOffset(), last.end(), (byte) 0);
+            Files.write(crashed.path().resolve(LOG), log);
 
             // when: it starts without its journal, which still has the command and would reveal it as lost
-            cluster.start(0, cluster.context(0).directory(died.folder()).journal(false));
+            cluster.start(0, cluster.context(0).directory(crashed.path()).journal(false));
             cluster.awaitLeader();
 
             // then
-            assertThat(cluster.member(0).commands()).isEqualTo(died.commands() - 1);
-            assertThat(died.folder().resolve("entries-may-be-lost")).doesNotExist();
+            assertThat(cluster.member(0).commands()).isEqualTo(crashed.commands() - 1);
+            assertThat(crashed.path().resolve("entries-may-be-lost")).doesNotExist();
         }
     }
 
@@ -75,10 +75,10 @@ class TornLogTest {
      * Sends commands until the last log entry matches, copies the directory as a crash would leave it, and stops the
      * member.
      */
-    private Died dieBehind(final TestCluster cluster, final Predicate<Entry> isWanted) throws IOException {
-        final Died died = new Died(directory.resolve("died"), runUntil(cluster, isWanted));
+    private CrashCopy crashAfter(final TestCluster cluster, final Predicate<Entry> isWanted) throws IOException {
+        final CrashCopy crashed = new CrashCopy(directory.resolve("died"), runUntil(cluster, isWanted));
         cluster.stop(0);
-        return died;
+        return crashed;
     }
 
     private long runUntil(final TestCluster cluster, final Predicate<Entry> isWanted) throws IOException {
@@ -96,7 +96,7 @@ class TornLogTest {
         throw new AssertionError("no entry of that kind in " + TRIES + " commands");
     }
 
-    private record Died(Path folder, long commands) {}
+    private record CrashCopy(Path path, long commands) {}
 
     /**
      * An entry in Aeron's recording, which starts with its length and is padded to a multiple of 32 bytes.
@@ -119,12 +119,12 @@ class TornLogTest {
             return new Entry(start, end, isZero);
         }
 
-        boolean isSplit() {
-            return page() < end;
+        boolean crossesPage() {
+            return nextPageOffset() < end;
         }
 
         /** Returns the offset of the first page boundary after the entry's start. */
-        int page() {
+        int nextPageOffset() {
             return pageAfter(start);
         }
 

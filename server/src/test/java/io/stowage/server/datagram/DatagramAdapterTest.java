@@ -9,7 +9,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.server.FrameBuilder;
 import io.stowage.server.ingress.JournalState;
-import io.stowage.server.ingress.QuietRequests;
+import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.ingress.RequestSink;
 import io.stowage.server.session.Authorisation;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ class DatagramAdapterTest {
     private static final int CHUNK = 7;
 
     @Test
-    void shouldTakeNothingButAChunksOwnCommands() {
+    void shouldAcceptOnlyAChunksOwnCommands() {
         final DatagramLink link = new DatagramLink(64 << 10);
         final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.CHUNK, CHUNK);
         final Log log = new Log();
@@ -39,28 +39,28 @@ class DatagramAdapterTest {
         }
 
         try (Engine engine = new Engine(Limits.small())) {
-            final QuietRequests quiet = new QuietRequests(engine, ReplySink.NONE, 1);
+            final UnloggedKeepAlives unlogged = new UnloggedKeepAlives(engine, ReplySink.NONE, 1);
             final DatagramAdapter adapter =
-                    new DatagramAdapter(link, new Authorisation(true), 1, 2, 4 << 10, log, log, quiet);
+                    new DatagramAdapter(link, new Authorisation(true), 1, 2, 4 << 10, log, log, unlogged);
             adapter.poll(100);
 
-            assertThat(log.taken).containsExactly(RegisterNodeDecoder.TEMPLATE_ID);
+            assertThat(log.accepted).containsExactly(RegisterNodeDecoder.TEMPLATE_ID);
             assertThat(adapter.refusedCount()).isEqualTo(5);
         }
     }
 
     /** A fake journal that is never full and records the template ID of each request. */
     private static final class Log implements RequestSink, JournalState {
-        private final List<Integer> taken = new ArrayList<>();
+        private final List<Integer> accepted = new ArrayList<>();
 
         @Override
-        public boolean hasRoom(final int length) {
+        public boolean canAccept(final int length) {
             return true;
         }
 
         @Override
         public void addCommand(final long sessionId, final DirectBuffer source, final int offset, final int length) {
-            taken.add(Engine.templateId(source, offset, length));
+            accepted.add(Engine.templateId(source, offset, length));
         }
 
         @Override

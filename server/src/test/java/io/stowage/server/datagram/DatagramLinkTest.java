@@ -12,7 +12,7 @@ class DatagramLinkTest {
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[CAPACITY]);
 
     @Test
-    void shouldDropWhatNoRingCarries() {
+    void shouldDropFramesTooLargeForRingBuffer() {
         assertThat(link.request(1, 7, frame, 0, CAPACITY)).isFalse();
         link.reply(1, frame, 0, CAPACITY);
 
@@ -20,7 +20,7 @@ class DatagramLinkTest {
     }
 
     @Test
-    void shouldCountAnswersThatFindNoRoom() {
+    void shouldCountRepliesDroppedWhenRingBufferIsFull() {
         for (int i = 0; i < 100; i++) {
             link.reply(1, frame, 0, 100);
         }

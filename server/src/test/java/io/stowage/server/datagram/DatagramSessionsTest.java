@@ -14,192 +14,192 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the datagram listener's authentication, replay protection, rate limits and limits on reply size. */
 class DatagramSessionsTest {
-    private static final InetSocketAddress HERE = DoorFixture.address(1);
-    private static final InetSocketAddress ELSEWHERE = DoorFixture.address(2);
+    private static final InetSocketAddress CHUNK_ADDRESS = DatagramListenerFixture.address(1);
+    private static final InetSocketAddress OTHER_ADDRESS = DatagramListenerFixture.address(2);
 
-    private final DoorFixture door = new DoorFixture();
+    private final DatagramListenerFixture listener = new DatagramListenerFixture();
 
     @Test
-    void shouldPassASealedFrameOnce() {
-        final byte[] datagram = DoorFixture.sealed(door.open(HERE, 0), door.frames.keepAlive(DoorFixture.CHUNK));
+    void shouldAcceptAuthenticatedFrameOnlyOnce() {
+        final byte[] datagram = DatagramListenerFixture.sealed(listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
 
-        assertThat(door.hears(HERE, datagram, 1)).isTrue();
-        assertThat(door.hears(HERE, datagram, 2)).isFalse();
-        assertThat(door.passed()).isEqualTo(1);
+        assertThat(listener.receive(CHUNK_ADDRESS, datagram, 1)).isTrue();
+        assertThat(listener.receive(CHUNK_ADDRESS, datagram, 2)).isFalse();
+        assertThat(listener.drainForwarded()).isEqualTo(1);
     }
 
     @Test
-    void shouldLetASessionGoOnUnderTheIdThatItWasGivenAndNoOther() {
-        final DatagramSeal seal = door.open(HERE, 0);
-        door.answerRegistration(ResultCode.CONFLICT, 8);
-        assertThat(speakerOfAFrameThatNames(8, seal)).isEqualTo(DoorFixture.CHUNK);
+    void shouldLetSessionSwitchOnlyToItsAssignedChunkId() {
+        final DatagramSeal seal = listener.open(CHUNK_ADDRESS, 0);
+        listener.replyToRegistration(ResultCode.CONFLICT, 8);
+        assertThat(senderOfFrameClaiming(8, seal)).isEqualTo(DatagramListenerFixture.CHUNK);
 
-        door.answerRegistration(ResultCode.OK, 8);
-        door.answerRegistration(ResultCode.OK, 8);
+        listener.replyToRegistration(ResultCode.OK, 8);
+        listener.replyToRegistration(ResultCode.OK, 8);
 
-        assertThat(speakerOfAFrameThatNames(9, seal)).isEqualTo(DoorFixture.CHUNK);
-        assertThat(speakerOfAFrameThatNames(DoorFixture.CHUNK, seal))
+        assertThat(senderOfFrameClaiming(9, seal)).isEqualTo(DatagramListenerFixture.CHUNK);
+        assertThat(senderOfFrameClaiming(DatagramListenerFixture.CHUNK, seal))
                 .as("as one that has not heard the answer")
-                .isEqualTo(DoorFixture.CHUNK);
-        assertThat(speakerOfAFrameThatNames(8, seal)).isEqualTo(8);
-        assertThat(speakerOfAFrameThatNames(DoorFixture.CHUNK, seal))
+                .isEqualTo(DatagramListenerFixture.CHUNK);
+        assertThat(senderOfFrameClaiming(8, seal)).isEqualTo(8);
+        assertThat(senderOfFrameClaiming(DatagramListenerFixture.CHUNK, seal))
                 .as("there is no way back")
                 .isEqualTo(8);
     }
 
     @Test
     void shouldDropAFrameOfASessionFromAnEarlierLeadership() {
-        final byte[] delayed = DoorFixture.sealed(door.open(HERE, 0), door.frames.keepAlive(DoorFixture.CHUNK));
+        final byte[] delayed = DatagramListenerFixture.sealed(listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
 
-        door.firstSessionId = door.sessionCount + 1;
+        listener.firstSessionId = listener.sessionCount + 1;
 
-        assertThat(door.hears(HERE, delayed, 1)).isFalse();
-        assertThat(door.passed()).isZero();
-        assertThat(door.sent.getLast()).as("the sign to reconnect").hasSize(DatagramSeal.FRAME_OFFSET);
+        assertThat(listener.receive(CHUNK_ADDRESS, delayed, 1)).isFalse();
+        assertThat(listener.drainForwarded()).isZero();
+        assertThat(listener.sent.getLast()).as("the sign to reconnect").hasSize(DatagramSeal.FRAME_OFFSET);
     }
 
     @Test
     void shouldEndASessionThatWasGivenTwoIds() {
-        door.open(HERE, 0);
+        listener.open(CHUNK_ADDRESS, 0);
 
-        door.answerRegistration(ResultCode.OK, 8);
-        door.answerRegistration(ResultCode.OK, 9);
+        listener.replyToRegistration(ResultCode.OK, 8);
+        listener.replyToRegistration(ResultCode.OK, 9);
 
-        assertThat(door.sessions.size()).isZero();
+        assertThat(listener.sessions.size()).isZero();
     }
 
-    private int speakerOfAFrameThatNames(final int chunk, final DatagramSeal seal) {
-        door.hears(
-                HERE,
-                DoorFixture.sealed(
+    private int senderOfFrameClaiming(final int chunk, final DatagramSeal seal) {
+        listener.receive(
+                CHUNK_ADDRESS,
+                DatagramListenerFixture.sealed(
                         seal,
-                        door.frames.as(DoorFixture.CLUSTER, Role.CHUNK, chunk).keepAlive(chunk)),
+                        listener.frames.as(DatagramListenerFixture.CLUSTER, Role.CHUNK, chunk).keepAlive(chunk)),
                 1);
-        return door.speaker();
+        return listener.nextForwardedSender();
     }
 
     @Test
-    void shouldOpenOneSessionForOneProof() {
+    void shouldIgnoreReplayedProof() {
         // given: a proof that an eavesdropper could have recorded
-        final byte[] request = door.connectRequest();
-        door.hears(HERE, request, 0);
-        final byte[] proof = door.proof(request);
-        assertThat(door.hears(HERE, proof, 0)).isTrue();
-        final DatagramSeal newer = door.open(HERE, 1);
+        final byte[] request = listener.connectRequest();
+        listener.receive(CHUNK_ADDRESS, request, 0);
+        final byte[] proof = listener.proof(request);
+        assertThat(listener.receive(CHUNK_ADDRESS, proof, 0)).isTrue();
+        final DatagramSeal newer = listener.open(CHUNK_ADDRESS, 1);
 
         // when
-        assertThat(door.hears(HERE, proof, 2)).isFalse();
+        assertThat(listener.receive(CHUNK_ADDRESS, proof, 2)).isFalse();
 
         // then: the chunk's newer session is unaffected
-        assertThat(door.hears(HERE, DoorFixture.sealed(newer, door.frames.keepAlive(DoorFixture.CHUNK)), 3))
+        assertThat(listener.receive(CHUNK_ADDRESS, DatagramListenerFixture.sealed(newer, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)), 3))
                 .isTrue();
-        assertThat(door.sessions.size()).isEqualTo(1);
+        assertThat(listener.sessions.size()).isEqualTo(1);
     }
 
     @Test
-    void shouldTakeNoProofFromAnotherAddress() {
-        final byte[] request = door.connectRequest();
-        door.hears(HERE, request, 0);
-        door.hears(ELSEWHERE, door.proof(request), 0);
+    void shouldRefuseProofFromAnotherAddress() {
+        final byte[] request = listener.connectRequest();
+        listener.receive(CHUNK_ADDRESS, request, 0);
+        listener.receive(OTHER_ADDRESS, listener.proof(request), 0);
 
-        assertThat(door.event().result()).isEqualTo(ResultCode.NOT_AUTHORISED);
-        assertThat(door.sessions.size()).isZero();
+        assertThat(listener.event().result()).isEqualTo(ResultCode.NOT_AUTHORISED);
+        assertThat(listener.sessions.size()).isZero();
     }
 
     @Test
-    void shouldDropWhatOneAddressSendsTooManyOfAndServeTheOthers() {
+    void shouldRateLimitEachSourceAddress() {
         // given
-        final DatagramSeal seal = door.open(HERE, 0);
-        final byte[] request = door.connectRequest();
+        final DatagramSeal seal = listener.open(CHUNK_ADDRESS, 0);
+        final byte[] request = listener.connectRequest();
 
         // when
-        int taken = 0;
-        for (int i = 0; i < 2 * SourceRates.MAX_PER_SECOND; i++) {
-            taken += door.hears(ELSEWHERE, request, 0) ? 1 : 0;
+        int accepted = 0;
+        for (int i = 0; i < 2 * SourceRateLimiter.MAX_PER_SECOND; i++) {
+            accepted += listener.receive(OTHER_ADDRESS, request, 0) ? 1 : 0;
         }
 
         // then
-        assertThat(taken).isEqualTo(SourceRates.MAX_PER_SECOND);
-        assertThat(door.hears(ELSEWHERE, request, TimeUnit.SECONDS.toNanos(1))).isTrue();
-        assertThat(door.hears(HERE, DoorFixture.sealed(seal, door.frames.keepAlive(DoorFixture.CHUNK)), 1))
+        assertThat(accepted).isEqualTo(SourceRateLimiter.MAX_PER_SECOND);
+        assertThat(listener.receive(OTHER_ADDRESS, request, TimeUnit.SECONDS.toNanos(1))).isTrue();
+        assertThat(listener.receive(CHUNK_ADDRESS, DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)), 1))
                 .isTrue();
     }
 
     @Test
-    void shouldNotAnswerWhatAnotherServerSendsBack() {
-        final byte[] keepAlive = DoorFixture.sealed(door.open(HERE, 0), door.frames.keepAlive(DoorFixture.CHUNK));
-        final DoorFixture other = new DoorFixture();
-        other.hears(HERE, keepAlive, 1);
+    void shouldNotReplyToDatagramReturnedByAnotherServer() {
+        final byte[] keepAlive = DatagramListenerFixture.sealed(listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
+        final DatagramListenerFixture other = new DatagramListenerFixture();
+        other.receive(CHUNK_ADDRESS, keepAlive, 1);
         final byte[] returned = other.sent.removeLast();
-        door.isServing = false;
+        listener.isServing = false;
 
-        assertThat(door.hears(ELSEWHERE, returned, 2)).isFalse();
-        assertThat(other.hears(ELSEWHERE, returned, 2)).isFalse();
+        assertThat(listener.receive(OTHER_ADDRESS, returned, 2)).isFalse();
+        assertThat(other.receive(OTHER_ADDRESS, returned, 2)).isFalse();
 
-        assertThat(door.sent).isEmpty();
+        assertThat(listener.sent).isEmpty();
         assertThat(other.sent).isEmpty();
     }
 
     @Test
-    void shouldRefuseInNoMoreBytesThanItWasAskedIn() {
+    void shouldNeverSendRefusalLargerThanRequest() {
         // A request that is shorter than the smallest refusal gets no reply.
-        door.hears(HERE, DoorFixture.bytes(door.frames.connect(99 << 16, 0, "")), 0);
-        assertThat(door.sent).isEmpty();
+        listener.receive(CHUNK_ADDRESS, DatagramListenerFixture.bytes(listener.frames.connect(99 << 16, 0, "")), 0);
+        assertThat(listener.sent).isEmpty();
 
         // A refusal includes its detail text only if the proof datagram was at least as long.
-        door.frames.as(new UUID(3, 4), Role.CHUNK, DoorFixture.CHUNK);
-        final byte[] request = door.connectRequest();
-        door.hears(HERE, request, 0);
-        final byte[] proof = door.proof(request);
-        door.hears(HERE, proof, 0);
-        assertThat(door.sent.getLast()).hasSizeLessThanOrEqualTo(proof.length);
-        assertThat(door.event().result()).isEqualTo(ResultCode.WRONG_CLUSTER);
-        door.hears(HERE, Arrays.copyOf(proof, 256), 0);
-        assertThat(door.event().detail()).contains(DoorFixture.CLUSTER.toString());
+        listener.frames.as(new UUID(3, 4), Role.CHUNK, DatagramListenerFixture.CHUNK);
+        final byte[] request = listener.connectRequest();
+        listener.receive(CHUNK_ADDRESS, request, 0);
+        final byte[] proof = listener.proof(request);
+        listener.receive(CHUNK_ADDRESS, proof, 0);
+        assertThat(listener.sent.getLast()).hasSizeLessThanOrEqualTo(proof.length);
+        assertThat(listener.event().result()).isEqualTo(ResultCode.WRONG_CLUSTER);
+        listener.receive(CHUNK_ADDRESS, Arrays.copyOf(proof, 256), 0);
+        assertThat(listener.event().detail()).contains(DatagramListenerFixture.CLUSTER.toString());
     }
 
     @Test
-    void shouldTellAStrangerNothingOfTheCluster() {
-        door.isServing = false;
-        door.hears(HERE, door.connectRequest(), 0);
+    void shouldHideClusterIdFromUnauthenticatedClient() {
+        listener.isServing = false;
+        listener.receive(CHUNK_ADDRESS, listener.connectRequest(), 0);
 
-        final SessionEventDecoder refusal = door.event();
+        final SessionEventDecoder refusal = listener.event();
         assertThat(new UUID(refusal.clusterHigh(), refusal.clusterLow())).isEqualTo(new UUID(0, 0));
     }
 
     @Test
-    void shouldNotCallTheSecretWrongWhereTheChallengeWasAFormerServers() {
-        final byte[] request = door.connectRequest();
-        door.hears(HERE, request, 0);
-        final DoorFixture restarted = new DoorFixture();
+    void shouldIgnoreProofForChallengeFromBeforeRestart() {
+        final byte[] request = listener.connectRequest();
+        listener.receive(CHUNK_ADDRESS, request, 0);
+        final DatagramListenerFixture restarted = new DatagramListenerFixture();
 
-        assertThat(restarted.hears(HERE, door.proof(request), 1)).isFalse();
+        assertThat(restarted.receive(CHUNK_ADDRESS, listener.proof(request), 1)).isFalse();
 
         assertThat(restarted.sent).isEmpty();
     }
 
     @Test
-    void shouldSendChunksOnWhereItDoesNotLead() {
+    void shouldRefuseChunksWhenNotLeader() {
         // given
-        final DatagramSeal seal = door.open(HERE, 0);
-        door.isServing = false;
+        final DatagramSeal seal = listener.open(CHUNK_ADDRESS, 0);
+        listener.isServing = false;
 
         // when
-        final byte[] request = door.connectRequest();
-        door.hears(HERE, request, 1);
+        final byte[] request = listener.connectRequest();
+        listener.receive(CHUNK_ADDRESS, request, 1);
 
         // then: the refusal is no longer than the request
-        assertThat(door.sent.getLast()).hasSizeLessThanOrEqualTo(request.length);
-        assertThat(door.event().result()).isEqualTo(ResultCode.NOT_LEADER);
+        assertThat(listener.sent.getLast()).hasSizeLessThanOrEqualTo(request.length);
+        assertThat(listener.event().result()).isEqualTo(ResultCode.NOT_LEADER);
 
         // when
-        final byte[] keepAlive = DoorFixture.sealed(seal, door.frames.keepAlive(DoorFixture.CHUNK));
-        door.hears(HERE, keepAlive, 2);
+        final byte[] keepAlive = DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
+        listener.receive(CHUNK_ADDRESS, keepAlive, 2);
 
         // then
-        final byte[] returned = door.sent.getLast();
+        final byte[] returned = listener.sent.getLast();
         assertThat(DatagramSeal.isReturned(returned, returned.length, keepAlive))
                 .isTrue();
-        assertThat(door.passed()).isZero();
+        assertThat(listener.drainForwarded()).isZero();
     }
 }

@@ -12,8 +12,8 @@ import java.util.List;
  * input is a sequence of datagrams, each prefixed with its length in two little-endian bytes.
  */
 public final class FuzzedDatagrams {
-    private static final InetSocketAddress CHUNK = DoorFixture.address(1);
-    private static final InetSocketAddress STRANGER = DoorFixture.address(2);
+    private static final InetSocketAddress CHUNK = DatagramListenerFixture.address(1);
+    private static final InetSocketAddress OTHER_ADDRESS = DatagramListenerFixture.address(2);
 
     private FuzzedDatagrams() {}
 
@@ -22,8 +22,8 @@ public final class FuzzedDatagrams {
      * unauthenticated datagram, sends an oversized reply, or ends the chunk's session.
      */
     public static void fuzzerTestOneInput(final byte[] input) {
-        final DoorFixture door = new DoorFixture();
-        final DatagramSeal seal = door.open(CHUNK, 0);
+        final DatagramListenerFixture listener = new DatagramListenerFixture();
+        final DatagramSeal seal = listener.open(CHUNK, 0);
         int at = 0;
         while (at + Short.BYTES <= input.length) {
             final int length =
@@ -31,29 +31,29 @@ public final class FuzzedDatagrams {
             at += Short.BYTES;
             final byte[] datagram = Arrays.copyOfRange(input, at, at + Math.min(length, DatagramSeal.MAX_LENGTH));
             at += length;
-            for (final InetSocketAddress from : new InetSocketAddress[] {STRANGER, CHUNK}) {
-                door.sent.clear();
-                door.hears(from, datagram, at);
-                if (!door.sent.isEmpty() && door.sent.getLast().length > datagram.length) {
+            for (final InetSocketAddress from : new InetSocketAddress[] {OTHER_ADDRESS, CHUNK}) {
+                listener.sent.clear();
+                listener.receive(from, datagram, at);
+                if (!listener.sent.isEmpty() && listener.sent.getLast().length > datagram.length) {
                     throw new AssertionError("an answer is longer than what was asked");
                 }
             }
         }
-        if (door.passed() > 0 || door.sessions.size() != 1) {
+        if (listener.drainForwarded() > 0 || listener.sessions.size() != 1) {
             throw new AssertionError("somebody got in without a seal");
         }
-        if (!door.hears(CHUNK, DoorFixture.sealed(seal, door.frames.keepAlive(DoorFixture.CHUNK)), at)) {
+        if (!listener.receive(CHUNK, DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)), at)) {
             throw new AssertionError("the chunk's session has ended");
         }
     }
 
     /** Returns well-formed protocol datagrams in this target's input format. */
     public static List<byte[]> corpus() {
-        final DoorFixture door = new DoorFixture();
-        final byte[] request = door.connectRequest();
-        door.hears(STRANGER, request, 0);
-        final byte[] proof = door.proof(request);
-        final byte[] sealed = DoorFixture.sealed(door.open(CHUNK, 0), door.frames.keepAlive(DoorFixture.CHUNK));
+        final DatagramListenerFixture listener = new DatagramListenerFixture();
+        final byte[] request = listener.connectRequest();
+        listener.receive(OTHER_ADDRESS, request, 0);
+        final byte[] proof = listener.proof(request);
+        final byte[] sealed = DatagramListenerFixture.sealed(listener.open(CHUNK, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
         final List<byte[]> inputs = new ArrayList<>();
         for (final byte[] datagram : List.of(request, proof, sealed)) {
             final byte[] input = new byte[Short.BYTES + datagram.length];

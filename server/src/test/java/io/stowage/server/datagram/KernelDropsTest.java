@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class KernelDropsTest {
     @Test
-    void shouldCountWhatASocketHadNoRoomFor() throws IOException {
+    void shouldCountReceiveBufferOverflows() throws IOException {
         final InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (DatagramChannel full = DatagramChannel.open().bind(loopback);
                 DatagramChannel sender = DatagramChannel.open().bind(loopback)) {

@@ -21,7 +21,7 @@ class TlsEndpointTest {
         ":1, 0.0.0.0:1",
         "'', 0.0.0.0:5709",
     })
-    void shouldReadWhatPeopleWrite(final String text, final String endpoint) {
+    void shouldParseCommonEndpointForms(final String text, final String endpoint) {
         assertThat(TlsEndpoint.parse(text)).hasToString(endpoint);
     }
 
@@ -34,7 +34,7 @@ class TlsEndpointTest {
         "host:, has no port",
         "host:65536, has a port that is not a number",
     })
-    void shouldNameWhatIsWrong(final String text, final String cause) {
+    void shouldExplainInvalidEndpoints(final String text, final String cause) {
         assertThatThrownBy(() -> TlsEndpoint.parse(text))
                 .isInstanceOf(ServerException.class)
                 .hasMessageStartingWith("'" + text + "' is not an endpoint for TLS: it " + cause);

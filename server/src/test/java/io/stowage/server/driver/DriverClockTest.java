@@ -26,7 +26,7 @@ class DriverClockTest {
     private final AtomicLong aheadMs = new AtomicLong();
 
     @Test
-    void shouldKeepDriverAndClientTogetherWhateverTheClockIsSetTo() {
+    void shouldKeepClientConnectedAcrossClockJumps() {
         final String directory = CommonContext.generateRandomDirName();
         final DriverTime time = new DriverTime(directory);
         try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
@@ -46,7 +46,7 @@ class DriverClockTest {
                         .errorHandler(expected -> {}))) {
             for (final long seconds : List.of(3_600L, -86_400L, 30L * 86_400, 0L)) {
                 aheadMs.set(TimeUnit.SECONDS.toMillis(seconds));
-                awaitLife(time, client);
+                waitPastLivenessTimeout(time, client);
 
                 assertThat(client.isClosed())
                         .as("after a step to %d s", seconds)
@@ -60,7 +60,7 @@ class DriverClockTest {
      * Waits until the driver has run on the changed clock for longer than the liveness timeout, or the client has
      * closed.
      */
-    private void awaitLife(final DriverTime time, final Aeron client) {
+    private void waitPastLivenessTimeout(final DriverTime time, final Aeron client) {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(10);
         final long enoughMs = System.currentTimeMillis() + aheadMs.get() + 2 * LIVENESS_MS;
         while (!client.isClosed() && Math.abs(time.time() - enoughMs) > LIVENESS_MS / 2) {

@@ -18,14 +18,14 @@ class MediaFilesWatchTest {
     private Path directory = Path.of("");
 
     @Test
-    void shouldSayThatNobodyNewCanConnect() throws IOException, InterruptedException {
+    void shouldReportDeletedDriverFile() throws IOException, InterruptedException {
         final Path file = Files.createFile(directory.resolve("cnc.dat"));
-        final LinkedBlockingQueue<Throwable> told = new LinkedBlockingQueue<>();
-        try (MediaFilesWatch watch = MediaFilesWatch.start(directory.toString(), 1, told::add)) {
+        final LinkedBlockingQueue<Throwable> errors = new LinkedBlockingQueue<>();
+        try (MediaFilesWatch watch = MediaFilesWatch.start(directory.toString(), 1, errors::add)) {
             assertThat(watch).isNotNull();
             Files.delete(file);
 
-            assertThat(Objects.requireNonNull(told.poll(50, TimeUnit.SECONDS)))
+            assertThat(Objects.requireNonNull(errors.poll(50, TimeUnit.SECONDS)))
                     .hasMessageContaining(directory.toString())
                     .hasMessageContaining("RemoveIPC");
         }

@@ -14,7 +14,7 @@ class SystemLimitsTest {
     private Path proc;
 
     @Test
-    void shouldReadWhatTheKernelSays() throws IOException {
+    void shouldParseLimitsFromProcfs() throws IOException {
         write("sys/vm/max_map_count", "65530\n");
         write("sys/net/core/rmem_max", "212992\n");
         write("self/limits", """
@@ -27,7 +27,7 @@ class SystemLimitsTest {
     }
 
     @Test
-    void shouldTakeWhatItCannotReadForUnlimited() throws IOException {
+    void shouldTreatUnreadableLimitsAsUnlimited() throws IOException {
         write("self/limits", "Max open files            unlimited            unlimited            files\n");
 
         assertThat(SystemLimits.read(proc)).isEqualTo(new SystemLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
@@ -44,7 +44,7 @@ class SystemLimitsTest {
     }
 
     @Test
-    void shouldSayNothingOfAnOrdinaryMachineAtTheDefaults() {
+    void shouldNotWarnWithDefaultSettings() {
         assertThat(new SystemLimits(65_530, 524_288, 212_992).warnings(new SessionContext()))
                 .isEmpty();
     }

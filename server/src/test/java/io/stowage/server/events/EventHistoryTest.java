@@ -79,7 +79,7 @@ class EventHistoryTest {
     }
 
     @Test
-    void shouldForgetWhatPrecedesAGap() {
+    void shouldInvalidateCursorsBeforeAGap() {
         entry(1);
         position += 50;
         entry(1);

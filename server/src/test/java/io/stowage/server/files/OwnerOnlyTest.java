@@ -16,7 +16,7 @@ class OwnerOnlyTest {
     private Path scratch;
 
     @Test
-    void shouldKeepOthersOutOfWhatAServerWrites() throws IOException {
+    void shouldCreateServerDirectoriesOwnerOnly() throws IOException {
         final Path directory = scratch.resolve("new").resolve("server");
         try (StandaloneServer server = StandaloneServer.launch(TestServers.context(directory))) {
             assertThat(permissions(directory)).isEqualTo("rwx------");
@@ -25,7 +25,7 @@ class OwnerOnlyTest {
     }
 
     @Test
-    void shouldWarnOfAFolderThatWasOpenBefore() throws IOException {
+    void shouldWarnIfExistingDirectoryIsAccessibleToOthers() throws IOException {
         final Path open = Files.createDirectory(
                 scratch.resolve("open"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -35,10 +35,10 @@ class OwnerOnlyTest {
 
         assertThat(OwnerOnly.warnings(open))
                 .containsExactly("other users of this machine can access " + open + "; run 'chmod 700 " + open + "'");
-        assertThat(permissions(OwnerOnly.createFolder(open))).isEqualTo("rwxr-xr-x");
+        assertThat(permissions(OwnerOnly.createDirectory(open))).isEqualTo("rwxr-xr-x");
     }
 
-    private static String permissions(final Path folder) throws IOException {
-        return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder));
+    private static String permissions(final Path directory) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory));
     }
 }

@@ -27,10 +27,10 @@ class AccountsTest {
     @Test
     void shouldCountPeopleWhoCanLogIn() throws IOException {
         final Path file = directory.resolve("passwd");
-        assertThat(Accounts.countPeople(file)).isZero();
-        assertThat(Accounts.countPeople(Files.writeString(file, LAPTOP))).isOne();
+        assertThat(Accounts.countUsers(file)).isZero();
+        assertThat(Accounts.countUsers(Files.writeString(file, LAPTOP))).isOne();
 
         Files.writeString(file, LAPTOP + "rene:x:1001:1001:René:/home/rene:\n", StandardCharsets.ISO_8859_1);
-        assertThat(Accounts.countPeople(file)).isEqualTo(2);
+        assertThat(Accounts.countUsers(file)).isEqualTo(2);
     }
 }

@@ -18,9 +18,9 @@ class HostDirectoryTest {
     private Path directory;
 
     @Test
-    void shouldRefuseWhatAnotherMemberRemembers() throws IOException {
+    void shouldRefuseDirectoryOfAnotherMember() throws IOException {
         Files.createDirectory(directory.resolve("cluster"));
-        HostDirectory.keepMemberNumber(directory, 1);
+        HostDirectory.writeMemberNumber(directory, 1);
 
         assertThatCode(() -> openAsMember(1)).doesNotThrowAnyException();
         assertThatThrownBy(() -> openAsMember(2))
@@ -30,11 +30,11 @@ class HostDirectoryTest {
     }
 
     @Test
-    void shouldTakeADirectoryThatWasEmptied() throws IOException {
-        HostDirectory.keepMemberNumber(directory, 1);
+    void shouldAcceptEmptiedDirectory() throws IOException {
+        HostDirectory.writeMemberNumber(directory, 1);
 
         assertThatCode(() -> openAsMember(2)).doesNotThrowAnyException();
-        HostDirectory.keepMemberNumber(directory, 2);
+        HostDirectory.writeMemberNumber(directory, 2);
 
         Files.createDirectory(directory.resolve("archive"));
         assertThatThrownBy(() -> openAsMember(1))
@@ -43,7 +43,7 @@ class HostDirectoryTest {
     }
 
     @Test
-    void shouldTakeADirectoryOfAnEarlierVersion() throws IOException {
+    void shouldAcceptDirectoryOfEarlierVersion() throws IOException {
         Files.createDirectory(directory.resolve("cluster"));
 
         assertThatCode(() -> openAsMember(2)).doesNotThrowAnyException();

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpPortTest {
     private static final int LARGE_BYTES = 4 << 20;
-    private static final String HERE = "127.0.0.1";
-    private static final String ELSEWHERE = "127.0.0.2";
+    private static final String CLIENT_IP = "127.0.0.1";
+    private static final String OTHER_IP = "127.0.0.2";
 
     private final AtomicLong nowNs = new AtomicLong();
     private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
@@ -41,19 +41,19 @@ class HttpPortTest {
 
     @BeforeEach
     void open() throws IOException {
-        final ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(packed)) {
+        final ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(compressed)) {
             out.write(new byte[LARGE_BYTES]);
         }
         final Map<String, Route> routes = Map.of(
                 "/livez", Route.quick(request -> Answer.text(200, "alive")),
-                "/large", Route.quick(request -> new Answer(200, "text/plain", packed.toByteArray(), true)),
+                "/large", Route.quick(request -> new Answer(200, "text/plain", compressed.toByteArray(), true)),
                 "/slow", Route.slow(request -> slowPage.join()),
                 "/costly", Route.costly(request -> slowPage.join()),
                 "/host", Route.quick(request -> Answer.text(200, request.header("host") + ' ' + request.query())),
                 "/other", Route.slow(request -> Answer.text(200, request.query())));
         port = new HttpPort(
-                "port", new InetSocketAddress(InetAddress.getAllByName(HERE)[0], 0), routes, nowNs::get, log::add);
+                "port", new InetSocketAddress(InetAddress.getAllByName(CLIENT_IP)[0], 0), routes, nowNs::get, log::add);
     }
 
     @AfterEach
@@ -64,82 +64,82 @@ class HttpPortTest {
     }
 
     @Test
-    void shouldTakePlacesFromTheAddressThatHoldsMost() throws IOException {
-        final Socket oldest = send(ELSEWHERE, "GET /livez HTTP/1.1\r\n");
-        final Socket first = send(HERE, "");
-        for (int i = 0; i < HttpPort.MAX_QUIET + 50; i++) {
-            send(HERE, i % 2 == 0 ? "" : "GET /li");
+    void shouldEvictFromAddressWithMostConnections() throws IOException {
+        final Socket oldest = send(OTHER_IP, "GET /livez HTTP/1.1\r\n");
+        final Socket first = send(CLIENT_IP, "");
+        for (int i = 0; i < HttpPort.MAX_IDLE + 50; i++) {
+            send(CLIENT_IP, i % 2 == 0 ? "" : "GET /li");
         }
 
         assertThat(get("/livez")).endsWith("alive");
-        assertThat(rest(first)).isEmpty();
+        assertThat(readToEnd(first)).isEmpty();
         oldest.getOutputStream().write('\n');
-        assertThat(rest(oldest)).endsWith("alive");
+        assertThat(readToEnd(oldest)).endsWith("alive");
         assertThat(log).containsExactly("127.0.0.1 was disconnected: too many connections");
     }
 
     @Test
-    void shouldCutOffWhoIsQuietOrStopsReading() throws IOException {
-        final Socket quiet = send(HERE, "GET /livez HT");
-        final Socket reader = beginLarge(HERE);
+    void shouldDisconnectIdleClientsAndStalledReaders() throws IOException {
+        final Socket idle = send(CLIENT_IP, "GET /livez HT");
+        final Socket reader = beginLarge(CLIENT_IP);
 
         // The reader's socket may still be filling, which counts as reading.
-        while (isHeld(reader)) {
+        while (isOpen(reader)) {
             nowNs.addAndGet(Connection.IDLE_NS);
             assertThat(get("/livez")).endsWith("alive");
         }
 
-        assertThat(rest(quiet)).isEmpty();
+        assertThat(readToEnd(idle)).isEmpty();
         assertThat(log.peek()).isEqualTo("127.0.0.1 was disconnected: too slow");
     }
 
     @Test
-    void shouldKeepFewAnswersForSlowReaders() throws IOException {
-        final Socket other = beginLarge(ELSEWHERE);
+    void shouldLimitPendingResponsesToSlowReaders() throws IOException {
+        final Socket other = beginLarge(OTHER_IP);
         final List<Socket> readers = new ArrayList<>();
         for (int i = 0; i < 2 * HttpPort.MAX_SENDING; i++) {
-            readers.add(beginLarge(HERE));
+            readers.add(beginLarge(CLIENT_IP));
         }
 
         assertThat(get("/livez")).endsWith("alive");
-        assertThat(readers.stream().filter(HttpPortTest::isHeld)).hasSize(HttpPort.MAX_SENDING - 1);
-        assertThat(rest(other).length()).isGreaterThan(LARGE_BYTES);
+        assertThat(readers.stream().filter(HttpPortTest::isOpen)).hasSize(HttpPort.MAX_SENDING - 1);
+        assertThat(readToEnd(other).length()).isGreaterThan(LARGE_BYTES);
     }
 
     @Test
-    void shouldLetNobodyQueueForACostlyPage() throws IOException {
-        final Socket first = send(HERE, "GET /costly HTTP/1.1\r\n\r\n");
+    void shouldNotQueueRequestsForCostlyPage() throws IOException {
+        final Socket first = send(CLIENT_IP, "GET /costly HTTP/1.1\r\n\r\n");
         assertThat(get("/livez")).endsWith("alive");
 
-        assertThat(rest(send(ELSEWHERE, "GET /costly HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503");
+        assertThat(readToEnd(send(OTHER_IP, "GET /costly HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503");
 
         slowPage.complete(Answer.text(200, "made"));
-        assertThat(rest(first)).endsWith("made");
+        assertThat(readToEnd(first)).endsWith("made");
         assertThat(get("/costly")).endsWith("made");
     }
 
     @Test
-    void shouldLetEachAddressWaitForItsShareOfASlowPage() throws IOException {
+    void shouldLimitSlowPageQueuePerAddressAndInTotal() throws IOException {
         final List<Socket> waiting = new ArrayList<>();
         for (int i = 0; i < HttpPort.MAX_WAITING; i++) {
-            final String from = "127.0.0." + (1 + i / HttpPort.MAX_WAITING_OF_CALLER);
+            final String from = "127.0.0." + (1 + i / HttpPort.MAX_WAITING_PER_ADDRESS);
             waiting.add(send(from, "GET /slow HTTP/1.1\r\n\r\n"));
-            if (i == HttpPort.MAX_WAITING_OF_CALLER - 1) {
+            if (i == HttpPort.MAX_WAITING_PER_ADDRESS - 1) {
                 assertThat(get("/livez")).endsWith("alive");
                 assertThat(get("/slow")).startsWith("HTTP/1.1 503");
             }
         }
 
         assertThat(get("/other?made")).endsWith("made");
-        assertThat(rest(send("127.0.0.99", "GET /slow HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503");
+        assertThat(readToEnd(send("127.0.0.99", "GET /slow HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503");
         slowPage.complete(Answer.text(200, "at last"));
-        assertThat(waiting).allSatisfy(socket -> assertThat(rest(socket)).endsWith("at last"));
+        assertThat(waiting).allSatisfy(socket -> assertThat(readToEnd(socket)).endsWith("at last"));
     }
 
     @Test
-    void shouldLogOneLineForCallersThatBreakOff() throws Exception {
+    void shouldLogAbortedResponsesOnce() throws Exception {
         for (int i = 0; i < 3; i++) {
-            beginLarge(HERE).close();
+            beginLarge(CLIENT_IP).close();
         }
 
         assertThat(log.take())
@@ -150,7 +150,7 @@ class HttpPortTest {
     }
 
     @Test
-    void shouldSayThatAPageFailed() throws Exception {
+    void shouldReturn500AndLogIfHandlerFails() throws Exception {
         slowPage.completeExceptionally(new IllegalStateException("broken"));
 
         assertThat(get("/slow")).startsWith("HTTP/1.1 500");
@@ -158,22 +158,22 @@ class HttpPortTest {
     }
 
     @Test
-    void shouldUnpackAPageOnlyForWhoWantsItPlain() throws IOException {
-        final String plain = rest(send(HERE, "GET /large HTTP/1.1\r\nAccept-Encoding: gzip;q=0\r\n\r\n"));
-        final String packed = rest(send(HERE, "GET /large HTTP/1.1\r\nACCEPT-ENCODING: br, gzip\r\n\r\n"));
+    void shouldDecompressOnlyIfClientDoesNotAcceptGzip() throws IOException {
+        final String plain = readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nAccept-Encoding: gzip;q=0\r\n\r\n"));
+        final String compressed = readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nACCEPT-ENCODING: br, gzip\r\n\r\n"));
 
         assertThat(plain.substring(0, 200))
                 .contains("Content-Length: " + LARGE_BYTES)
                 .doesNotContain("gzip");
         assertThat(body(plain).length).isEqualTo(LARGE_BYTES);
-        assertThat(packed).contains("Content-Encoding: gzip", "Content-Length: " + body(packed).length);
-        assertThat(new GZIPInputStream(new ByteArrayInputStream(body(packed))).readAllBytes().length)
+        assertThat(compressed).contains("Content-Encoding: gzip", "Content-Length: " + body(compressed).length);
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(body(compressed))).readAllBytes().length)
                 .isEqualTo(LARGE_BYTES);
     }
 
     @Test
-    void shouldRefuseWhatIsNoRequestForAPage() throws IOException {
-        for (final String nonsense : List.of(
+    void shouldRejectMalformedRequests() throws IOException {
+        for (final String malformed : List.of(
                 "\n\nnonsense\n\n",
                 "GET /livez HTTP/2.0\r\n\r\n",
                 "GET http://local\0host/livez HTTP/1.1\r\n\r\n",
@@ -182,12 +182,12 @@ class HttpPortTest {
                 "GET /%zz HTTP/1.1\r\n\r\n",
                 "GET /livez HTTP/1.1\r\nno colon\r\n\r\n",
                 "GET /livez HTTP/1.1\r\nA: " + "a".repeat(Connection.MAX_HEAD_BYTES) + "\r\n\r\n")) {
-            assertThat(rest(send(HERE, nonsense))).startsWith("HTTP/1.1 400");
+            assertThat(readToEnd(send(CLIENT_IP, malformed))).startsWith("HTTP/1.1 400");
         }
-        assertThat(rest(send(HERE, "POST /livez HTTP/1.1\r\nContent-Length: 2\r\n\r\nno")))
+        assertThat(readToEnd(send(CLIENT_IP, "POST /livez HTTP/1.1\r\nContent-Length: 2\r\n\r\nno")))
                 .startsWith("HTTP/1.1 200");
-        assertThat(rest(send(HERE, "OPTIONS /livez HTTP/1.0\r\n\r\n"))).startsWith("HTTP/1.1 200");
-        assertThat(rest(send(HERE, "HEAD /livez HTTP/1.0\n\n")))
+        assertThat(readToEnd(send(CLIENT_IP, "OPTIONS /livez HTTP/1.0\r\n\r\n"))).startsWith("HTTP/1.1 200");
+        assertThat(readToEnd(send(CLIENT_IP, "HEAD /livez HTTP/1.0\n\n")))
                 .contains("Content-Length: 5")
                 .endsWith("\r\n\r\n");
         assertThat(log).isEmpty();
@@ -197,7 +197,7 @@ class HttpPortTest {
     void shouldAnswerHeadWithTheHeadersOfGet() throws IOException {
         for (final String path : List.of("/livez", "/large", "/other?made", "/nothing")) {
             final String whole = get(path);
-            final String head = rest(send(HERE, "HEAD " + path + " HTTP/1.1\r\n\r\n"));
+            final String head = readToEnd(send(CLIENT_IP, "HEAD " + path + " HTTP/1.1\r\n\r\n"));
 
             assertThat(head.replaceFirst("Date: .*", ""))
                     .isEqualTo(whole.substring(0, whole.indexOf("\r\n\r\n") + 4).replaceFirst("Date: .*", ""));
@@ -206,37 +206,37 @@ class HttpPortTest {
 
     @Test
     void shouldTakeTheHostOfAnAbsoluteTarget() throws IOException {
-        assertThat(rest(send(HERE, "GET HTTP://named:1/host?a=b HTTP/1.1\r\nHost: other\r\n\r\n")))
+        assertThat(readToEnd(send(CLIENT_IP, "GET HTTP://named:1/host?a=b HTTP/1.1\r\nHost: other\r\n\r\n")))
                 .endsWith("\r\nnamed:1 a=b");
-        assertThat(rest(send(HERE, "GET /host?http://named/ HTTP/1.1\r\nHost: other\r\n\r\n")))
+        assertThat(readToEnd(send(CLIENT_IP, "GET /host?http://named/ HTTP/1.1\r\nHost: other\r\n\r\n")))
                 .endsWith("\r\nother http://named/");
     }
 
     @Test
     void shouldAnswerAfterAHalfClose() throws IOException {
-        final Socket slow = send(HERE, "GET /slow HTTP/1.1\r\n\r\n");
-        final Socket large = send(HERE, "GET /large HTTP/1.1\r\n\r\n");
-        final Socket unfinished = send(HERE, "GET /livez HTTP/1.1\r\nHost: local");
+        final Socket slow = send(CLIENT_IP, "GET /slow HTTP/1.1\r\n\r\n");
+        final Socket large = send(CLIENT_IP, "GET /large HTTP/1.1\r\n\r\n");
+        final Socket unfinished = send(CLIENT_IP, "GET /livez HTTP/1.1\r\nHost: local");
         for (final Socket socket : List.of(slow, large, unfinished)) {
             socket.shutdownOutput();
         }
 
-        assertThat(rest(unfinished)).isEmpty();
-        assertThat(body(rest(large)).length).isEqualTo(LARGE_BYTES);
+        assertThat(readToEnd(unfinished)).isEmpty();
+        assertThat(body(readToEnd(large)).length).isEqualTo(LARGE_BYTES);
         slowPage.complete(Answer.text(200, "made"));
-        assertThat(rest(slow)).endsWith("made");
+        assertThat(readToEnd(slow)).endsWith("made");
         assertThat(log).isEmpty();
     }
 
     @Test
-    void shouldDateEveryAnswerAndSayWhichVaryByEncoding() throws IOException {
+    void shouldSetDateAndVaryHeaders() throws IOException {
         assertThat(List.of("/livez", "/nothing", "/%zz"))
                 .allSatisfy(path -> assertThat(get(path))
                         .containsPattern("\r\nDate: \\w{3}, \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT\r\n")
                         .doesNotContain("Vary"));
         assertThat(List.of("gzip", "identity"))
                 .allSatisfy(encoding -> assertThat(
-                                rest(send(HERE, "HEAD /large HTTP/1.1\r\nAccept-Encoding: " + encoding + "\r\n\r\n")))
+                                readToEnd(send(CLIENT_IP, "HEAD /large HTTP/1.1\r\nAccept-Encoding: " + encoding + "\r\n\r\n")))
                         .contains("\r\nVary: Accept-Encoding\r\n"));
     }
 
@@ -255,7 +255,7 @@ class HttpPortTest {
     }
 
     private String get(final String path) throws IOException {
-        return rest(send(HERE, "GET " + path + " HTTP/1.1\r\n\r\n"));
+        return readToEnd(send(CLIENT_IP, "GET " + path + " HTTP/1.1\r\n\r\n"));
     }
 
     /** Requests a response that is larger than the socket buffers, and reads only its first byte. */
@@ -276,7 +276,7 @@ class HttpPortTest {
     }
 
     /** Returns whether the connection is still open, by writing one byte, which fails after a reset. */
-    private static boolean isHeld(final Socket socket) {
+    private static boolean isOpen(final Socket socket) {
         try {
             socket.getOutputStream().write(0);
             return true;
@@ -285,7 +285,7 @@ class HttpPortTest {
         }
     }
 
-    private static String rest(final Socket socket) throws IOException {
+    private static String readToEnd(final Socket socket) throws IOException {
         try (socket) {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (final SocketException reset) {
@@ -293,7 +293,7 @@ class HttpPortTest {
         }
     }
 
-    private static byte[] body(final String answer) {
-        return answer.substring(answer.indexOf("\r\n\r\n") + 4).getBytes(StandardCharsets.ISO_8859_1);
+    private static byte[] body(final String response) {
+        return response.substring(response.indexOf("\r\n\r\n") + 4).getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -89,7 +89,7 @@ final class CrashImage {
         final List<Integer> offsets = new ArrayList<>();
         try (MappedCycle cycle = new MappedCycle(JournalFiles.cycles(directory).get(cycleIndex))) {
             final ExcerptCursor cursor = new ExcerptCursor(cycle);
-            while (cursor.look(true) == ExcerptState.VALID) {
+            while (cursor.peek(true) == ExcerptState.VALID) {
                 offsets.add(cursor.offset());
                 cursor.advance();
             }

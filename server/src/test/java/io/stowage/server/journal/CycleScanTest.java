@@ -25,7 +25,7 @@ class CycleScanTest {
     Path directory;
 
     @RepeatedTest(5)
-    void shouldTreatABatchThatIsCopiedDuringTheScanAndNotYetPublishedAsATornTail() throws Exception {
+    void shouldTreatUnpublishedBatchWrittenDuringScanAsTornTail() throws Exception {
         final ByteBuffer batch = oneBatch();
         final int end = ExcerptCursor.WORD_LENGTH + METADATA_LENGTH;
         final ByteBuffer content = ByteBuffer.allocate(end + 4096).order(ByteOrder.LITTLE_ENDIAN);
@@ -61,7 +61,7 @@ class CycleScanTest {
         final CycleFile file = JournalFiles.cycles(directory).getFirst();
         try (MappedCycle cycle = new MappedCycle(file)) {
             final ExcerptCursor cursor = new ExcerptCursor(cycle);
-            assertThat(cursor.look(true)).isEqualTo(ExcerptState.VALID);
+            assertThat(cursor.peek(true)).isEqualTo(ExcerptState.VALID);
             return ByteBuffer.wrap(
                     Files.readAllBytes(file.path()),
                     cursor.batchOffset(),

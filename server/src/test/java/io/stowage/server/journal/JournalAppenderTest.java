@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class JournalAppenderTest {
     private static final long CYCLE_BYTES = 1 << 20;
     private static final int ALLOCATION_WINDOWS = 8;
-    private static final int BATCHES_A_WINDOW = 20_000;
+    private static final int BATCHES_PER_WINDOW = 20_000;
 
     @TempDir
     Path directory;
@@ -35,7 +35,7 @@ class JournalAppenderTest {
     private long read;
 
     @Test
-    void shouldGiveEachEntryThePositionAfterIt() {
+    void shouldReturnEndPositionOfEachEntry() {
         try (Journal journal = open()) {
             final JournalAppender appender = journal.appender();
             assertThat(appender.position()).isZero();
@@ -51,7 +51,7 @@ class JournalAppenderTest {
     }
 
     @Test
-    void shouldSayWhenABatchIsFull() {
+    void shouldReportFullBatch() {
         try (Journal journal = open()) {
             final JournalAppender appender = journal.appender();
             appender.beginBatch(5);
@@ -84,7 +84,7 @@ class JournalAppenderTest {
     }
 
     @Test
-    void shouldSayNoWhenTheDiskIsAlmostFull() {
+    void shouldReportNoSpaceBelowMinimumFreeBytes() {
         try (Journal journal =
                 Journal.open(CrashImage.context(directory, CYCLE_BYTES).minFreeBytes(Long.MAX_VALUE))) {
             assertThat(journal.appender().hasSpace()).isFalse();
@@ -122,7 +122,7 @@ class JournalAppenderTest {
 
     /** Most excerpts bypass Chronicle's appender, but Chronicle must still be able to count them and seek by index. */
     @Test
-    void shouldBeCountedByChronicleItself() {
+    void shouldBeSeekableByChronicleIndex() {
         final int count = 20_000;
         try (Journal journal =
                 Journal.open(new Journal.Context().directory(directory).syncLevel(SyncLevel.PROCESS))) {
@@ -145,7 +145,7 @@ class JournalAppenderTest {
 
     @Test
     @Timeout(60)
-    void shouldBeFollowedWhileItIsWritten() {
+    void shouldAllowTailingWhileWriting() {
         try (Journal journal = Journal.open(CrashImage.context(directory, 20_000));
                 JournalReader reader = JournalReader.open(directory, 0)) {
             final JournalAppender appender = journal.appender();
@@ -171,7 +171,7 @@ class JournalAppenderTest {
 
     @Test
     @Timeout(60)
-    void shouldBeFollowedByAnotherThread() throws InterruptedException {
+    void shouldAllowTailingFromAnotherThread() throws InterruptedException {
         final int batches = 20_000;
         try (Journal journal = Journal.open(CrashImage.context(directory, 100_000))) {
             final JournalAppender appender = journal.appender();
@@ -187,7 +187,7 @@ class JournalAppenderTest {
     }
 
     @Test
-    void shouldRefuseAPositionThatIsNoneOfItsOwn() {
+    void shouldRefuseToReadFromInvalidPosition() {
         try (Journal journal = open()) {
             append(journal.appender(), 8);
             append(journal.appender(), 8);
@@ -208,7 +208,7 @@ class JournalAppenderTest {
 
     @ParameterizedTest
     @EnumSource(SyncLevel.class)
-    void shouldNotAllocateWhereverTheWriterIsInBlocksAndCycles(final SyncLevel level) {
+    void shouldNotAllocateAcrossBlockAndCycleBoundaries(final SyncLevel level) {
         // given: each window of batches starts several cycle files, and maps and preallocates many blocks
         final com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -230,7 +230,7 @@ class JournalAppenderTest {
             final long[] allocated = new long[ALLOCATION_WINDOWS];
             for (int window = 0; window < ALLOCATION_WINDOWS; window++) {
                 final long before = threads.getCurrentThreadAllocatedBytes();
-                for (int i = 0; i < BATCHES_A_WINDOW; i++) {
+                for (int i = 0; i < BATCHES_PER_WINDOW; i++) {
                     append(appender, 128);
                 }
                 appender.checkSpace();
@@ -239,7 +239,7 @@ class JournalAppenderTest {
 
             // then: at least one window allocates nothing; early ones may, until the JIT compiler has eliminated the
             // allocations
-            System.out.println("allocated by " + BATCHES_A_WINDOW + " batches: " + Arrays.toString(allocated));
+            System.out.println("allocated by " + BATCHES_PER_WINDOW + " batches: " + Arrays.toString(allocated));
             assertThat(Arrays.stream(allocated).min()).hasValue(0);
         }
     }

@@ -48,7 +48,7 @@ class JournalDiskFullTest {
     @ParameterizedTest
     @EnumSource(SyncLevel.class)
     @Timeout(60)
-    void shouldSayNoBeforeAWriteFailsAndGoOnWhenThereIsSpaceAgain(final SyncLevel level) throws IOException {
+    void shouldReportNoSpaceBeforeWriteFailsAndResumeLater(final SyncLevel level) throws IOException {
         final Path filler = Files.write(disk.resolve("filler"), new byte[8 << 20]);
         try (Journal journal = Journal.open(context(level).minFreeBytes(2 << 20))) {
             final JournalAppender appender = journal.appender();
@@ -67,7 +67,7 @@ class JournalDiskFullTest {
     @ParameterizedTest
     @EnumSource(SyncLevel.class)
     @Timeout(60)
-    void shouldRelyOnWhatIsReservedAheadWhereTheTickIsLate(final SyncLevel level) throws IOException {
+    void shouldUsePreallocatedSpaceIfSpaceCheckIsLate(final SyncLevel level) throws IOException {
         Files.write(disk.resolve("filler"), new byte[8 << 20]);
         try (Journal journal = Journal.open(context(level).minFreeBytes(0))) {
             final JournalAppender appender = journal.appender();
@@ -90,7 +90,7 @@ class JournalDiskFullTest {
         final JournalAppender failed;
         try (Journal journal = Journal.open(context(level).reserveBytes(0).minFreeBytes(0))) {
             failed = journal.appender();
-            assertThatThrownBy(() -> appendWithoutAsking(failed))
+            assertThatThrownBy(() -> appendWithoutSpaceCheck(failed))
                     .isInstanceOf(JournalFailedException.class)
                     .hasMessageContaining("; check the disk, then start again: what was acknowledged is recovered");
             assertThatThrownBy(() -> append(failed)).isInstanceOf(JournalFailedException.class);
@@ -116,7 +116,7 @@ class JournalDiskFullTest {
         return batches;
     }
 
-    private void appendWithoutAsking(final JournalAppender appender) {
+    private void appendWithoutSpaceCheck(final JournalAppender appender) {
         for (int i = 0; i < MAX_BATCHES; i++) {
             append(appender);
         }

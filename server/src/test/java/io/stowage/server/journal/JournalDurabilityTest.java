@@ -22,18 +22,18 @@ class JournalDurabilityTest {
     private Path directory;
 
     @Test
-    void shouldForceFromTheFileInWhichThePositionLies() {
+    void shouldForceFromFileContainingThePosition() {
         final List<CycleFile> cycles = write();
         for (int i = 1; i < cycles.size(); i++) {
             final long start = CycleScan.startPosition(cycles.get(i));
-            assertThat(JournalDurability.firstBehind(cycles, start)).isEqualTo(i);
-            assertThat(JournalDurability.firstBehind(cycles, start - 1)).isEqualTo(i - 1);
+            assertThat(JournalDurability.firstFileAfter(cycles, start)).isEqualTo(i);
+            assertThat(JournalDurability.firstFileAfter(cycles, start - 1)).isEqualTo(i - 1);
         }
-        assertThat(JournalDurability.firstBehind(cycles, 0)).isZero();
+        assertThat(JournalDurability.firstFileAfter(cycles, 0)).isZero();
     }
 
     @Test
-    void shouldNotTakeAFileThatWasJustBegunForTheBeginning() throws IOException {
+    void shouldNotStartForcingAtNewEmptyFile() throws IOException {
         // given a position in the newest file
         final List<CycleFile> cycles = write();
         final CycleFile newest = cycles.getLast();
@@ -46,7 +46,7 @@ class JournalDurabilityTest {
         // then
         final List<CycleFile> rolled = JournalFiles.cycles(directory);
         assertThat(rolled).hasSize(cycles.size() + 1);
-        assertThat(JournalDurability.firstBehind(rolled, position)).isEqualTo(cycles.size() - 1);
+        assertThat(JournalDurability.firstFileAfter(rolled, position)).isEqualTo(cycles.size() - 1);
         JournalDurability.force(directory, position);
     }
 

@@ -25,7 +25,7 @@ class JournalFirstPositionTest {
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[COMMAND_LENGTH]);
 
     @Test
-    void shouldBeginWhereItIsTold() {
+    void shouldStartAtConfiguredFirstPosition() {
         final long end = append(FIRST);
 
         assertThat(end).isEqualTo(JournalLayout.nextPosition(FIRST, COMMAND_LENGTH));
@@ -37,7 +37,7 @@ class JournalFirstPositionTest {
     }
 
     @Test
-    void shouldGoOnWhereItEndsWhateverItIsToldThen() {
+    void shouldIgnoreFirstPositionOnceJournalHasEntries() {
         final long end = append(FIRST);
 
         final long next = append(2 * FIRST);
@@ -48,7 +48,7 @@ class JournalFirstPositionTest {
     }
 
     @Test
-    void shouldNotPretendToHaveWhatLiesBefore() {
+    void shouldRefuseToReadBeforeFirstPosition() {
         append(FIRST);
 
         assertThatThrownBy(() -> positions(0))
@@ -58,7 +58,7 @@ class JournalFirstPositionTest {
     }
 
     @Test
-    void shouldBeginAgainWhereItsFirstBatchWasTorn() throws IOException {
+    void shouldRestartAtFirstPositionIfFirstBatchIsTorn() throws IOException {
         append(FIRST);
         Files.write(onlyCycle(), new byte[0]);
 
@@ -68,14 +68,14 @@ class JournalFirstPositionTest {
     }
 
     @Test
-    void shouldRefuseAPositionThatNoEntryCanHave() {
+    void shouldRefuseUnalignedFirstPosition() {
         assertThatThrownBy(() -> Journal.open(context(FIRST + 1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("firstPosition must be that of an entry, a multiple of 8: 4097");
     }
 
     @Test
-    void shouldLeaveALockThatItWasGivenAndBeSetAsideUnderIt() {
+    void shouldKeepCallersLockAcrossCloseAndSetAside() {
         try (JournalDirectoryLock lock = JournalDirectoryLock.acquire(directory, SystemEpochClock.INSTANCE)) {
             try (Journal journal = Journal.open(context(0).lock(lock))) {
                 append(journal);

@@ -43,7 +43,7 @@ class JournalHolesTest {
             for (int index = files - 1; index >= 0; index--) {
                 final List<Integer> offsets = CrashImage.excerptOffsets(directory, index);
                 if (random.nextInt(3) == 0) {
-                    final int lostFrom = lose(index, offsets, random);
+                    final int lostFrom = damageFile(index, offsets, random);
                     intactBatches = (int) offsets.stream()
                             .skip(1)
                             .filter(end -> end <= lostFrom)
@@ -79,7 +79,7 @@ class JournalHolesTest {
     }
 
     @Test
-    void shouldReportTheLossAndKeepWhatItCuts() {
+    void shouldReportLossAndSaveTruncatedData() {
         eraseSecondBatch(1);
 
         try (Journal journal = open(0)) {
@@ -122,7 +122,7 @@ class JournalHolesTest {
     }
 
     /** Deletes, truncates or partly zeroes a cycle file at random. Returns the offset of the first lost byte. */
-    private int lose(final int index, final List<Integer> offsets, final Random random) throws IOException {
+    private int damageFile(final int index, final List<Integer> offsets, final Random random) throws IOException {
         final Path file = CrashImage.cyclePath(directory, index);
         final int from = random.nextInt(5) == 0 ? 0 : random.nextInt(offsets.getFirst(), offsets.getLast() + 1);
         final int kind = random.nextInt(5);

@@ -70,7 +70,7 @@ class JournalLayoutTest {
     }
 
     @Test
-    void shouldReadTheFirstFormatForEver() throws Exception {
+    void shouldReadVersion1GoldenJournal() throws Exception {
         copyGolden(JournalFiles.MARK_FILE);
         copyGolden(GOLDEN_CYCLE);
 
@@ -95,7 +95,7 @@ class JournalLayoutTest {
 
     /** Compares only the batches, byte for byte. The rest of the file format belongs to Chronicle Queue. */
     @Test
-    void shouldWriteTheSameBatchesAsTheFirstFormat(@TempDir final Path written) throws Exception {
+    void shouldWriteSameBatchesAsVersion1(@TempDir final Path written) throws Exception {
         copyGolden(GOLDEN_CYCLE);
         final Journal.Context context = new Journal.Context()
                 .directory(written)
@@ -125,7 +125,7 @@ class JournalLayoutTest {
         for (final CycleFile file : JournalFiles.cycles(directory)) {
             try (MappedCycle cycle = new MappedCycle(file)) {
                 final ExcerptCursor cursor = new ExcerptCursor(cycle);
-                while (cursor.look(true) == ExcerptState.VALID) {
+                while (cursor.peek(true) == ExcerptState.VALID) {
                     final byte[] bytes = new byte[JournalLayout.BATCH_HEADER_LENGTH + cursor.byteLength()];
                     cycle.buffer().getBytes(cursor.batchOffset(), bytes);
                     batches.add(HexFormat.of().formatHex(bytes));

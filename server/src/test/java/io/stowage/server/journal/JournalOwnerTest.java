@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,7 +62,7 @@ class JournalOwnerTest {
     @Timeout(300)
     @Tag("sized")
     @Tag("slow")
-    void shouldNotTakeForDamageWhatALiveProcessIsWriting() throws IOException {
+    void shouldNotMistakeConcurrentWritesForDamage() throws IOException {
         try (AppendingProcess process = AppendingProcess.start(directory, SyncLevel.PROCESS, 1)) {
             assertThat(process.nextPosition()).isPositive();
             try (JournalReader reader = JournalReader.open(directory, 0)) {
@@ -76,7 +76,7 @@ class JournalOwnerTest {
     }
 
     @Test
-    void shouldRememberTheClusterAndWhereItWasClosed() {
+    void shouldStoreClusterIdAndClosedPosition() {
         try (Journal journal = open()) {
             journal.lock().cluster(0x1234, 0x5678);
             journal.appender();
@@ -91,7 +91,7 @@ class JournalOwnerTest {
     }
 
     @Test
-    void shouldRefuseALevelOfTheRulesThatItDoesNotKnow() throws IOException {
+    void shouldRefuseUnknownFeatureLevel() throws IOException {
         open().close();
         final Path path = directory.resolve(JournalFiles.MARK_FILE);
         final byte[] bytes = Files.readAllBytes(path);
@@ -102,7 +102,7 @@ class JournalOwnerTest {
         Files.write(path, bytes);
         final String message =
                 "the log in " + directory + " uses feature level 9, but this program supports levels up to "
-                        + RulesLevel.NEWEST + "; start Stowage 1.4 or newer, or choose another --dir";
+                        + FeatureLevel.NEWEST + "; start Stowage 1.4 or newer, or choose another --dir";
 
         assertThatThrownBy(this::open).isInstanceOf(JournalException.class).hasMessage(message);
         assertThatThrownBy(() -> JournalReader.open(directory, 0)).hasMessage(message);
@@ -111,7 +111,7 @@ class JournalOwnerTest {
     }
 
     @Test
-    void shouldRefuseAMarkThatIsNone() throws IOException {
+    void shouldRefuseInvalidMarkFile() throws IOException {
         final Path path = directory.resolve(JournalFiles.MARK_FILE);
         Files.writeString(path, "something else");
 
@@ -121,7 +121,7 @@ class JournalOwnerTest {
     }
 
     @Test
-    void shouldTakeATornMarkForNone() throws IOException {
+    void shouldTreatZeroedMarkFileAsMissing() throws IOException {
         final Path path = directory.resolve(JournalFiles.MARK_FILE);
         Files.write(path, new byte[MarkFile.LENGTH]);
 
@@ -131,7 +131,7 @@ class JournalOwnerTest {
     }
 
     @Test
-    void shouldSayWhatToDoAboutADirectoryThatIsAFile() throws IOException {
+    void shouldExplainErrorIfDirectoryIsAFile() throws IOException {
         final Path file = Files.writeString(directory.resolve("file"), "x");
 
         assertThatThrownBy(() -> Journal.open(new Journal.Context().directory(file)))
@@ -141,7 +141,7 @@ class JournalOwnerTest {
     }
 
     @Test
-    void shouldSayWhatToDoAboutADirectoryWithoutPermission() throws Exception {
+    void shouldExplainErrorIfDirectoryIsNotWritable() throws Exception {
         final Path locked = Files.createDirectory(directory.resolve("locked"));
         // Root ignores permission bits, but not the immutable flag, if the file system supports it.
         final boolean isRoot = "root".equals(System.getProperty("user.name"));

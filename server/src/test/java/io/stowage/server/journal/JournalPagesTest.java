@@ -26,7 +26,7 @@ class JournalPagesTest {
     private static final int BLOCK_BYTES = 8 << 20;
     private static final int PAGE_BYTES = 4096;
     private static final int AHEAD_KIB = 4 << 10;
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     @TempDir
     private Path directory;
@@ -50,7 +50,7 @@ class JournalPagesTest {
 
             // then: a few hundred bytes are written, and megabytes are in memory
             while (residentKib() < AHEAD_KIB - 2 * PAGE_BYTES / 1024) {
-                LockSupport.parkNanos(LOOK_INTERVAL_NS);
+                LockSupport.parkNanos(POLL_INTERVAL_NS);
             }
 
             // and: the prefaulted pages can be written normally
@@ -64,7 +64,7 @@ class JournalPagesTest {
 
     @Test
     @Timeout(60)
-    void shouldLeaveAFullFileNoMoreBlocksOfTheDiskThanItNeeds() throws Exception {
+    void shouldNotKeepUnusedDiskBlocksInFinishedFiles() throws Exception {
         // given: files that are longer than the kernel's initial small-page readahead
         final int cycleBytes = 16 << 20;
         final int blockBytes = 4 * BLOCK_BYTES;

@@ -54,7 +54,7 @@ class JournalPowerLossTest {
 
     @Test
     @Timeout(300)
-    void shouldLoseAtLevelProcessButNeverReadWrong() throws Throwable {
+    void shouldLoseEntriesButStayConsistentAtLevelProcess() throws Throwable {
         int lost = 0;
         try (LoopFileSystem disk = create("ext4")) {
             for (int round = 0; round < ROUNDS; round++) {

@@ -36,7 +36,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void shouldRecoverWhatADeadProcessLeft() {
+    void shouldRecoverIntactJournalAfterCrash() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 1);
         image.restore(directory);
 
@@ -44,7 +44,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void shouldCutWhatIsMissingAtTheEndOfTheFile() {
+    void shouldDiscardLastBatchOfTruncatedFile() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 2);
         image.restore(directory);
         final List<Integer> offsets = CrashImage.excerptOffsets(directory, 0);
@@ -55,12 +55,12 @@ class JournalRecoveryTest {
             image.restore(directory);
             CrashImage.truncate(CrashImage.cyclePath(directory, 0), length);
 
-            assertCut(recover(image, BATCHES - 1), length > last);
+            assertTornTailReported(recover(image, BATCHES - 1), length > last);
         }
     }
 
     @Test
-    void shouldCutALastBatchThatBecameZerosFromAnyOffsetOn() {
+    void shouldDiscardLastBatchWithZeroedEnd() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 3);
         image.restore(directory);
         final List<Integer> offsets = CrashImage.excerptOffsets(directory, 0);
@@ -78,13 +78,13 @@ class JournalRecoveryTest {
             if (Arrays.equals(bytes, whole)) {
                 assertThat(recover(image, BATCHES)).isNull();
             } else {
-                assertCut(recover(image, BATCHES - 1), from > last);
+                assertTornTailReported(recover(image, BATCHES - 1), from > last);
             }
         }
     }
 
     @Test
-    void shouldCutALastBatchWhoseBeginningNeverReachedTheDisk() {
+    void shouldDiscardLastBatchWithZeroedStart() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 4);
         image.restore(directory);
         final List<Integer> offsets = CrashImage.excerptOffsets(directory, 0);
@@ -99,13 +99,13 @@ class JournalRecoveryTest {
             CrashImage.write(file, bytes);
 
             final boolean isSomethingLeft = !Arrays.equals(bytes, to, end, new byte[end - to], 0, end - to);
-            assertCut(recover(image, BATCHES - 1), isSomethingLeft);
+            assertTornTailReported(recover(image, BATCHES - 1), isSomethingLeft);
         }
     }
 
     @Test
     @Tag("sized")
-    void shouldCutALastBatchWithAnyFlippedBit() {
+    void shouldDiscardLastBatchWithAnyFlippedBit() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 5);
         image.restore(directory);
         final List<Integer> offsets = CrashImage.excerptOffsets(directory, 0);
@@ -117,12 +117,12 @@ class JournalRecoveryTest {
             image.restore(directory);
             flip(CrashImage.cyclePath(directory, 0), bit);
 
-            assertCut(recover(image, BATCHES - 1), true);
+            assertTornTailReported(recover(image, BATCHES - 1), true);
         }
     }
 
     @Test
-    void shouldCutABatchWhoseEndInTheNextBlockNeverReachedTheDisk() {
+    void shouldDiscardBatchTornAtBlockBoundary() {
         final CrashImage image = CrashImage.of(scratch, BATCHES_OVER_A_BLOCK, ONE_CYCLE, 13);
         image.restore(directory);
         final List<Integer> offsets = CrashImage.excerptOffsets(directory, 0);
@@ -135,7 +135,7 @@ class JournalRecoveryTest {
         Arrays.fill(bytes, CrashImage.BLOCK_BYTES, bytes.length, (byte) 0);
         CrashImage.write(file, bytes);
 
-        assertCut(recover(image, last), true);
+        assertTornTailReported(recover(image, last), true);
         Sometimes.TORN_TAIL_AT_BLOCK_BOUNDARY.seen("JournalRecoveryTest");
     }
 
@@ -163,7 +163,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void shouldNameThePositionFileAndWayOutOfDamage() {
+    void shouldReportPositionFileAndRemedyForDamage() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 7);
         image.restore(directory);
         final Path file = CrashImage.cyclePath(directory, 0);
@@ -182,7 +182,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void shouldKeepWhatWasCut() throws IOException {
+    void shouldSaveTornTailToAFile() throws IOException {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 8);
         image.restore(directory);
         final List<Integer> offsets = CrashImage.excerptOffsets(directory, 0);
@@ -206,7 +206,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void shouldCutATornFirstBatchOfANewCycle() {
+    void shouldDiscardTornFirstBatchOfNewCycle() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, SMALL_CYCLE, 9);
         image.restore(directory);
         final int cycles = JournalFiles.cycles(directory).size();
@@ -218,13 +218,13 @@ class JournalRecoveryTest {
             assertThat(isRefused()).isTrue();
             CrashImage.truncate(CrashImage.cyclePath(directory, cycles - 1), offsets.get(1));
         }
-        assertCut(recover(image, BATCHES - batchesInLast), true);
+        assertTornTailReported(recover(image, BATCHES - batchesInLast), true);
         assertThat(JournalFiles.cycles(directory).get(cycles - 1).cycle()).isEqualTo(cycles - 1);
     }
 
     @Test
     @Tag("long")
-    void shouldRefuseToReadOverAnyDamageInAnOlderCycle() {
+    void shouldNeverSkipDamageInAnOlderCycle() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, SMALL_CYCLE, 10);
         image.restore(directory);
         final int cycles = JournalFiles.cycles(directory).size();
@@ -264,7 +264,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void shouldSayThatAcknowledgedEntriesAreGone() {
+    void shouldDetectLossOfAcknowledgedEntries() {
         final CrashImage image = CrashImage.of(scratch, BATCHES, ONE_CYCLE, 12);
         image.restore(directory);
         recover(image, BATCHES);
@@ -282,8 +282,8 @@ class JournalRecoveryTest {
         }
     }
 
-    private static void assertCut(final @Nullable String message, final boolean isSaid) {
-        if (isSaid) {
+    private static void assertTornTailReported(final @Nullable String message, final boolean isExpected) {
+        if (isExpected) {
             assertThat(message).isNotNull().startsWith("journal had a torn tail (");
         } else {
             assertThat(message).isNull();

@@ -42,7 +42,7 @@ class JournalRetentionTest {
     }
 
     @Test
-    void shouldKeepWhatIsYoungerThanToldThoughItsSizeWouldLetItGo() {
+    void shouldKeepFilesWithinRetentionTimeRegardlessOfSize() {
         write(COMMANDS);
         // Batch i has timestamp i, so the newest has COMMANDS - 1.
         final long keepMs = COMMANDS / 2;
@@ -80,7 +80,7 @@ class JournalRetentionTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void shouldRemoveWhatIsCoveredAndNotToBeKept(final long seed) {
+    void shouldDeleteOnlyCoveredFilesBeyondRetentionSize(final long seed) {
         final Random random = new Random(seed);
         write(COMMANDS / 2);
         write(COMMANDS / 2);

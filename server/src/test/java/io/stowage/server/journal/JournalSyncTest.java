@@ -49,7 +49,7 @@ class JournalSyncTest {
     }
 
     @Test
-    void shouldCallAFailedForceOfTheWholeJournalFinalButNotAFileThatIsGone() {
+    void shouldTreatFailedForceAsFatalUnlessFileWasDeleted() {
         try (Journal journal = open(SyncLevel.PROCESS)) {
             append(journal.appender());
         }
@@ -66,7 +66,7 @@ class JournalSyncTest {
     }
 
     @Test
-    void shouldNotForceAtItsEndWhatSomebodyElseCouldNot() {
+    void shouldNotForceOrMarkClosedOnceAbandoned() {
         try (Journal journal = open(SyncLevel.PROCESS)) {
             append(journal.appender());
             journal.giveUp();
@@ -126,11 +126,11 @@ class JournalSyncTest {
         @Override
         public void file(final FileChannel channel) throws IOException {
             files++;
-            failIfToldTo();
+            throwInjectedFailure();
             CycleForce.SYSTEM.file(channel);
         }
 
-        private void failIfToldTo() throws IOException {
+        private void throwInjectedFailure() throws IOException {
             if (failure != null) {
                 throw failure;
             }

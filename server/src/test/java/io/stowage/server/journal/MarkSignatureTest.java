@@ -17,7 +17,7 @@ class MarkSignatureTest {
      * original.
      */
     @Test
-    void shouldTellACopyThatIsMadeAtOnce(@TempDir final Path original) throws IOException {
+    void shouldDetectCopyMadeImmediatelyAfterSigning(@TempDir final Path original) throws IOException {
         mark.write(original, false);
         for (int round = 0; round < 50; round++) {
             final Path copy = Files.createDirectory(original.resolve("copy" + round));
@@ -27,10 +27,10 @@ class MarkSignatureTest {
                 Files.copy(original.resolve(name), copy.resolve(name));
             }
 
-            assertThat(MarkSignature.isOfAnother(copy, mark))
+            assertThat(MarkSignature.isCopy(copy, mark))
                     .as("round %d", round)
                     .isTrue();
-            assertThat(MarkSignature.isOfAnother(original, mark)).isFalse();
+            assertThat(MarkSignature.isCopy(original, mark)).isFalse();
         }
     }
 }

@@ -18,7 +18,7 @@ class PageAdviceTest {
         "ext4,  Linux, unknown,    false",
         "apfs,  Mac OS X, 15.1,    false"
     })
-    void shouldAskForLargePagesWhereTheFileSystemHasThem(
+    void shouldDetectLargePageSupport(
             final String fileSystem, final String system, final String release, final boolean expected) {
         assertThat(PageAdvice.hasLargePages(fileSystem, system, release)).isEqualTo(expected);
     }

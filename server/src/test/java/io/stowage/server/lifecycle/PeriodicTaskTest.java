@@ -16,7 +16,7 @@ class PeriodicTaskTest {
     private final LinkedBlockingQueue<Throwable> errors = new LinkedBlockingQueue<>();
 
     @Test
-    void shouldRunAgainAndAgainOnItsOwnThreadUntilClosed() throws InterruptedException {
+    void shouldRunRepeatedlyOnItsOwnThreadUntilClosed() throws InterruptedException {
         final PeriodicTask task = new PeriodicTask("some-task", 1, () -> runs.add(Thread.currentThread()), errors::add);
         task.start();
 
@@ -31,7 +31,7 @@ class PeriodicTaskTest {
     }
 
     @Test
-    void shouldTellWhatWentWrongAndGoOn() throws InterruptedException {
+    void shouldReportErrorsAndContinue() throws InterruptedException {
         final IllegalStateException failure = new IllegalStateException("not now");
         final PeriodicTask task = new PeriodicTask(
                 "some-task",
@@ -48,7 +48,7 @@ class PeriodicTaskTest {
     }
 
     @Test
-    void shouldRunBeforeItsTimeWhenWoken() throws InterruptedException {
+    void shouldRunEarlyWhenWoken() throws InterruptedException {
         final PeriodicTask task =
                 new PeriodicTask("some-task", NEVER_MS, () -> runs.add(Thread.currentThread()), errors::add);
         task.start();
@@ -63,26 +63,26 @@ class PeriodicTaskTest {
     @Test
     void shouldEndAPauseOfTheTaskWhenClosed() throws InterruptedException {
         final CountDownLatch isRunning = new CountDownLatch(1);
-        final LinkedBlockingQueue<Boolean> goesOn = new LinkedBlockingQueue<>();
+        final LinkedBlockingQueue<Boolean> pauseResults = new LinkedBlockingQueue<>();
         final PeriodicTask[] task = new PeriodicTask[1];
         task[0] = new PeriodicTask(
                 "some-task",
                 1,
                 () -> {
                     isRunning.countDown();
-                    goesOn.add(task[0].pause(NEVER_MS));
-                    goesOn.add(task[0].pause(NEVER_MS));
+                    pauseResults.add(task[0].pause(NEVER_MS));
+                    pauseResults.add(task[0].pause(NEVER_MS));
                 },
                 errors::add);
         task[0].start();
         isRunning.await();
 
         task[0].close(NEVER_MS);
-        assertThat(goesOn).containsExactly(false, false);
+        assertThat(pauseResults).containsExactly(false, false);
     }
 
     @Test
-    void shouldEndByItself() throws InterruptedException {
+    void shouldLetTaskStopItself() throws InterruptedException {
         final PeriodicTask[] task = new PeriodicTask[1];
         task[0] = new PeriodicTask(
                 "some-task",
@@ -100,7 +100,7 @@ class PeriodicTaskTest {
     }
 
     @Test
-    void shouldCloseWhatNeverStarted() {
+    void shouldAllowCloseWithoutStart() {
         new PeriodicTask("some-task", 1, () -> runs.add(Thread.currentThread()), errors::add).close(NEVER_MS);
         assertThat(runs).isEmpty();
     }

@@ -15,7 +15,7 @@ class ServerErrorLogTest {
     private Path directory;
 
     @Test
-    void shouldCountAsOneWhatDiffersByAPortAlone() {
+    void shouldMergeErrorsThatDifferOnlyInPort() {
         try (ServerErrorLog log = ServerErrorLog.open(directory, SystemEpochClock.INSTANCE)) {
             for (int port = 40_000; port < 41_000; port++) {
                 log.record(new AeronEvent("failed to send datagram to /127.0.0.1:" + port));

@@ -27,24 +27,24 @@ class AdmissionTest {
     private static final byte[] RIGHT = filled(Secrets.GENERATED_LENGTH, 1);
     private static final byte[] WRONG = filled(Secrets.GENERATED_LENGTH, 2);
     private static final byte[] NONCE = filled(SessionProof.NONCE_LENGTH, 3);
-    private static final Open EMPTY = new Open(0);
-    private static final Open FULL = new Open(1_000_000);
-    private static final String NO_WORDS = ", no words";
+    private static final FixedSessionCount EMPTY = new FixedSessionCount(0);
+    private static final FixedSessionCount FULL = new FixedSessionCount(1_000_000);
+    private static final String NO_DETAIL = ", no words";
 
     private final Admission withSecrets = admission(new Secrets(Map.of(Role.CHUNK, RIGHT)));
     private final Admission withoutSecrets = admission(Secrets.NONE);
 
-    private record Open(int openCount) implements Admission.OpenSessions {
+    private record FixedSessionCount(int openCount) implements Admission.OpenSessions {
         @Override
         public int openCount(final Role role) {
             return openCount;
         }
     }
 
-    private record Proved(Role role, int sender) implements Speaker {}
+    private record Authenticated(Role role, int sender) implements SessionIdentity {}
 
     @Test
-    void shouldCheckVersionClusterRolePlaceAndRoomOfARequest() {
+    void shouldCheckVersionClusterRoleOriginAndSessionLimitInOrder() {
         assertThat(request(claim(OTHER_VERSION, THEIRS, Role.NULL_VAL), false, FULL))
                 .isEqualTo("MALFORMED PROTOCOL_VERSION");
         assertThat(request(claim(VERSION, THEIRS, Role.NULL_VAL), false, FULL)).isEqualTo("WRONG_CLUSTER NONE");
@@ -56,14 +56,14 @@ class AdmissionTest {
     }
 
     @Test
-    void shouldCheckTheProofAndThenTheRoomAgain() {
+    void shouldRecheckSessionLimitAfterProof() {
         assertThat(proof(WRONG, FULL)).isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG");
         assertThat(proof(RIGHT, FULL)).isEqualTo("BUSY TOO_MANY_SESSIONS");
         assertThat(proof(RIGHT, EMPTY)).isEqualTo("in");
     }
 
     @Test
-    void shouldDecideALoggedRequestAlikeWhateverAMemberIsConfiguredWith() {
+    void shouldDecideLoggedRequestIndependentlyOfLocalSecrets() {
         for (final Admission member : new Admission[] {withSecrets, withoutSecrets}) {
             assertThat(logged(member, claim(OTHER_VERSION, THEIRS, Role.NULL_VAL)))
                     .isEqualTo("MALFORMED PROTOCOL_VERSION");
@@ -75,81 +75,81 @@ class AdmissionTest {
     }
 
     @Test
-    void shouldAskOtherMachinesOverTlsForASecretOrACertificate() {
+    void shouldRequireSecretOrCertificateFromRemoteTlsClients() {
         final ClientClaim chunk = claim(VERSION, OURS, Role.CHUNK);
-        assertThat(told(withoutSecrets.onTlsRequest(chunk, false))).isEqualTo("NOT_AUTHORISED CREDENTIALS_NEEDED");
-        assertThat(told(withoutSecrets.onTlsRequest(chunk, true))).isEqualTo("in");
-        assertThat(told(withoutSecrets.onTlsProof(chunk, false, NONCE, answer(OURS, Role.CHUNK, WRONG))))
+        assertThat(outcome(withoutSecrets.onTlsRequest(chunk, false))).isEqualTo("NOT_AUTHORISED CREDENTIALS_NEEDED");
+        assertThat(outcome(withoutSecrets.onTlsRequest(chunk, true))).isEqualTo("in");
+        assertThat(outcome(withoutSecrets.onTlsProof(chunk, false, NONCE, proofFrame(OURS, Role.CHUNK, WRONG))))
                 .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG");
-        assertThat(told(withoutSecrets.onTlsProof(chunk, true, NONCE, answer(OURS, Role.CHUNK, WRONG))))
+        assertThat(outcome(withoutSecrets.onTlsProof(chunk, true, NONCE, proofFrame(OURS, Role.CHUNK, WRONG))))
                 .isEqualTo("in");
-        assertThat(told(withSecrets.onTlsProof(chunk, true, NONCE, answer(OURS, Role.CHUNK, WRONG))))
+        assertThat(outcome(withSecrets.onTlsProof(chunk, true, NONCE, proofFrame(OURS, Role.CHUNK, WRONG))))
                 .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG");
-        assertThat(told(withSecrets.onTlsProof(chunk, false, NONCE, answer(OURS, Role.CHUNK, RIGHT))))
+        assertThat(outcome(withSecrets.onTlsProof(chunk, false, NONCE, proofFrame(OURS, Role.CHUNK, RIGHT))))
                 .isEqualTo("in");
     }
 
     @Test
-    void shouldTellADatagramNothingBeforeItsProof() {
-        assertThat(told(withSecrets.onDatagramRequest(claim(OTHER_VERSION, THEIRS, Role.CHUNK), false)))
-                .isEqualTo("MALFORMED PROTOCOL_VERSION" + NO_WORDS);
-        assertThat(told(withSecrets.onDatagramRequest(claim(VERSION, THEIRS, Role.CHUNK), true)))
+    void shouldRevealNoDetailToUnauthenticatedDatagramClient() {
+        assertThat(outcome(withSecrets.onDatagramRequest(claim(OTHER_VERSION, THEIRS, Role.CHUNK), false)))
+                .isEqualTo("MALFORMED PROTOCOL_VERSION" + NO_DETAIL);
+        assertThat(outcome(withSecrets.onDatagramRequest(claim(VERSION, THEIRS, Role.CHUNK), true)))
                 .isEqualTo("in");
 
-        assertThat(datagram(withoutSecrets, answer(THEIRS, Role.OPERATOR, WRONG), false, 1))
-                .isEqualTo("NOT_AUTHORISED NONE" + NO_WORDS);
-        assertThat(datagram(withoutSecrets, answer(THEIRS, Role.CHUNK, WRONG), false, 1))
-                .isEqualTo("NOT_AUTHORISED CREDENTIALS_NEEDED" + NO_WORDS);
-        assertThat(datagram(withSecrets, answer(THEIRS, Role.CHUNK, WRONG), false, 1))
-                .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG" + NO_WORDS);
-        assertThat(datagram(withSecrets, answer(THEIRS, Role.CHUNK, RIGHT), false, 1))
+        assertThat(datagram(withoutSecrets, proofFrame(THEIRS, Role.OPERATOR, WRONG), false, 1))
+                .isEqualTo("NOT_AUTHORISED NONE" + NO_DETAIL);
+        assertThat(datagram(withoutSecrets, proofFrame(THEIRS, Role.CHUNK, WRONG), false, 1))
+                .isEqualTo("NOT_AUTHORISED CREDENTIALS_NEEDED" + NO_DETAIL);
+        assertThat(datagram(withSecrets, proofFrame(THEIRS, Role.CHUNK, WRONG), false, 1))
+                .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG" + NO_DETAIL);
+        assertThat(datagram(withSecrets, proofFrame(THEIRS, Role.CHUNK, RIGHT), false, 1))
                 .isEqualTo("WRONG_CLUSTER NONE");
-        assertThat(datagram(withSecrets, answer(OURS, Role.CHUNK, RIGHT), false, 1))
-                .isEqualTo("NOT_LEADER NONE" + NO_WORDS);
-        assertThat(datagram(withSecrets, answer(OURS, Role.CHUNK, RIGHT), true, 1))
+        assertThat(datagram(withSecrets, proofFrame(OURS, Role.CHUNK, RIGHT), false, 1))
+                .isEqualTo("NOT_LEADER NONE" + NO_DETAIL);
+        assertThat(datagram(withSecrets, proofFrame(OURS, Role.CHUNK, RIGHT), true, 1))
                 .isEqualTo("BUSY TOO_MANY_SESSIONS");
-        assertThat(datagram(withSecrets, answer(OURS, Role.CHUNK, RIGHT), true, 0))
+        assertThat(datagram(withSecrets, proofFrame(OURS, Role.CHUNK, RIGHT), true, 0))
                 .isEqualTo("in");
     }
 
     @Test
-    void shouldAskThisMachineForAProofOnlyWhereThereAreSecrets() {
-        final ProofFrame answer = answer(OURS, Role.CHUNK, WRONG);
-        assertThat(told(withoutSecrets.onDatagramProof(true, NONCE, answer, true, 0, 1)))
+    void shouldRequireProofFromLocalClientsOnlyWithSecrets() {
+        final ProofFrame proofFrame = proofFrame(OURS, Role.CHUNK, WRONG);
+        assertThat(outcome(withoutSecrets.onDatagramProof(true, NONCE, proofFrame, true, 0, 1)))
                 .isEqualTo("in");
-        assertThat(told(withSecrets.onDatagramProof(true, NONCE, answer, true, 0, 1)))
-                .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG" + NO_WORDS);
+        assertThat(outcome(withSecrets.onDatagramProof(true, NONCE, proofFrame, true, 0, 1)))
+                .isEqualTo("NOT_AUTHORISED CREDENTIALS_WRONG" + NO_DETAIL);
 
         final ClientClaim operator = claim(VERSION, OURS, Role.OPERATOR);
-        assertThat(told(withoutSecrets.onProof(operator, true, NONCE, answer, EMPTY)))
+        assertThat(outcome(withoutSecrets.onProof(operator, true, NONCE, proofFrame, EMPTY)))
                 .isEqualTo("in");
         assertThat(withoutSecrets.onCredentials(operator, true)).isEqualTo(Admission.Step.ACCEPT);
         assertThat(withSecrets.onCredentials(operator, true)).isEqualTo(Admission.Step.REJECT);
     }
 
-    private String request(final ClientClaim claim, final boolean isLocal, final Open open) {
-        return told(withoutSecrets.onRequest(claim, isLocal, open));
+    private String request(final ClientClaim claim, final boolean isLocal, final FixedSessionCount open) {
+        return outcome(withoutSecrets.onRequest(claim, isLocal, open));
     }
 
-    private String proof(final byte[] secret, final Open open) {
-        final ProofFrame answer = answer(OURS, Role.CHUNK, secret);
-        return told(withSecrets.onProof(answer.claim(), true, NONCE, answer, open));
+    private String proof(final byte[] secret, final FixedSessionCount open) {
+        final ProofFrame proofFrame = proofFrame(OURS, Role.CHUNK, secret);
+        return outcome(withSecrets.onProof(proofFrame.claim(), true, NONCE, proofFrame, open));
     }
 
     private static String logged(final Admission member, final ClientClaim claim) {
-        return told(member.onLoggedRequest(claim, new Proved(Role.CHUNK, SENDER)));
+        return outcome(member.onLoggedRequest(claim, new Authenticated(Role.CHUNK, SENDER)));
     }
 
     /** Returns the outcome of a datagram proof from a remote machine, with a session limit of 1. */
     private static String datagram(
-            final Admission door, final ProofFrame answer, final boolean isLeading, final int openCount) {
-        return told(door.onDatagramProof(false, NONCE, answer, isLeading, openCount, 1));
+            final Admission admission, final ProofFrame proofFrame, final boolean isLeading, final int openCount) {
+        return outcome(admission.onDatagramProof(false, NONCE, proofFrame, isLeading, openCount, 1));
     }
 
-    private static String told(final @Nullable Refusal refusal) {
+    private static String outcome(final @Nullable Refusal refusal) {
         return refusal == null
                 ? "in"
-                : refusal.result() + " " + refusal.reason() + (refusal.detail().isEmpty() ? NO_WORDS : "");
+                : refusal.result() + " " + refusal.reason() + (refusal.detail().isEmpty() ? NO_DETAIL : "");
     }
 
     private static Admission admission(final Secrets secrets) {
@@ -160,7 +160,7 @@ class AdmissionTest {
         return new ClientClaim(version, 1, clusterLow, role, SENDER, 1);
     }
 
-    private static ProofFrame answer(final long clusterLow, final Role role, final byte[] secret) {
+    private static ProofFrame proofFrame(final long clusterLow, final Role role, final byte[] secret) {
         final UnsafeBuffer frame =
                 new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + ChallengeResponseEncoder.BLOCK_LENGTH]);
         final ChallengeResponseEncoder response =
@@ -168,10 +168,10 @@ class AdmissionTest {
         response.header().clusterHigh(1).clusterLow(clusterLow).role(role).sender(SENDER);
         response.sessionId(5)
                 .putProof(SessionProof.compute(secret, NONCE, 5, role.value(), SENDER), 0, SessionProof.LENGTH);
-        final ProofFrame answer = new ProofFrame();
-        assertThat(answer.wrap(frame, 0, frame.capacity() - 1)).as("cut off").isFalse();
-        assertThat(answer.wrap(frame, 0, frame.capacity())).isTrue();
-        return answer;
+        final ProofFrame proofFrame = new ProofFrame();
+        assertThat(proofFrame.wrap(frame, 0, frame.capacity() - 1)).as("cut off").isFalse();
+        assertThat(proofFrame.wrap(frame, 0, frame.capacity())).isTrue();
+        return proofFrame;
     }
 
     private static byte[] filled(final int length, final int value) {

@@ -16,41 +16,41 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AuthorisationTest {
-    private static final List<Integer> QUERIES = ofSchema(150, 199);
-    private static final List<Integer> COMMANDS = ofSchema(20, 139);
+    private static final List<Integer> QUERIES = templateIdsBetween(150, 199);
+    private static final List<Integer> COMMANDS = templateIdsBetween(20, 139);
 
     @Test
-    void shouldLetExtentManagersSendTheirOwn() {
+    void shouldAllowExtentManagersOnlyTheirCommands() {
         assertThat(commandsOf(Role.EXTENT_MANAGER, true))
                 .containsExactly(50, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 88);
     }
 
     @Test
-    void shouldLetChunksSendTheirOwn() {
+    void shouldAllowChunksOnlyTheirCommands() {
         assertThat(commandsOf(Role.CHUNK, true)).containsExactly(20, 24, 32, 34, 35);
     }
 
     @Test
-    void shouldLetTheServiceManagerSendItsOwn() {
+    void shouldAllowServiceManagerOnlyItsCommands() {
         assertThat(commandsOf(Role.SERVICE_MANAGER, true)).containsExactly(20, 23, 84, 85, 88);
     }
 
     @Test
-    void shouldLetTheOperatorSendEverythingWhereItMayActForOthers() {
+    void shouldAllowOperatorAllCommandsIfItMayActForOthers() {
         assertThat(commandsOf(Role.OPERATOR, true)).isEqualTo(COMMANDS);
     }
 
     @Test
-    void shouldKeepTheOperatorFromOthersCommandsWhereItMayNot() {
+    void shouldRestrictOperatorIfItMayNotActForOthers() {
         assertThat(commandsOf(Role.OPERATOR, false))
-                .doesNotContainAnyElementsOf(ofSchema(52, 79))
+                .doesNotContainAnyElementsOf(templateIdsBetween(52, 79))
                 .doesNotContain(50)
                 .doesNotContain(KeepAliveDecoder.TEMPLATE_ID)
                 .hasSize(COMMANDS.size() - commandsOf(Role.EXTENT_MANAGER, true).size() - 1);
     }
 
     @Test
-    void shouldLetAllButChunksAsk() {
+    void shouldAllowQueriesFromAllClientsExceptChunks() {
         final Authorisation authorisation = new Authorisation(false);
         for (final Role role : List.of(Role.EXTENT_MANAGER, Role.SERVICE_MANAGER, Role.OPERATOR)) {
             assertThat(QUERIES).allMatch(templateId -> authorisation.maySend(role, templateId));
@@ -59,7 +59,7 @@ class AuthorisationTest {
     }
 
     @Test
-    void shouldSayInItsTableWhoMayAsk() throws IOException {
+    void shouldMatchQueryPermissionsInJavadocTable() throws IOException {
         final String source = Files.readString(Path.of("src/main/java/io/stowage/server/session/Authorisation.java"));
         final Authorisation authorisation = Authorisation.ofMember(true);
         for (final Role role :
@@ -71,7 +71,7 @@ class AuthorisationTest {
     }
 
     @Test
-    void shouldKnowNothingButCommandsAndQueries() {
+    void shouldRecogniseOnlyCommandAndQueryTemplates() {
         final Authorisation authorisation = new Authorisation(true);
         for (int templateId = -1; templateId <= 70_000; templateId++) {
             assertThat(authorisation.isKnown(templateId))
@@ -81,7 +81,7 @@ class AuthorisationTest {
     }
 
     @Test
-    void shouldKnowWhatIsForMembersInAClusterOnly() {
+    void shouldAuthoriseClusterMessagesByRole() {
         final Authorisation ofMember = Authorisation.ofMember(true);
 
         assertThat(ofMember.maySend(Role.OPERATOR, MemberControlDecoder.TEMPLATE_ID))
@@ -97,7 +97,7 @@ class AuthorisationTest {
     }
 
     @Test
-    void shouldKnowThatAServerWhichStandsAloneHasNoMembers() {
+    void shouldRefuseMemberListOnStandaloneServer() {
         assertThat(new Authorisation(true).lacksMembers(SetMemberListDecoder.TEMPLATE_ID))
                 .isTrue();
         assertThat(Authorisation.ofMember(true).lacksMembers(SetMemberListDecoder.TEMPLATE_ID))
@@ -107,7 +107,7 @@ class AuthorisationTest {
     }
 
     @Test
-    void shouldLetOnlyTheOperatorSpeakAsAnother() {
+    void shouldLetOnlyOperatorActAsAnotherRole() {
         for (final boolean operatorMay : new boolean[] {true, false}) {
             final Authorisation authorisation = new Authorisation(operatorMay);
             for (final Role session : Role.values()) {
@@ -115,7 +115,7 @@ class AuthorisationTest {
                     final boolean another = operatorMay
                             && session == Role.OPERATOR
                             && (named == Role.EXTENT_MANAGER || named == Role.CHUNK);
-                    assertThat(authorisation.maySpeakAs(session, named))
+                    assertThat(authorisation.mayActAs(session, named))
                             .as("%s as %s", session, named)
                             .isEqualTo(session == named || another);
                 }
@@ -131,7 +131,7 @@ class AuthorisationTest {
                 .toList();
     }
 
-    private static List<Integer> ofSchema(final int first, final int last) {
+    private static List<Integer> templateIdsBetween(final int first, final int last) {
         return Messages.names().keySet().stream()
                 .filter(templateId -> templateId >= first && templateId <= last)
                 .toList();

@@ -19,7 +19,7 @@ class RefusalsTest {
     private final Refusals refusals = new Refusals(clock);
 
     @Test
-    void shouldKeepWhoIsLockedOutUntilItGetsInOrAnHourHasPassed() {
+    void shouldKeepLockoutUntilClientConnectsOrAnHourPasses() {
         refusals.note(chunk(7), "10.0.0.1", WRONG);
         refusals.note(chunk(8), "10.0.0.2", WRONG);
         refusals.note(chunk(9), "10.0.0.2", null);
@@ -32,7 +32,7 @@ class RefusalsTest {
     }
 
     @Test
-    void shouldGiveOneAddressOneRowAndTheLogOneLine() {
+    void shouldGroupLockoutsByAddressAndLogOneLine() {
         refusals.note(chunk(7), "10.0.0.1", WRONG);
         for (int id = 1; id <= 1_000; id++) {
             refusals.note(chunk(id), "10.0.0.2", WRONG);
@@ -41,13 +41,13 @@ class RefusalsTest {
         assertThat(refusals.lockouts())
                 .extracting(Lockout::address, Lockout::count)
                 .containsExactly(tuple("10.0.0.1", 1L), tuple("10.0.0.2", 1_000L));
-        assertThat(refusals.takeNews())
+        assertThat(refusals.drainLogLines())
                 .containsExactly("refused CHUNK 1000 from 10.0.0.2 and 1000 more: NOT_AUTHORISED / CREDENTIALS_WRONG");
-        assertThat(refusals.takeNews()).isEmpty();
+        assertThat(refusals.drainLogLines()).isEmpty();
     }
 
     @Test
-    void shouldKeepTheNewestOfMany() {
+    void shouldKeepNewestLockoutsAtLimit() {
         for (int id = 1; id <= 1_000; id++) {
             refusals.note(chunk(id), "", WRONG);
         }
@@ -58,7 +58,7 @@ class RefusalsTest {
     }
 
     @Test
-    void shouldTakeNobodyForLockedOutWhoFoundNoRoomOrNoLeader() {
+    void shouldNotCountBusyOrNotLeaderAsLockout() {
         refusals.note(chunk(7), "", new Refusal(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, ""));
         refusals.note(chunk(7), "", new Refusal(ResultCode.NOT_LEADER, Reason.NONE, ""));
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class ReplyChannelTest {
     /** A queued oversized frame could never be sent, and would block all frames after it. */
     @Test
-    void shouldRefuseAFrameThatIsTooLongAlsoWhileOthersWait() {
+    void shouldRefuseOversizedFrameEvenWhileOthersAreQueued() {
         try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
                         .aeronDirectoryName(CommonContext.generateRandomDirName())
                         .dirDeleteOnShutdown(true)
@@ -24,7 +24,7 @@ class ReplyChannelTest {
                         .threadingMode(ThreadingMode.SHARED));
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
             // given: the channel has no subscriber yet
-            final ReplyChannel channel = new ReplyChannel(new ReplyMemory(1 << 20));
+            final ReplyChannel channel = new ReplyChannel(new ReplyBufferPool(1 << 20));
             channel.open(aeron, "aeron:ipc?term-length=64k", 1);
             final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
             while (channel.isOpening()) {

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplyQueueTest {
     @Test
-    void shouldRefuseWhatIsBeyondItsBoundAndKeepWhatItHas() {
+    void shouldRefuseFrameWhenFullAndKeepContents() {
         // given
-        final ReplyQueue queue = new ReplyQueue(new ReplyMemory(1_024));
+        final ReplyQueue queue = new ReplyQueue(new ReplyBufferPool(1_024));
         assertThat(queue.add(frame(1, 1_000), 0, 1_000)).isTrue();
 
         // when, then
@@ -28,8 +28,8 @@ class ReplyQueueTest {
     }
 
     @Test
-    void shouldTakeAFrameThatFillsItExactly() {
-        final ReplyQueue queue = new ReplyQueue(new ReplyMemory(1_024));
+    void shouldAcceptFrameThatFillsItExactly() {
+        final ReplyQueue queue = new ReplyQueue(new ReplyBufferPool(1_024));
         assertThat(queue.add(frame(1, 1_016), 0, 1_016)).isTrue();
         assertThat(queue.add(frame(1, 0), 0, 0)).isFalse();
         assertThat(queue.used()).isEqualTo(1_024);
@@ -37,26 +37,26 @@ class ReplyQueueTest {
 
     @Test
     void shouldRefuseAFrameThatNeverFits() {
-        assertThat(new ReplyQueue(new ReplyMemory(1_024)).add(frame(1, 1_017), 0, 1_017))
+        assertThat(new ReplyQueue(new ReplyBufferPool(1_024)).add(frame(1, 1_017), 0, 1_017))
                 .isFalse();
     }
 
     @Test
     void shouldRefuseACapacityThatIsNotAligned() {
-        assertThatThrownBy(() -> new ReplyMemory(1_001))
+        assertThatThrownBy(() -> new ReplyBufferPool(1_001))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("capacity must be a multiple of 8, not 1001");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void shouldBehaveLikeAQueueOfCopies(final long seed) {
+    void shouldMatchReferenceQueue(final long seed) {
         // given: an unbounded reference queue, to check order and contents
         final SplittableRandom random = new SplittableRandom(seed);
         final int bound = 8 * random.nextInt(16, 16_384);
         final int longest = random.nextInt(1, 3_000);
-        final ReplyQueue queue = new ReplyQueue(new ReplyMemory(bound));
-        final Deque<byte[]> twin = new ArrayDeque<>();
+        final ReplyQueue queue = new ReplyQueue(new ReplyBufferPool(bound));
+        final Deque<byte[]> model = new ArrayDeque<>();
 
         for (int step = 0; step < 50_000; step++) {
             // when
@@ -64,35 +64,35 @@ class ReplyQueueTest {
                 final int length = random.nextInt(longest);
                 final UnsafeBuffer frame = frame(step, length);
                 if (queue.add(frame, 0, length)) {
-                    twin.add(frame.byteArray());
+                    model.add(frame.byteArray());
                 } else {
                     assertThat(queue.used() + 2 * (longest + 16))
                             .as("seed %s step %s: refused though it has room", seed, step)
                             .isGreaterThan(bound / 2);
                 }
-            } else if (!twin.isEmpty()) {
+            } else if (!model.isEmpty()) {
                 // then
-                final byte[] expected = twin.removeFirst();
+                final byte[] expected = model.removeFirst();
                 final byte[] actual = new byte[queue.peekLength()];
                 queue.buffer().getBytes(queue.peekOffset(), actual);
                 assertThat(actual).as("seed %s step %s", seed, step).isEqualTo(expected);
                 queue.remove();
             }
-            assertThat(queue.isEmpty()).as("seed %s step %s", seed, step).isEqualTo(twin.isEmpty());
+            assertThat(queue.isEmpty()).as("seed %s step %s", seed, step).isEqualTo(model.isEmpty());
             assertThat(queue.used()).isLessThanOrEqualTo(queue.capacity());
             assertThat(queue.capacity()).isLessThanOrEqualTo(bound);
         }
     }
 
     @Test
-    void shouldLendTheMemoryOfOneQueueToTheNext() {
+    void shouldReuseReleasedBuffer() {
         // given: two clients, of which one lagged for a while
-        final ReplyMemory memory = new ReplyMemory(64 * 1024);
+        final ReplyBufferPool memory = new ReplyBufferPool(64 * 1024);
         final ReplyQueue first = new ReplyQueue(memory);
         while (first.add(frame(1, 1_000), 0, 1_000)) {
             assertThat(first.isEmpty()).isFalse();
         }
-        final DirectBuffer lent = first.buffer();
+        final DirectBuffer released = first.buffer();
         first.clear();
         first.release();
         assertThat(first.capacity()).isZero();
@@ -104,10 +104,10 @@ class ReplyQueueTest {
         }
 
         // then
-        assertThat(second.buffer()).isSameAs(lent);
+        assertThat(second.buffer()).isSameAs(released);
         assertThat(second.capacity()).isEqualTo(64 * 1024);
         assertThat(first.add(frame(3, 8), 0, 8)).as("takes memory of its own").isTrue();
-        assertThat(first.buffer()).isNotSameAs(lent);
+        assertThat(first.buffer()).isNotSameAs(released);
     }
 
     private static UnsafeBuffer frame(final int value, final int length) {

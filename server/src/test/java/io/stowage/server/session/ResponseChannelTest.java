@@ -18,7 +18,7 @@ class ResponseChannelTest {
         "aeron:udp?endpoint=10.1.2.3:65535, aeron:udp?endpoint=10.1.2.3:65535, 10.1.2.3, false",
         "aeron:udp?endpoint=[fd00::1]:1, aeron:udp?endpoint=[fd00::1]:1, [fd00::1], false"
     })
-    void shouldTakeIpcAndLiteralEndpoints(
+    void shouldAcceptIpcAndLiteralEndpoints(
             final String text, final String uri, final String host, final boolean loopback) {
         assertThat(ResponseChannel.parse(text)).isEqualTo(new ResponseChannel(uri, host, loopback));
     }
@@ -42,12 +42,12 @@ class ResponseChannelTest {
                 "aeron:udp?endpoint=224.0.1.1:4000",
                 "aeron-spy:aeron:udp?endpoint=10.0.0.1:4000"
             })
-    void shouldRefuseEverythingElse(final String text) {
+    void shouldRefuseInvalidOrUnsafeChannels(final String text) {
         assertThat(ResponseChannel.parse(text)).isNull();
     }
 
     @Test
-    void shouldNotTakeOverOtherParameters() {
+    void shouldDiscardOtherUriParameters() {
         assertThat(channel("aeron:ipc?term-length=1g|sparse=false").withTermLength(65_536))
                 .isEqualTo("aeron:ipc?term-length=65536");
         assertThat(channel("aeron:udp?endpoint=127.0.0.1:4000|term-length=1g|mtu=64k")

@@ -35,7 +35,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldReadWhatItWrote() throws IOException {
+    void shouldRoundTripRoleSecrets() throws IOException {
         // given
         final Secrets secrets = Secrets.generate(new SecureRandom());
 
@@ -62,7 +62,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldTakeCommentsAndSpaces() throws IOException {
+    void shouldIgnoreCommentsAndSpaces() throws IOException {
         write("# who reads this\n\n  OPERATOR = " + SECRET + "  \n");
         assertThat(SecretsFile.read(file).of(Role.OPERATOR)).hasSize(16);
         assertThat(SecretsFile.read(file).of(Role.CHUNK)).isNull();
@@ -70,7 +70,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldReadWhatEditorsLeave() throws IOException {
+    void shouldAcceptByteOrderMarkSmartQuotesAndUtf16() throws IOException {
         final String line = "OPERATOR = \u201C" + SECRET.toUpperCase(Locale.ROOT) + "\u201D\u00A0 # Z\u00FCrich\r\n";
         for (final Charset charset : new Charset[] {StandardCharsets.UTF_8, StandardCharsets.UTF_16LE}) {
             write("");
@@ -82,7 +82,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldNameTheLineThatIsInAnotherCodePage() throws IOException {
+    void shouldReportLineWithInvalidEncoding() throws IOException {
         write("");
         Files.write(file, ("OPERATOR=" + SECRET + "\n# Z\u00FCrich\n").getBytes(StandardCharsets.ISO_8859_1));
 
@@ -101,14 +101,14 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldSayWhatIsMissing() throws IOException {
+    void shouldReportMissingOrEmptyFile() throws IOException {
         assertRefused("there is no secrets file " + file + "; create one with 'stowage init'");
         write("# nothing\n");
         assertRefused("the secrets file " + file + " holds no secret; create one with 'stowage init'");
     }
 
     @Test
-    void shouldNameTheLineThatIsWrongAndNeverRepeatIt() throws IOException {
+    void shouldReportInvalidLineWithoutPrintingSecret() throws IOException {
         final String where = "the secrets file " + file + ", line 2: ";
         write("OPERATOR=" + SECRET + "\nCHUNK " + SECRET);
         assertRefused(where + "write it like EXTENT_MANAGER=<hex>");
@@ -123,7 +123,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldAcceptOldAndNewWhileSecretsAreChanged() throws IOException {
+    void shouldAcceptOldAndNewSecretsDuringRotation() throws IOException {
         write("CHUNK=" + NEW_SECRET + "\nCHUNK=" + SECRET + "\n");
         final Secrets secrets = SecretsFile.read(file);
 
@@ -138,7 +138,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldTellMembersApart() throws IOException {
+    void shouldKeepSeparateSecretsPerMember() throws IOException {
         write("MEMBER-0=" + SECRET + "\nMEMBER-1=" + NEW_SECRET + "\n");
         final Secrets secrets = SecretsFile.read(file);
 
@@ -151,7 +151,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldWriteWhatItReads() {
+    void shouldRoundTripMemberSecrets() {
         final Secrets secrets = Secrets.generate(new SecureRandom()).withMembers(new SecureRandom(), List.of(0, 2));
         SecretsFile.write(file, secrets);
 
@@ -163,7 +163,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldNotTellASecretThatStandsOnTheWrongSide() throws IOException {
+    void shouldNotPrintSecretSwappedWithRole() throws IOException {
         write(SECRET + "=OPERATOR");
 
         assertThatThrownBy(() -> SecretsFile.read(file))
@@ -172,7 +172,7 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldRefuseAFileThatIsSomethingElse() throws IOException {
+    void shouldRefuseOversizedFile() throws IOException {
         write("OPERATOR=" + SECRET + "\n" + "#".repeat(TextReader.MAX_CHARACTERS));
         assertRefused("cannot read the secrets file " + file + ": it exceeds the limit of 1 MiB");
     }

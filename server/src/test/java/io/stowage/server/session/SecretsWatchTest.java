@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class SecretsWatchTest {
-    private final LinkedBlockingQueue<Secrets> taken = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<Secrets> loaded = new LinkedBlockingQueue<>();
 
     @TempDir
     private Path directory;
@@ -23,13 +23,13 @@ class SecretsWatchTest {
         final Path file = directory.resolve("secrets");
         replace(file);
         try (FileWatch watch = SecretsWatch.start(file, true, secrets -> {
-            taken.add(secrets);
+            loaded.add(secrets);
             throw new IllegalStateException("not these");
         })) {
             assertThat(watch).isNotNull();
             replace(file);
-            taken.take();
-            taken.take();
+            loaded.take();
+            loaded.take();
         }
     }
 

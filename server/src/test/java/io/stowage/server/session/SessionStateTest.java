@@ -34,22 +34,22 @@ class SessionStateTest {
     }
 
     @Test
-    void shouldKeepTheFirstReasonAndRefuseToComeBack() {
+    void shouldKeepFirstEndReasonAndNeverReopen() {
         // given
         final ResponseChannel channel = Objects.requireNonNull(ResponseChannel.parse("aeron:ipc"));
         final Session session = new Session(
                 1,
                 new Origin("aeron:ipc"),
                 new ConnectAttempt(1, new ClientClaim(0, 0, 0, Role.OPERATOR, 0, 2), channel, 3, ""),
-                new ReplyMemory(1_024));
+                new ReplyBufferPool(1_024));
 
         // when
-        assertThat(session.become(SessionState.CHALLENGED, null)).isTrue();
-        assertThat(session.become(SessionState.OPEN, null)).isTrue();
-        assertThat(session.become(SessionState.ENDING, EndReason.TIMED_OUT)).isTrue();
-        assertThat(session.become(SessionState.OPEN, null)).isFalse();
-        assertThat(session.become(SessionState.CLOSED, EndReason.RESPONSE_LOST)).isTrue();
-        assertThat(session.become(SessionState.ENDING, EndReason.TOO_SLOW)).isFalse();
+        assertThat(session.transitionTo(SessionState.CHALLENGED, null)).isTrue();
+        assertThat(session.transitionTo(SessionState.OPEN, null)).isTrue();
+        assertThat(session.transitionTo(SessionState.ENDING, EndReason.TIMED_OUT)).isTrue();
+        assertThat(session.transitionTo(SessionState.OPEN, null)).isFalse();
+        assertThat(session.transitionTo(SessionState.CLOSED, EndReason.RESPONSE_LOST)).isTrue();
+        assertThat(session.transitionTo(SessionState.ENDING, EndReason.TOO_SLOW)).isFalse();
 
         // then
         assertThat(session.state()).isEqualTo(SessionState.CLOSED);

@@ -51,25 +51,25 @@ class SnapshotMakerTest {
     }
 
     @Test
-    void shouldBeginAgainFromTheNewerSnapshotThatLetTheJournalGo() {
+    void shouldRetryFromNewerSnapshotIfJournalWasDeleted() {
         // given: this process found no snapshot, and then the server wrote one and deleted the journal before it
         write();
         final SnapshotStore store = new SnapshotStore(directory);
         final Deque<SnapshotStore.Restored> starts = new ArrayDeque<>();
         starts.add(store.restore(Limits.small()));
-        final SnapshotMaker.Made servers = new SnapshotMaker(directory, Limits.small()).make(ReplayProgress.NONE);
-        assertThat(JournalRetention.remove(directory, servers.file().position(), 0, 0))
+        final SnapshotMaker.Result serverSnapshot = new SnapshotMaker(directory, Limits.small()).make(ReplayProgress.NONE);
+        assertThat(JournalRetention.remove(directory, serverSnapshot.file().position(), 0, 0))
                 .isPositive();
         write();
 
         // when
-        final SnapshotMaker.Made made = new SnapshotMaker(
+        final SnapshotMaker.Result result = new SnapshotMaker(
                         directory, store, () -> starts.isEmpty() ? store.restore(Limits.small()) : starts.remove())
                 .make(ReplayProgress.NONE);
 
         // then
-        assertThat(made.file().position()).isEqualTo(JournalStat.of(directory).lastPosition());
-        assertThat(made.replayed()).isEqualTo(COMMANDS);
+        assertThat(result.file().position()).isEqualTo(JournalStat.of(directory).lastPosition());
+        assertThat(result.replayed()).isEqualTo(COMMANDS);
     }
 
     @Test
@@ -99,7 +99,7 @@ class SnapshotMakerTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWhereNoNewerSnapshotHelps() {
+    void shouldFailIfJournalWasDeletedWithoutNewerSnapshot() {
         write();
         assertThat(JournalRetention.remove(directory, Long.MAX_VALUE, 0, 0)).isPositive();
         final SnapshotStore store = new SnapshotStore(directory);

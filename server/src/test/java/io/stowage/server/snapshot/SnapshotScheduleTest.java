@@ -19,7 +19,7 @@ class SnapshotScheduleTest {
     private Path directory;
 
     @Test
-    void shouldNeverForceTheJournalAgainWhereItFailedOnce() throws Exception {
+    void shouldNotRetryAfterFailedJournalForce() throws Exception {
         final JournalFailedException failure = new JournalFailedException("the disk is broken", null);
         final AtomicInteger attempts = new AtomicInteger();
         final SnapshotStore store = new SnapshotStore(directory);
@@ -28,7 +28,7 @@ class SnapshotScheduleTest {
             throw failure;
         });
         final AtomicReference<Thread> thread = new AtomicReference<>();
-        final CompletableFuture<JournalFailedException> told = new CompletableFuture<>();
+        final CompletableFuture<JournalFailedException> reported = new CompletableFuture<>();
         final SnapshotSchedule schedule = SnapshotSchedule.start(
                 directory,
                 store,
@@ -36,12 +36,12 @@ class SnapshotScheduleTest {
                 new SnapshotSettings(1, 2, 0, 0),
                 () -> Long.MAX_VALUE / 2,
                 () -> false,
-                told::completeExceptionally,
+                reported::completeExceptionally,
                 fault -> {
                     thread.set(Thread.currentThread());
-                    told.complete(fault);
+                    reported.complete(fault);
                 });
-        assertThat(told.get(50, TimeUnit.SECONDS)).isSameAs(failure);
+        assertThat(reported.get(50, TimeUnit.SECONDS)).isSameAs(failure);
 
         // then the thread ends by itself, without another attempt
         thread.get().join();

@@ -36,11 +36,11 @@ import org.junit.jupiter.api.Test;
 class FrameConnectionTest {
     private static final UUID CLUSTER = new UUID(1, 2);
 
-    private final FrameSide side = new FrameSide(new DoorHost(
+    private final FrameServer frameServer = new FrameServer(new DoorHost(
             new StandaloneServer.Context(),
             CLUSTER,
             Protocol.IPC_CHANNEL,
-            new ElectedAgain(),
+            new ReelectedLeader(),
             null,
             LangUtil::rethrowUnchecked));
     private final EmbeddedChannel channel = new EmbeddedChannel() {
@@ -53,10 +53,10 @@ class FrameConnectionTest {
     private long electedNs = System.nanoTime();
 
     @Test
-    void shouldKeepLittleForAStrangerThatAsksAndDoesNotRead() {
+    void shouldBoundBufferingForUnauthenticatedClientThatDoesNotRead() {
         // given
-        final Caller caller = Objects.requireNonNull(new Connections(1).enter(channel, 0));
-        channel.pipeline().addLast(new Socket(), side.accept(caller));
+        final Caller caller = Objects.requireNonNull(new Connections(1).register(channel, 0));
+        channel.pipeline().addLast(new BlockedSocket(), frameServer.accept(caller));
         final int requests = 4_000;
         final byte[] request = RawTlsClient.framed(
                 new FrameBuilder().as(CLUSTER, Role.OPERATOR, 0).connect(Protocol.VERSION, 0, ""));
@@ -65,7 +65,7 @@ class FrameConnectionTest {
         int sent = 0;
         for (; sent < requests && channel.config().isAutoRead(); sent++) {
             channel.pipeline().fireChannelRead(Unpooled.copiedBuffer(request));
-            side.poll(0);
+            frameServer.poll(0);
         }
 
         // then
@@ -75,7 +75,7 @@ class FrameConnectionTest {
         // when the client starts reading
         isClientReading = true;
         channel.flush();
-        side.poll(0);
+        frameServer.poll(0);
 
         // then
         assertThat(channel.config().isAutoRead()).isTrue();
@@ -85,15 +85,15 @@ class FrameConnectionTest {
     @Test
     void shouldEndASessionAfterAnElectionThatTheListenerDidNotSee() {
         // given
-        final FrameConnection connection = side.accept(Objects.requireNonNull(new Connections(1).enter(channel, 0)));
+        final FrameConnection connection = frameServer.accept(Objects.requireNonNull(new Connections(1).register(channel, 0)));
         channel.pipeline().addLast(connection);
         final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.CHUNK, 1);
         final DirectBuffer request = frames.connect(Protocol.VERSION, 0, "");
         final ConnectFrame connect = new ConnectFrame();
         assertThat(connect.wrap(request, 0, request.capacity())).isTrue();
-        final DoorSession session = new DoorSession(connection, 0, 1, connect.claim(), 0);
+        final TlsClientSession session = new TlsClientSession(connection, 0, 1, connect.claim(), 0);
         final List<String> calls = new ArrayList<>();
-        session.way = new DoorSession.Way() {
+        session.upstream = new TlsClientSession.Upstream() {
             @Override
             public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
                 return calls.add("offer");
@@ -105,14 +105,14 @@ class FrameConnectionTest {
             }
         };
         connection.begin(session);
-        connection.proved();
+        connection.markAuthenticated();
         connection.open(session, 1 << 10);
         final byte[] command = RawTlsClient.framed(frames.keepAlive(1));
         channel.pipeline().fireChannelRead(Unpooled.copiedBuffer(command));
 
         // when
         electedNs = session.beganNs + 1;
-        side.poll(0);
+        frameServer.poll(0);
         channel.pipeline().fireChannelRead(Unpooled.copiedBuffer(command));
 
         // then
@@ -135,7 +135,7 @@ class FrameConnectionTest {
     }
 
     /** Simulates a full socket by ignoring flushes while the client is not reading. */
-    private final class Socket extends ChannelOutboundHandlerAdapter {
+    private final class BlockedSocket extends ChannelOutboundHandlerAdapter {
         @Override
         public void flush(final ChannelHandlerContext context) {
             if (isClientReading) {
@@ -147,7 +147,7 @@ class FrameConnectionTest {
     /**
      * Always reports being the leader, but only since {@code electedNs}, to simulate a re-election between two polls.
      */
-    private final class ElectedAgain implements DoorHost.Leadership {
+    private final class ReelectedLeader implements DoorHost.Leadership {
         @Override
         public boolean isLeading() {
             return true;

@@ -46,7 +46,7 @@ public final class TopologyModel {
     }
 
     /** Adds the node at the default location, unless it is known. Called when a chunk registers on it. */
-    public void seen(final int node) {
+    public void addIfAbsent(final int node) {
         if (!nodes.containsKey(node)) {
             place(node, "", "", "");
         }

@@ -16,13 +16,13 @@ import java.util.TreeSet;
  */
 public final class WidthModel {
     /** Identifies the extents of one extent manager in one tier of a pool. */
-    private record Place(int em, int pool, Tier tier) {}
+    private record Key(int em, int pool, Tier tier) {}
 
     /**
      * The widths that remained after the last report, and those granted since, keyed by the space version of the
      * request.
      */
-    private static final class Known {
+    private static final class KnownWidths {
         private final Set<Integer> reported = new TreeSet<>();
         private final TreeMap<Long, Set<Integer>> granted = new TreeMap<>();
 
@@ -33,14 +33,14 @@ public final class WidthModel {
         }
     }
 
-    private final Map<Place, Known> places = new HashMap<>();
+    private final Map<Key, KnownWidths> places = new HashMap<>();
 
     /** Creates a cluster without extents. */
     public WidthModel() {}
 
     /** Records a grant of extents of the given width. */
     public void granted(final int em, final long version, final int pool, final Tier tier, final int width) {
-        known(new Place(em, pool, tier))
+        known(new Key(em, pool, tier))
                 .granted
                 .computeIfAbsent(version, first -> new TreeSet<>())
                 .add(width);
@@ -50,21 +50,21 @@ public final class WidthModel {
      * Applies a completed space report.
      *
      * @param version the report's space version; it covers grants with lower versions.
-     * @param told the widths that the report lists, for all pools together; empty if it does not report widths.
+     * @param reportedWidths the widths that the report lists, for all pools together; empty if it does not report widths.
      * @param held for each pool ID, the tiers in which the report has any space.
      */
     public void reported(
-            final int em, final long version, final Set<Integer> told, final Map<Integer, Set<Tier>> held) {
-        held.forEach((pool, tiers) -> tiers.forEach(tier -> known(new Place(em, pool, tier))));
-        final Set<Integer> ungranted = new TreeSet<>(told);
+            final int em, final long version, final Set<Integer> reportedWidths, final Map<Integer, Set<Tier>> held) {
+        held.forEach((pool, tiers) -> tiers.forEach(tier -> known(new Key(em, pool, tier))));
+        final Set<Integer> ungranted = new TreeSet<>(reportedWidths);
         places.forEach((place, known) -> ungranted.removeAll(place.em == em ? known.all() : Set.of()));
         places.forEach((place, known) -> {
             if (place.em == em) {
                 final int widest = known.all().stream().max(Integer::compare).orElse(0);
                 final boolean holds = held.getOrDefault(place.pool, Set.of()).contains(place.tier);
-                final Set<Integer> left = holds ? left(known.all(), told) : Set.of();
+                final Set<Integer> remaining = holds ? remainingWidths(known.all(), reportedWidths) : Set.of();
                 known.reported.clear();
-                known.reported.addAll(left);
+                known.reported.addAll(remaining);
                 ungranted.stream().filter(width -> holds && width < widest).forEach(known.reported::add);
                 known.granted.headMap(version).clear();
             }
@@ -75,12 +75,12 @@ public final class WidthModel {
      * Returns the widths that remain in one tier after a report. Reported widths may belong to another pool, so if some
      * of them are known in this tier, the others do not count here.
      */
-    private static Set<Integer> left(final Set<Integer> known, final Set<Integer> told) {
-        if (told.isEmpty()) {
+    private static Set<Integer> remainingWidths(final Set<Integer> known, final Set<Integer> reportedWidths) {
+        if (reportedWidths.isEmpty()) {
             return known;
         }
-        known.retainAll(told);
-        return known.isEmpty() ? told : known;
+        known.retainAll(reportedWidths);
+        return known.isEmpty() ? reportedWidths : known;
     }
 
     /** Drops all widths of a removed extent manager. */
@@ -99,7 +99,7 @@ public final class WidthModel {
         return widths;
     }
 
-    private Known known(final Place place) {
-        return places.computeIfAbsent(place, first -> new Known());
+    private KnownWidths known(final Key place) {
+        return places.computeIfAbsent(place, first -> new KnownWidths());
     }
 }

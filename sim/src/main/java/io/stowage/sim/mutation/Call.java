@@ -34,14 +34,14 @@ record Call(String owner, String name, int parameters, int which, int sites) {
         return new Call(owner, name, parameters, nth, count);
     }
 
-    boolean isOf(final InvokeInstruction invoke) {
+    boolean matches(final InvokeInstruction invoke) {
         final String called = invoke.owner().asInternalName();
         return called.substring(called.lastIndexOf('/') + 1).equals(owner)
                 && invoke.name().equalsString(name)
                 && (parameters == ANY || invoke.typeSymbol().parameterCount() == parameters);
     }
 
-    boolean means(final int nth) {
+    boolean selects(final int nth) {
         return which == 0 || which == nth;
     }
 

@@ -26,9 +26,9 @@ final class CallEditor implements CodeTransform {
 
     @Override
     public void accept(final CodeBuilder code, final CodeElement element) {
-        if (element instanceof InvokeInstruction invoke && call.isOf(invoke)) {
+        if (element instanceof InvokeInstruction invoke && call.matches(invoke)) {
             found++;
-            if (call.means(found)) {
+            if (call.selects(found)) {
                 edit(code, invoke);
                 return;
             }

@@ -21,7 +21,7 @@ sealed interface Change {
     record Times(long factor) implements Change {}
 
     /** Replaces the number {@code of} with {@code value}, and leaves all other numbers unchanged. */
-    record Instead(int of, int value) implements Change {}
+    record Replace(int of, int value) implements Change {}
 
     /** Replaces the value with {@code System.nanoTime()}, which the deterministic engine must never read. */
     record Clock() implements Change {}
@@ -53,7 +53,7 @@ sealed interface Change {
                     code.imul();
                 }
             }
-            case Instead(int of, int value) -> {
+            case Replace(int of, int value) -> {
                 final Label other = code.newLabel();
                 code.dup().loadConstant(of).if_icmpne(other);
                 code.pop().loadConstant(value).labelBinding(other);

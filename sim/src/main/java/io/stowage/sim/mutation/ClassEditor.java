@@ -91,7 +91,7 @@ final class ClassEditor {
         return classFile.transformClass(model, new ClassTransform() {
             @Override
             public void accept(final ClassBuilder builder, final ClassElement element) {
-                if (element instanceof MethodModel method && isMeant(method)) {
+                if (element instanceof MethodModel method && isTarget(method)) {
                     builder.transformMethod(method, (MethodBuilder target, MethodElement part) -> {
                         if (part instanceof CodeModel) {
                             editor.edit(target, method);
@@ -106,12 +106,12 @@ final class ClassEditor {
         });
     }
 
-    private boolean isMeant(final MethodModel method) {
-        final String meant = edit.methodName();
-        final int slash = meant.indexOf('/');
+    private boolean isTarget(final MethodModel method) {
+        final String targetName = edit.methodName();
+        final int slash = targetName.indexOf('/');
         return slash < 0
-                ? method.methodName().equalsString(meant)
-                : method.methodName().equalsString(meant.substring(0, slash))
-                        && method.methodTypeSymbol().parameterCount() == Integer.parseInt(meant.substring(slash + 1));
+                ? method.methodName().equalsString(targetName)
+                : method.methodName().equalsString(targetName.substring(0, slash))
+                        && method.methodTypeSymbol().parameterCount() == Integer.parseInt(targetName.substring(slash + 1));
     }
 }

@@ -7,11 +7,11 @@ import java.util.Optional;
 /**
  * A deliberate bug, injected into one method of the engine or the SDK.
  *
- * @param law the invariant that the fault violates.
- * @param sentence a one-sentence description of the fault.
+ * @param invariant the invariant that the fault violates.
+ * @param description a one-sentence description of the fault.
  * @param edit the bytecode edit that injects it.
  */
-record EngineFault(String name, Law law, String sentence, ClassEdit edit) implements Fault {
+record EngineFault(String name, Invariant invariant, String description, ClassEdit edit) implements Fault {
     private static final String ROOT = "io.stowage.";
     private static final String ENGINE = ROOT + "engine.";
 
@@ -24,25 +24,25 @@ record EngineFault(String name, Law law, String sentence, ClassEdit edit) implem
     }
 
     @Override
-    public String place() {
+    public String location() {
         return edit.className().substring((edit.className().startsWith(ENGINE) ? ENGINE : ROOT).length()) + "."
                 + edit.methodName();
     }
 
     @Override
     public FaultyRun open() {
-        return FaultyEngineLoader.open(name, law, List.of(edit));
+        return FaultyEngineLoader.open(name, invariant, List.of(edit));
     }
 
     @Override
     public FaultyShrink openShrinker() {
-        return law.isOfSafety() ? (_, _, _) -> Optional.empty() : FaultyEngineLoader.openShrinker(name, List.of(edit));
+        return invariant.needsSafetySimulation() ? (_, _, _) -> Optional.empty() : FaultyEngineLoader.openShrinker(name, List.of(edit));
     }
 
     @Override
-    public FaultyRun openForItsLawAlone() {
-        final List<ClassEdit> edits = new ArrayList<>(Muted.allBut(law));
+    public FaultyRun openWithOwnInvariantOnly() {
+        final List<ClassEdit> edits = new ArrayList<>(DisabledChecks.allBut(invariant));
         edits.add(edit);
-        return FaultyEngineLoader.open(name, law, edits);
+        return FaultyEngineLoader.open(name, invariant, edits);
     }
 }

@@ -1,20 +1,20 @@
 package io.stowage.sim.mutation;
 
 /** A deliberate bug that the simulator must detect, and the invariant that it violates. */
-public sealed interface Fault permits EngineFault, WorldFault {
+public sealed interface Fault permits EngineFault, ClientFault {
     /** Returns the fault's name, as used on the command line and in tables. */
     String name();
 
     /** Returns a one-sentence description of the fault. */
-    String sentence();
+    String description();
 
     /** Returns the invariant that the fault violates. */
-    Law law();
+    Invariant invariant();
 
     /**
      * Returns where the fault is injected: a class and method, or a fixed label for a fault of the simulated clients.
      */
-    String place();
+    String location();
 
     /**
      * Creates a runner for simulations with this fault. The bytecode edits are applied immediately.
@@ -28,7 +28,7 @@ public sealed interface Fault permits EngineFault, WorldFault {
      *
      * @throws IllegalStateException if an edit no longer matches the code.
      */
-    FaultyRun openForItsLawAlone();
+    FaultyRun openWithOwnInvariantOnly();
 
     /**
      * Creates a shrinker for failing simulations with this fault. It also runs the resulting scenarios with the fault.

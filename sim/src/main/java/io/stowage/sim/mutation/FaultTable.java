@@ -50,7 +50,7 @@ final class FaultTable {
                     .map(FaultTable::edit)
                     .toList();
             final ClassEdit edit = new ClassEdit(EngineFault.className(row.group(3)), row.group(4), edits);
-            return new EngineFault(row.group(1), Law.valueOf(row.group(2)), row.group(6), edit);
+            return new EngineFault(row.group(1), Invariant.valueOf(row.group(2)), row.group(6), edit);
         } catch (final IllegalArgumentException e) {
             throw new IllegalStateException(FILE + ": " + e.getMessage() + ", in the line: " + line, e);
         }
@@ -92,7 +92,7 @@ final class FaultTable {
             return new Change.Times(value(text.substring("times ".length())));
         } else if (text.contains(" becomes ")) {
             final Matcher m = parts(text, "(\\S+) becomes (\\S+)");
-            return new Change.Instead(number(m.group(1)), number(m.group(2)));
+            return new Change.Replace(number(m.group(1)), number(m.group(2)));
         }
         return switch (text) {
             case "clock" -> new Change.Clock();

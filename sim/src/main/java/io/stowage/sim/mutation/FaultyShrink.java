@@ -1,6 +1,6 @@
 package io.stowage.sim.mutation;
 
-import io.stowage.sim.shrink.Shrunk;
+import io.stowage.sim.shrink.ShrunkFailure;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -13,5 +13,5 @@ public interface FaultyShrink {
      * @param progress receives frequent one-line progress messages.
      * @return the shrunk failure, or empty if the simulation violates no invariant.
      */
-    Optional<Shrunk> shrink(long seed, int steps, Consumer<String> progress);
+    Optional<ShrunkFailure> shrink(long seed, int steps, Consumer<String> progress);
 }

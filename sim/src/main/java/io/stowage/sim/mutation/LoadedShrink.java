@@ -1,7 +1,7 @@
 package io.stowage.sim.mutation;
 
 import io.stowage.sim.shrink.Shrinker;
-import io.stowage.sim.shrink.Shrunk;
+import io.stowage.sim.shrink.ShrunkFailure;
 import io.stowage.sim.simulation.SimulationOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,19 +30,19 @@ public final class LoadedShrink implements BiFunction<List<Long>, Consumer<Strin
     }
 
     /** Decodes the result of {@link #apply}. An empty list means that the simulation violated no invariant. */
-    static Optional<Shrunk> read(final List<String> told) {
-        return told.isEmpty()
+    static Optional<ShrunkFailure> read(final List<String> fields) {
+        return fields.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Shrunk(
-                        told.get(ARGUMENTS),
-                        told.get(VIOLATION),
-                        List.copyOf(told.subList(SCENARIO, told.size())),
-                        told.get(NOTE)));
+                : Optional.of(new ShrunkFailure(
+                        fields.get(ARGUMENTS),
+                        fields.get(VIOLATION),
+                        List.copyOf(fields.subList(SCENARIO, fields.size())),
+                        fields.get(NOTE)));
     }
 
-    private static List<String> write(final Shrunk shrunk) {
-        final List<String> told = new ArrayList<>(List.of(shrunk.arguments(), shrunk.violation(), shrunk.note()));
-        told.addAll(shrunk.scenario());
-        return told;
+    private static List<String> write(final ShrunkFailure shrunk) {
+        final List<String> fields = new ArrayList<>(List.of(shrunk.arguments(), shrunk.violation(), shrunk.note()));
+        fields.addAll(shrunk.scenario());
+        return fields;
     }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class MutationCheck {
     private final int seeds;
     private final int steps;
-    private final Set<Long> clean = new HashSet<>();
-    private final Set<Long> cleanOfSafety = new HashSet<>();
+    private final Set<Long> cleanSeeds = new HashSet<>();
+    private final Set<Long> cleanSafetySeeds = new HashSet<>();
 
     /**
      * Creates a check.
@@ -36,7 +36,7 @@ public final class MutationCheck {
 
     /** Returns all faults: first those of the engine and the SDK, then those of the simulated clients. */
     public static List<Fault> faults() {
-        return Stream.concat(FaultTable.all().stream(), WorldFault.all().stream())
+        return Stream.concat(FaultTable.all().stream(), ClientFault.all().stream())
                 .toList();
     }
 
@@ -72,27 +72,27 @@ public final class MutationCheck {
     }
 
     private MutationResult check(final Fault fault) {
-        final Finding first = firstFinding(fault.law(), fault.open());
-        if (first == null || first.check().equals(fault.law().name())) {
+        final Finding first = firstFinding(fault.invariant(), fault.open());
+        if (first == null || first.check().equals(fault.invariant().name())) {
             return new MutationResult(fault, first, first, seeds);
         }
-        return new MutationResult(fault, first, firstFinding(fault.law(), fault.openForItsLawAlone()), seeds);
+        return new MutationResult(fault, first, firstFinding(fault.invariant(), fault.openWithOwnInvariantOnly()), seeds);
     }
 
-    private @Nullable Finding firstFinding(final Law law, final FaultyRun run) {
+    private @Nullable Finding firstFinding(final Invariant invariant, final FaultyRun run) {
         for (int seed = 1; seed <= seeds; seed++) {
             final String violation = run.firstViolation(seed, steps);
             if (!violation.isEmpty()) {
-                requireClean(law, seed);
+                requireClean(invariant, seed);
                 return Finding.of(seed, violation);
             }
         }
         return null;
     }
 
-    private void requireClean(final Law law, final long seed) {
-        if ((law.isOfSafety() ? cleanOfSafety : clean).add(seed)) {
-            final String violation = (law.isOfSafety() ? new LoadedSafetyRun() : new LoadedRun()).apply(seed, steps);
+    private void requireClean(final Invariant invariant, final long seed) {
+        if ((invariant.needsSafetySimulation() ? cleanSafetySeeds : cleanSeeds).add(seed)) {
+            final String violation = (invariant.needsSafetySimulation() ? new LoadedSafetyRun() : new LoadedRun()).apply(seed, steps);
             if (!violation.isEmpty()) {
                 throw new IllegalStateException("the engine breaks a law without any fault, so that nothing can be told"
                         + " of the faults: seed " + seed + ", " + violation);

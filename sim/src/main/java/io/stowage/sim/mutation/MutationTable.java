@@ -27,7 +27,7 @@ public final class MutationTable {
                     table,
                     width,
                     result.fault().name(),
-                    result.fault().law().name(),
+                    result.fault().invariant().name(),
                     first == null ? "NOT FOUND" : first.check(),
                     String.valueOf(first == null ? result.tried() : first.seeds()),
                     first == null ? "-" : String.valueOf(first.step()),
@@ -50,7 +50,7 @@ public final class MutationTable {
             final StringBuilder table,
             final int width,
             final String name,
-            final String law,
+            final String invariant,
             final String check,
             final String seeds,
             final String step,
@@ -59,6 +59,6 @@ public final class MutationTable {
         table.append(name)
                 .repeat(' ', width - name.length() + 2)
                 .append(String.format(
-                        Locale.ROOT, "%-3s  %-9s  %5s  %5s  %-9s  %5s\n", law, check, seeds, step, alone, seedsAlone));
+                        Locale.ROOT, "%-3s  %-9s  %5s  %5s  %-9s  %5s\n", invariant, check, seeds, step, alone, seedsAlone));
     }
 }

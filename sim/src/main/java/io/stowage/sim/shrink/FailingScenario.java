@@ -68,10 +68,10 @@ record FailingScenario(List<String> lines, String note) {
         if (outcome.difference().isPresent()) {
             return List.of(expect(space(outcome.difference().get())));
         }
-        if (outcome.law().equals("S9")) {
+        if (outcome.invariant().equals("S9")) {
             return List.of(json.objectNode().put("verify", "sums"));
         }
-        if (outcome.law().equals("S6")) {
+        if (outcome.invariant().equals("S6")) {
             return List.of(json.objectNode().put("restart", "log"));
         }
         if (outcome.text().contains(CHANGED)) {

@@ -19,7 +19,7 @@ final class LogShrinker {
 
     LogShrinker(final List<LogEntry> log, final Consumer<String> progress) {
         this.progress = progress;
-        this.log = ScenarioWriter.canExpress(log);
+        this.log = ScenarioWriter.expressibleEntries(log);
         smallest = this.log.size();
         outcome = LogCheck.everyEntry(this.log);
     }
@@ -28,8 +28,8 @@ final class LogShrinker {
      * Returns the invariant that the log violates when replayed against the reference model, without the simulated
      * clients; empty if none.
      */
-    String law() {
-        return outcome.law();
+    String invariant() {
+        return outcome.invariant();
     }
 
     List<LogEntry> log() {
@@ -42,13 +42,13 @@ final class LogShrinker {
 
     /** Shrinks the log. The first entry is always kept, and the entry that shows the violation becomes the last. */
     void shrink() {
-        cut();
+        truncateAtViolation();
         final LogEntry start = log.getFirst();
         final List<LogEntry> needed =
                 DeltaDebugging.reduce(log.subList(1, log.size()), candidate -> fails(after(start, candidate)));
         log = after(start, needed);
         outcome = LogCheck.everyEntry(log);
-        cut();
+        truncateAtViolation();
     }
 
     private boolean fails(final List<LogEntry> candidate) {
@@ -56,7 +56,7 @@ final class LogShrinker {
             return false;
         }
         entriesLeft -= candidate.size();
-        final boolean fails = LogCheck.atTheEnd(candidate).law().equals(outcome.law());
+        final boolean fails = LogCheck.atTheEnd(candidate).invariant().equals(outcome.invariant());
         if (fails && candidate.size() < smallest) {
             smallest = candidate.size();
             progress.accept("shrinking: " + smallest + " entries of the log");
@@ -64,7 +64,7 @@ final class LogShrinker {
         return fails;
     }
 
-    private void cut() {
+    private void truncateAtViolation() {
         log = List.copyOf(log.subList(0, outcome.applied()));
     }
 

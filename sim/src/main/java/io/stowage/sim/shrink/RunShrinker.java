@@ -16,7 +16,7 @@ final class RunShrinker {
     private static final int BUDGET_RUNS = 8;
     private static final long BUDGET_STEPS = 30_000;
 
-    private final String law;
+    private final String invariant;
     private final Consumer<String> progress;
     private SimulationOptions options;
     private RecordedRun run;
@@ -27,12 +27,12 @@ final class RunShrinker {
             final RecordedRun run,
             final Violation violation,
             final Consumer<String> progress) {
-        this.law = violation.law();
+        this.invariant = violation.invariant();
         this.progress = progress;
         this.options = options;
         this.run = run;
         stepsLeft = BUDGET_STEPS + (long) BUDGET_RUNS * violation.step();
-        cut();
+        truncateAtViolation();
     }
 
     SimulationOptions options() {
@@ -48,8 +48,8 @@ final class RunShrinker {
         while (improved && stepsLeft > 0) {
             final boolean shorter = tryFewerSteps();
             final boolean smaller = tryFleets();
-            final boolean calmer = tryWithout();
-            improved = shorter || smaller || calmer;
+            final boolean fewerFaults = tryFewerFaultKinds();
+            improved = shorter || smaller || fewerFaults;
         }
     }
 
@@ -61,7 +61,7 @@ final class RunShrinker {
         boolean improved = false;
         while (run.result().steps() == options.steps()
                 && options.steps() > 1
-                && tries(options.withSteps(options.steps() / 2))) {
+                && adoptIfFailing(options.withSteps(options.steps() / 2))) {
             improved = true;
         }
         return improved;
@@ -73,7 +73,7 @@ final class RunShrinker {
                 final boolean isSmaller = chunks <= options.chunks()
                         && ems <= options.ems()
                         && (chunks < options.chunks() || ems < options.ems());
-                if (isSmaller && tries(options.withFleet(chunks, ems))) {
+                if (isSmaller && adoptIfFailing(options.withFleet(chunks, ems))) {
                     return true;
                 }
             }
@@ -81,34 +81,34 @@ final class RunShrinker {
         return false;
     }
 
-    private boolean tryWithout() {
+    private boolean tryFewerFaultKinds() {
         boolean improved = false;
         for (final String kind : run.result().faults().keySet()) {
-            improved |= !options.without().contains(kind) && tries(options.without(kind));
+            improved |= !options.without().contains(kind) && adoptIfFailing(options.without(kind));
         }
         return improved;
     }
 
-    private boolean tries(final SimulationOptions candidate) {
+    private boolean adoptIfFailing(final SimulationOptions candidate) {
         if (stepsLeft <= 0) {
             return false;
         }
         final RecordedRun tried = Simulation.record(candidate);
         stepsLeft -= tried.result().steps();
         if (!Violation.isIn(tried.result())
-                || !Violation.of(tried.result()).law().equals(law)) {
+                || !Violation.of(tried.result()).invariant().equals(invariant)) {
             return false;
         }
         options = candidate;
         run = tried;
-        cut();
+        truncateAtViolation();
         progress.accept("shrinking: " + run.result().steps() + " steps, " + options.chunks() + " chunks, "
                 + options.ems() + " extent managers, " + run.result().faults().size() + " kinds of faults");
         return true;
     }
 
     /** Limits the step count to the failing step, since later steps never run. */
-    private void cut() {
+    private void truncateAtViolation() {
         options = options.withSteps(Math.min(options.steps(), run.result().steps()));
     }
 }

@@ -24,7 +24,7 @@ public final class Shrinker {
      * @param progress receives frequent one-line progress messages.
      * @return the shrunk failure, or empty if the simulation violates no invariant.
      */
-    public static Optional<Shrunk> shrink(final SimulationOptions options, final Consumer<String> progress) {
+    public static Optional<ShrunkFailure> shrink(final SimulationOptions options, final Consumer<String> progress) {
         final RecordedRun run = Simulation.record(options);
         if (!Violation.isIn(run.result())) {
             return Optional.empty();
@@ -34,18 +34,18 @@ public final class Shrinker {
         final Violation violation = Violation.of(runs.run().result());
         final LogShrinker log = new LogShrinker(runs.run().log(), progress);
         final String arguments = arguments(runs.options());
-        if (log.law().equals(LogCheck.NO_LAW)) {
-            return Optional.of(new Shrunk(
+        if (log.invariant().equals(LogCheck.NO_VIOLATION)) {
+            return Optional.of(new ShrunkFailure(
                     arguments,
                     violation.text(),
                     List.of(),
-                    violation.law() + " shows only where the tables of extent managers and the disks are known: the log"
+                    violation.invariant() + " shows only where the tables of extent managers and the disks are known: the log"
                             + " alone breaks no law, so that there is no scenario"));
         }
         log.shrink();
         final FailingScenario scenario = FailingScenario.of(log.log(), log.outcome());
         return Optional.of(
-                new Shrunk(arguments, violation.text(), commented(scenario, arguments, violation), scenario.note()));
+                new ShrunkFailure(arguments, violation.text(), commented(scenario, arguments, violation), scenario.note()));
     }
 
     private static List<String> commented(

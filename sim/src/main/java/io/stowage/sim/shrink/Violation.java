@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
  * The parsed first violation of a simulation.
  *
  * @param step the step at which it was detected.
- * @param law the ID of the violated invariant.
+ * @param invariant the ID of the violated invariant.
  * @param text the simulation's full message.
  */
-record Violation(int step, String law, String text) {
-    private static final Pattern TOLD = Pattern.compile("step (\\d+): ([^:]+): .*", Pattern.DOTALL);
+record Violation(int step, String invariant, String text) {
+    private static final Pattern MESSAGE = Pattern.compile("step (\\d+): ([^:]+): .*", Pattern.DOTALL);
 
     static boolean isIn(final SimulationResult result) {
         return !result.violations().isEmpty();
@@ -20,10 +20,10 @@ record Violation(int step, String law, String text) {
 
     static Violation of(final SimulationResult result) {
         final String text = result.violations().getFirst();
-        final Matcher told = TOLD.matcher(text);
-        if (!told.matches()) {
+        final Matcher matcher = MESSAGE.matcher(text);
+        if (!matcher.matches()) {
             throw new IllegalArgumentException("a violation names its step and its law first, this does not: " + text);
         }
-        return new Violation(Integer.parseInt(told.group(1)), told.group(2), text);
+        return new Violation(Integer.parseInt(matcher.group(1)), matcher.group(2), text);
     }
 }

@@ -141,7 +141,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         mayFail(Call.SAVE);
         keeper.table().save(extent);
         application.onSaved(extent);
-        if (strikes("save threw after storing", Call.SAVE)) {
+        if (injectFault("save threw after storing", Call.SAVE)) {
             throw new InjectedException(Call.SAVE);
         }
     }
@@ -189,7 +189,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
     }
 
     void mayThrow(final Call call) {
-        if (call == alwaysFailing || strikes("application call threw", call)) {
+        if (call == alwaysFailing || injectFault("application call threw", call)) {
             failedAtNs = world.nowNs();
             firstFailureNs = failures++ == 0 ? failedAtNs : firstFailureNs;
             throw new InjectedException(call);
@@ -198,7 +198,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
 
     private void mayFail(final Call call) throws IOException {
         mayThrow(call);
-        if (strikes("application call failed", call)) {
+        if (injectFault("application call failed", call)) {
             throw new IOException(new InjectedException(call));
         }
     }
@@ -206,13 +206,13 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
     /** Starts a disk operation, which may be made to hang or fail either before or after it takes effect. */
     private <T> CompletableFuture<T> start(final Call call, final Supplier<CompletableFuture<T>> operation) {
         mayThrow(call);
-        if (strikes("application call failed", call)) {
+        if (injectFault("application call failed", call)) {
             final CompletableFuture<T> failure = CompletableFuture.failedFuture(new InjectedException(call));
             return world.chance(500) ? failure : operation.get().thenCompose(_ -> failure);
         }
-        final int delayMs = strikes("application call hung", call)
+        final int delayMs = injectFault("application call hung", call)
                 ? 5_000 + world.below(10_000)
-                : call != Call.LIST && world.fault("slow disk operation", 300) ? world.below(5_000) : 0;
+                : call != Call.LIST && world.drawFault("slow disk operation", 300) ? world.below(5_000) : 0;
         if (delayMs == 0) {
             return operation.get();
         }
@@ -221,9 +221,9 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
                 : operation.get().thenCompose(result -> keeper.delay(delayMs).thenApply(_ -> result));
     }
 
-    private boolean strikes(final String fault, final Call call) {
-        final boolean strikes = isFaulty && world.strikes(fault, call.perMille);
-        failedAtNs = strikes ? world.nowNs() : failedAtNs;
-        return strikes;
+    private boolean injectFault(final String fault, final Call call) {
+        final boolean isInjected = isFaulty && world.drawAndCountFault(fault, call.perMille);
+        failedAtNs = isInjected ? world.nowNs() : failedAtNs;
+        return isInjected;
     }
 }

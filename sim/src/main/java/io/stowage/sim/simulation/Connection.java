@@ -66,7 +66,7 @@ final class Connection {
         return closed;
     }
 
-    void closed() {
+    void close() {
         closed = true;
         toServer.clear();
     }

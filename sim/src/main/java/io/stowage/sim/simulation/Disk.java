@@ -56,8 +56,8 @@ final class Disk {
     }
 
     /** Stops or resumes offering a tier. The segments in it remain. */
-    void withdraw(final Tier tier, final boolean isSo) {
-        if (isSo) {
+    void withdraw(final Tier tier, final boolean isWithdrawn) {
+        if (isWithdrawn) {
             withdrawn.add(tier);
         } else {
             withdrawn.remove(tier);
@@ -85,10 +85,10 @@ final class Disk {
         segments.forEach(consumer);
     }
 
-    void readInto(final Reading reading) {
+    void readInto(final ThinUsageReading reading) {
         for (final Tier tier : EngineView.TIERS) {
             if (offers(tier)) {
-                reading.tells(tier);
+                reading.addTier(tier);
             }
         }
         for (final Segment segment : segments) {
@@ -110,7 +110,7 @@ final class Disk {
             final Segment segment = thin.get(world.below(thin.size()));
             final long wanted = world.between(1, 200) * THIN_BLOCK_BYTES;
             final Tier tier = SpaceClass.tier(segment.spaceClass());
-            segment.write(Math.clamp(roomFor(tier), 0, wanted) / THIN_BLOCK_BYTES * THIN_BLOCK_BYTES);
+            segment.write(Math.clamp(freeBytes(tier), 0, wanted) / THIN_BLOCK_BYTES * THIN_BLOCK_BYTES);
         }
     }
 
@@ -120,20 +120,20 @@ final class Disk {
      */
     boolean fill(final Segment segment, final long bytes) {
         final long wanted = Math.ceilDiv(bytes, THIN_BLOCK_BYTES) * THIN_BLOCK_BYTES - segment.usedBytes();
-        if (wanted > roomFor(SpaceClass.tier(segment.spaceClass()))) {
+        if (wanted > freeBytes(SpaceClass.tier(segment.spaceClass()))) {
             return false;
         }
         segment.write(Math.max(0, wanted));
         return true;
     }
 
-    private long roomFor(final Tier tier) {
-        long room = totalBytes(tier);
+    private long freeBytes(final Tier tier) {
+        long free = totalBytes(tier);
         for (final Segment segment : segments) {
             if (SpaceClass.tier(segment.spaceClass()) == tier) {
-                room -= segment.isThin() ? segment.usedBytes() : segment.bytes;
+                free -= segment.isThin() ? segment.usedBytes() : segment.bytes;
             }
         }
-        return room;
+        return free;
     }
 }

@@ -15,7 +15,7 @@ enum DiskCondition {
     /** Neither the disk's latency nor its SMART data can be read. */
     UNMEASURED;
 
-    static final int SOUND_MICROS = 500;
+    static final int HEALTHY_LATENCY_MICROS = 500;
 
     private static final int SLOW_FACTOR = 64;
     private static final int KELVIN = 310;
@@ -27,7 +27,7 @@ enum DiskCondition {
 
     void report(final ChunkMeasurement measurement) {
         final boolean isTimed = this != UNREADABLE && this != UNMEASURED;
-        measurement.disk("sim", 1, isTimed ? (long) SOUND_MICROS * (this == SLOW ? SLOW_FACTOR : 1) : 0);
+        measurement.disk("sim", 1, isTimed ? (long) HEALTHY_LATENCY_MICROS * (this == SLOW ? SLOW_FACTOR : 1) : 0);
         switch (this) {
             case SOUND, SLOW -> measurement.smart(0, 100, 10, 0, KELVIN);
             case WORN -> measurement.smart(4, 100, 100, 0, KELVIN);

@@ -24,17 +24,17 @@ final class DiskOperator {
 
     private final World world;
     private final RestorableServer server;
-    private final DiskLaw law;
-    private final ScenarioRunner lines;
+    private final DiskInvariant invariant;
+    private final ScenarioRunner runner;
     private final Map<Integer, Integer> segments = new TreeMap<>();
     private long version;
     private long placed;
 
-    DiskOperator(final World world, final RestorableServer server, final DiskLaw law) {
+    DiskOperator(final World world, final RestorableServer server, final DiskInvariant invariant) {
         this.world = world;
         this.server = server;
-        this.law = law;
-        lines = new ScenarioRunner(server);
+        this.invariant = invariant;
+        runner = new ScenarioRunner(server);
     }
 
     long placed() {
@@ -43,22 +43,22 @@ final class DiskOperator {
 
     /** Sets short timeouts, so that chunks change state often in a short run. */
     void configure() {
-        give("setConfig", "'key':'CHUNK_SESSION_TIMEOUT_MS','value':" + SESSION_TIMEOUT_MS);
-        give("setConfig", "'key':'RECOVER_DELAY_MS','value':5000");
+        submit("setConfig", "'key':'CHUNK_SESSION_TIMEOUT_MS','value':" + SESSION_TIMEOUT_MS);
+        submit("setConfig", "'key':'RECOVER_DELAY_MS','value':5000");
     }
 
     /** Applies a random action to a random chunk: maintenance, isolation, removal, or placing a segment. */
     void act() {
-        final List<EngineView.PlaceRow> places = server.places();
+        final List<EngineView.AddressRow> places = server.addresses();
         if (places.isEmpty()) {
             return;
         }
-        final EngineView.PlaceRow place = places.get(world.below(places.size()));
-        if (world.strikes(Effects.MAINTENANCE, 200)) {
-            give("maintenance", "'node':" + place.node() + ",'on':" + world.chance(600));
-        } else if (world.strikes(Effects.ISOLATION, 150)) {
-            give("isolate", "'chunk':" + place.chunk() + ",'on':" + world.chance(600));
-        } else if (world.fault(Effects.CHUNK_REMOVED, place.isAlive() ? 200 : 700)) {
+        final EngineView.AddressRow place = places.get(world.below(places.size()));
+        if (world.drawAndCountFault(OperatorEffects.MAINTENANCE, 200)) {
+            submit("maintenance", "'node':" + place.node() + ",'on':" + world.chance(600));
+        } else if (world.drawAndCountFault(OperatorEffects.ISOLATION, 150)) {
+            submit("isolate", "'chunk':" + place.chunk() + ",'on':" + world.chance(600));
+        } else if (world.drawFault(OperatorEffects.CHUNK_REMOVED, place.isAlive() ? 200 : 700)) {
             remove(place);
         } else if (place.isAlive()) {
             segments.merge(place.chunk(), 1, Integer::sum);
@@ -68,7 +68,7 @@ final class DiskOperator {
     }
 
     /** Registers the bay's address manually, which announces it before a disk is there or readmits a removed disk. */
-    void register(final Bay bay) {
+    void register(final DriveBay bay) {
         final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
         final RegisterChunkEncoder chunk =
                 new RegistrationWriter().chunk(frame, IpAddresses.parse(bay.ip()), bay.port, "");
@@ -78,19 +78,19 @@ final class DiskOperator {
                 .role(Role.OPERATOR);
         final byte[] reply = server.exchange(frame, MessageHeaderEncoder.ENCODED_LENGTH + chunk.encodedLength())
                 .byteArray();
-        if (!Replied.isOk(reply)) {
-            throw new InvariantBroken("protocol", "registering " + bay + " by hand: " + Replied.result(reply));
+        if (!FrameFields.isOk(reply)) {
+            throw new InvariantBroken("protocol", "registering " + bay + " by hand: " + FrameFields.result(reply));
         }
     }
 
     /** Drains and removes a chunk without stopping its daemon. */
-    private void remove(final EngineView.PlaceRow place) {
-        give("removeChunk", "'chunk':" + place.chunk());
+    private void remove(final EngineView.AddressRow place) {
+        submit("removeChunk", "'chunk':" + place.chunk());
         segments.remove(place.chunk());
         report();
-        if (give("completeRemoval", "'chunk':" + place.chunk() + ",'removeNode':" + world.chance(500))) {
-            world.faults.add(Effects.CHUNK_REMOVED);
-            law.onRemoved(place.chunk());
+        if (submit("completeRemoval", "'chunk':" + place.chunk() + ",'removeNode':" + world.chance(500))) {
+            world.faults.add(OperatorEffects.CHUNK_REMOVED);
+            invariant.onRemoved(place.chunk());
             server.removed().add(place.chunk());
         }
     }
@@ -98,7 +98,7 @@ final class DiskOperator {
     /** Sends a space report, so that chunks that change address hold space and the engine's totals are exercised. */
     private void report() {
         final StringJoiner rows = new StringJoiner(",");
-        for (final EngineView.PlaceRow place : server.places()) {
+        for (final EngineView.AddressRow place : server.addresses()) {
             final int count = segments.getOrDefault(place.chunk(), 0);
             if (count > 0) {
                 rows.add("{'chunk':" + place.chunk() + ",'tier':'CAPACITY','provision':'THICK','priority':'NORMAL',"
@@ -106,15 +106,15 @@ final class DiskOperator {
             }
         }
         version++;
-        give("connectEm", "'em':" + EM + ",'incarnation':" + version);
-        if (!give("reportSpace", "'em':" + EM + ",'version':" + version + ",'rows':[" + rows + ']')) {
+        submit("connectEm", "'em':" + EM + ",'incarnation':" + version);
+        if (!submit("reportSpace", "'em':" + EM + ",'version':" + version + ",'rows':[" + rows + ']')) {
             throw new InvariantBroken("protocol", "a report of listed chunks was refused: " + rows);
         }
     }
 
-    private boolean give(final String command, final String fields) {
+    private boolean submit(final String command, final String fields) {
         final String line = "{'command':'" + command + "'," + fields + '}';
-        final String reply = lines.runLine(line.replace('\'', '"'));
+        final String reply = runner.runLine(line.replace('\'', '"'));
         if (reply.contains("MALFORMED")) {
             throw new InvariantBroken("protocol", line + ": " + reply);
         }

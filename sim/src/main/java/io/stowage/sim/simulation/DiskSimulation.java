@@ -35,7 +35,7 @@ public final class DiskSimulation implements AutoCloseable {
     private static final long STAYS_HEALED_MS = 3 * DiskOperator.SESSION_TIMEOUT_MS;
 
     private final World world;
-    private final DiskLaw law = new DiskLaw();
+    private final DiskInvariant invariant = new DiskInvariant();
     private final RestorableServer server;
     private final Machines machines;
     private final DiskOperator operator;
@@ -44,9 +44,9 @@ public final class DiskSimulation implements AutoCloseable {
     private DiskSimulation(final SimulationOptions options, final DiskMistake mistake) {
         world = new World(options);
         final Network network = new Network(world);
-        machines = new Machines(world, network, law, options.chunks(), mistake != DiskMistake.ID_NOT_CLAIMED);
+        machines = new Machines(world, network, invariant, options.chunks(), mistake != DiskMistake.ID_NOT_CLAIMED);
         server = new RestorableServer(world, network, mistake, this::onAccepted);
-        operator = new DiskOperator(world, server, law);
+        operator = new DiskOperator(world, server, invariant);
     }
 
     /**
@@ -85,7 +85,7 @@ public final class DiskSimulation implements AutoCloseable {
             step++;
             world.advanceMs(world.between(50, 250));
             injectFaults();
-            turn();
+            pollAndCheck();
             if (step % VERIFY_INTERVAL == 0) {
                 server.engine().verify();
             }
@@ -95,66 +95,66 @@ public final class DiskSimulation implements AutoCloseable {
     }
 
     private void injectFaults() {
-        machines.suffer();
+        machines.injectFault();
         if (world.chance(50)) {
             operator.act();
         }
-        if (world.strikes("address registered by hand", 10)) {
+        if (world.drawAndCountFault("address registered by hand", 10)) {
             operator.register(machines.any());
         }
         if (world.chance(10)) {
             server.snapshot();
         }
         if (world.chance(15)) {
-            server.copy();
+            server.backUp();
         }
-        if (server.hasCopies() && world.strikes("older copy put back", 8)) {
+        if (server.hasBackups() && world.drawAndCountFault("older copy put back", 8)) {
             server.restore();
-        } else if (world.strikes("state lost", 2)) {
-            server.lose();
+        } else if (world.drawAndCountFault("state lost", 2)) {
+            server.loseState();
             operator.configure();
-        } else if (world.strikes("server restarted", 2)) {
+        } else if (world.drawAndCountFault("server restarted", 2)) {
             server.restart();
         }
     }
 
     private void heal() {
-        world.calm();
+        world.stopFaults();
         machines.pullClones();
         long healedMs = 0;
-        String wrong = "it did not last";
+        String problem = "it did not last";
         for (int healing = 0; healing < HEAL_STEPS; healing++) {
             world.advanceMs(HEAL_STEP_MS);
             machines.wipeRemoved();
-            final String unhealed = law.unhealed(turn(), machines.bays());
-            wrong = unhealed == null ? wrong : unhealed;
+            final String unhealed = invariant.unhealed(pollAndCheck(), machines.bays());
+            problem = unhealed == null ? problem : unhealed;
             healedMs = unhealed == null ? healedMs + HEAL_STEP_MS : 0;
             if (healedMs > STAYS_HEALED_MS) {
                 return;
             }
         }
-        throw new InvariantBroken("S3", "not healed after " + HEAL_STEPS + " calm steps: " + wrong);
+        throw new InvariantBroken("S3", "not healed after " + HEAL_STEPS + " calm steps: " + problem);
     }
 
-    private List<EngineView.PlaceRow> turn() {
+    private List<EngineView.AddressRow> pollAndCheck() {
         server.poll();
-        machines.bays().forEach(Bay::poll);
-        final List<EngineView.PlaceRow> places = server.places();
-        law.check(places, machines.bays());
-        law.checkGone(places, server.removed());
+        machines.bays().forEach(DriveBay::poll);
+        final List<EngineView.AddressRow> places = server.addresses();
+        invariant.check(places, machines.bays());
+        invariant.checkStillRemoved(places, server.removed());
         return places;
     }
 
     private void onAccepted(final Connection session, final byte[] frame) {
-        if (Replied.templateId(frame) != KeepAliveDecoder.TEMPLATE_ID) {
+        if (FrameFields.templateId(frame) != KeepAliveDecoder.TEMPLATE_ID) {
             return;
         }
         final int chunk = RestorableServer.chunkOfKeepAlive(frame);
-        for (final Bay bay : machines.bays()) {
-            if (bay.speaksOver(session)) {
-                server.places().stream()
+        for (final DriveBay bay : machines.bays()) {
+            if (bay.usesSession(session)) {
+                server.addresses().stream()
                         .filter(place -> place.chunk() == chunk)
-                        .forEach(place -> law.onKeptAlive(bay, place));
+                        .forEach(place -> invariant.onKeepAlive(bay, place));
             }
         }
     }

@@ -55,7 +55,7 @@ final class EngineView {
     }
 
     /** A chunk's address and health, according to the engine. */
-    record PlaceRow(int chunk, int node, String ip, int port, Health health) {
+    record AddressRow(int chunk, int node, String ip, int port, Health health) {
         boolean isAlive() {
             return health == Health.HEALTHY || health == Health.WARNING;
         }
@@ -97,9 +97,9 @@ final class EngineView {
     List<SpaceRow> space(final int chunk) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final SpaceQueryEncoder encoder = Blank.message(new SpaceQueryEncoder(), buffer, messageHeader);
-        address(encoder.header());
+        fillHeader(encoder.header());
         encoder.chunk(chunk).after(0).pageSize(0);
-        final DirectBuffer reply = ask(buffer, encoder.encodedLength());
+        final DirectBuffer reply = runQuery(buffer, encoder.encodedLength());
         if (new MessageHeaderDecoder().wrap(reply, 0).templateId() != SpaceReplyDecoder.TEMPLATE_ID) {
             return List.of();
         }
@@ -166,32 +166,32 @@ final class EngineView {
     private ChunksReplyDecoder.RowsDecoder chunkRows() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final ChunksQueryEncoder encoder = Blank.message(new ChunksQueryEncoder(), buffer, messageHeader);
-        address(encoder.header());
+        fillHeader(encoder.header());
         encoder.after(0).pageSize(0);
-        final DirectBuffer reply = ask(buffer, encoder.encodedLength());
+        final DirectBuffer reply = runQuery(buffer, encoder.encodedLength());
         return new ChunksReplyDecoder()
                 .wrapAndApplyHeader(reply, 0, replyHeader)
                 .rows();
     }
 
-    List<PlaceRow> places() {
-        final List<PlaceRow> places = new ArrayList<>();
+    List<AddressRow> addresses() {
+        final List<AddressRow> addresses = new ArrayList<>();
         for (final ChunksReplyDecoder.RowsDecoder row : chunkRows()) {
             final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
-            places.add(new PlaceRow((int) row.chunk(), (int) row.node(), ip, row.port(), row.health()));
+            addresses.add(new AddressRow((int) row.chunk(), (int) row.node(), ip, row.port(), row.health()));
         }
-        return places;
+        return addresses;
     }
 
     /** Returns the disk health scores that are lowered, or would be if the engine's budget allowed it, by chunk ID. */
     private Map<Integer, Integer> scores() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final DisksQueryEncoder encoder = Blank.message(new DisksQueryEncoder(), buffer, messageHeader);
-        address(encoder.header());
+        fillHeader(encoder.header());
         encoder.onlyAiling(BooleanType.TRUE);
         final Map<Integer, Integer> scores = new TreeMap<>();
         new DisksReplyDecoder()
-                .wrapAndApplyHeader(ask(buffer, encoder.encodedLength()), 0, replyHeader)
+                .wrapAndApplyHeader(runQuery(buffer, encoder.encodedLength()), 0, replyHeader)
                 .rows()
                 .forEach(row -> scores.put((int) row.chunk(), (int) row.score()));
         return scores;
@@ -209,7 +209,7 @@ final class EngineView {
                             row.adminState(),
                             row.health(),
                             row.isolation(),
-                            scores.getOrDefault((int) row.chunk(), Chunk.SOUND)));
+                            scores.getOrDefault((int) row.chunk(), Chunk.FULL_SCORE)));
         }
         return chunks;
     }
@@ -218,9 +218,9 @@ final class EngineView {
     List<HeadroomRow> headroom() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final HeadroomQueryEncoder encoder = Blank.message(new HeadroomQueryEncoder(), buffer, messageHeader);
-        address(encoder.header());
+        fillHeader(encoder.header());
         encoder.after(0).pageSize(0).ignoreLicence(BooleanType.TRUE);
-        final DirectBuffer reply = ask(buffer, encoder.encodedLength());
+        final DirectBuffer reply = runQuery(buffer, encoder.encodedLength());
         final List<HeadroomRow> rows = new ArrayList<>();
         for (final HeadroomReplyDecoder.RowsDecoder row : new HeadroomReplyDecoder()
                 .wrapAndApplyHeader(reply, 0, replyHeader)
@@ -244,9 +244,9 @@ final class EngineView {
     Map<Integer, String> zones() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final TopologyQueryEncoder encoder = Blank.message(new TopologyQueryEncoder(), buffer, messageHeader);
-        address(encoder.header());
+        fillHeader(encoder.header());
         encoder.after(0).pageSize(0);
-        final DirectBuffer reply = ask(buffer, encoder.encodedLength());
+        final DirectBuffer reply = runQuery(buffer, encoder.encodedLength());
         final Map<Integer, String> zones = new TreeMap<>();
         for (final TopologyReplyDecoder.RowsDecoder row : new TopologyReplyDecoder()
                 .wrapAndApplyHeader(reply, 0, replyHeader)
@@ -261,8 +261,8 @@ final class EngineView {
     Map<ConfigKey, Long> config() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final ConfigQueryEncoder encoder = Blank.message(new ConfigQueryEncoder(), buffer, messageHeader);
-        address(encoder.header());
-        final DirectBuffer reply = ask(buffer, encoder.encodedLength());
+        fillHeader(encoder.header());
+        final DirectBuffer reply = runQuery(buffer, encoder.encodedLength());
         final Map<ConfigKey, Long> config = new EnumMap<>(ConfigKey.class);
         for (final ConfigReplyDecoder.RowsDecoder row : new ConfigReplyDecoder()
                 .wrapAndApplyHeader(reply, 0, replyHeader)
@@ -272,13 +272,13 @@ final class EngineView {
         return config;
     }
 
-    private DirectBuffer ask(final UnsafeBuffer buffer, final int encodedLength) {
+    private DirectBuffer runQuery(final UnsafeBuffer buffer, final int encodedLength) {
         final byte[] frame = new byte[MessageHeaderEncoder.ENCODED_LENGTH + encodedLength];
         buffer.getBytes(0, frame);
         return new UnsafeBuffer(query.apply(frame));
     }
 
-    private static void address(final CommandHeaderEncoder header) {
+    private static void fillHeader(final CommandHeaderEncoder header) {
         header.clusterHigh(SimulatedServer.CLUSTER_HIGH)
                 .clusterLow(SimulatedServer.CLUSTER_LOW)
                 .correlationId(0)

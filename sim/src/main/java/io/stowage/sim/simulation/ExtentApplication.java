@@ -132,7 +132,7 @@ final class ExtentApplication {
 
     void restart() {
         disconnect();
-        if (world.strikes("extent manager of another version", 300)) {
+        if (world.drawAndCountFault("extent manager of another version", 300)) {
             version = ClientVersion.any(world);
         }
         startProcess();
@@ -244,12 +244,12 @@ final class ExtentApplication {
         } else if (any != null && world.chance(6 * maxExtents)) {
             write(
                     any.id(),
-                    world.strikes("missed write", 40)
+                    world.drawAndCountFault("missed write", 40)
                             ? any.chunk(world.below(any.kind().segments()))
                             : 0);
-        } else if (!requests.isEmpty() && world.strikes("allocation cancelled", 10)) {
+        } else if (!requests.isEmpty() && world.drawAndCountFault("allocation cancelled", 10)) {
             requests.getFirst().result.cancel(false);
-        } else if (any != null && world.strikes("conversion requested regardless of limits", 8)) {
+        } else if (any != null && world.drawAndCountFault("conversion requested regardless of limits", 8)) {
             requestConversion(any);
         }
     }

@@ -46,7 +46,7 @@ final class ExtentTable {
     }
 
     /** Returns whether any segment is the destination of a running copy. */
-    boolean copies() {
+    boolean isCopying() {
         return segments.stream().anyMatch(Segment::isRx);
     }
 
@@ -68,7 +68,7 @@ final class ExtentTable {
                 : List.of();
     }
 
-    void take(final Segment segment) {
+    void add(final Segment segment) {
         world.touched.add(segment.chunk);
         segments.add(segment);
         fleet.disk(segment.chunk).put(segment);
@@ -85,12 +85,12 @@ final class ExtentTable {
         List.copyOf(segments).forEach(this::remove);
     }
 
-    void belongsToEarlierIncarnation() {
-        segments.forEach(Segment::belongsToEarlierIncarnation);
+    void markFromEarlierIncarnation() {
+        segments.forEach(Segment::markFromEarlierIncarnation);
     }
 
     /** Marks all segments as no longer counted by the engine. */
-    void forgotten() {
+    void markForgotten() {
         segments.forEach(segment -> segment.forgotten(true));
     }
 
@@ -107,9 +107,9 @@ final class ExtentTable {
     }
 
     /** Picks a random segment to delete, preferring those on draining chunks. */
-    Segment toDrop() {
+    Segment pickToDrop() {
         Segment chosen = segments.get(world.below(segments.size()));
-        for (int tries = 0; tries < 8 && !fleet.chunk(chosen.chunk).isEvacuated(); tries++) {
+        for (int tries = 0; tries < 8 && !fleet.chunk(chosen.chunk).isDraining(); tries++) {
             chosen = segments.get(world.below(segments.size()));
         }
         return chosen;

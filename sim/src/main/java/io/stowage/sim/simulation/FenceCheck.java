@@ -20,11 +20,11 @@ final class FenceCheck {
     private static final long NO_SESSION = 0;
 
     /** A client's newest incarnation known to the engine, and the session that it last used. */
-    private record Known(long incarnation, long session) {}
+    private record KnownClient(long incarnation, long session) {}
 
-    private static final Known NOBODY = new Known(0, NO_SESSION);
+    private static final KnownClient UNKNOWN = new KnownClient(0, NO_SESSION);
 
-    private final Map<Role, Map<Integer, Known>> known = new EnumMap<>(Role.class);
+    private final Map<Role, Map<Integer, KnownClient>> known = new EnumMap<>(Role.class);
 
     /** Returns whether the engine must refuse the command without changing its state. */
     boolean mustBeRefused(final long sessionId, final byte[] frame) {
@@ -37,7 +37,7 @@ final class FenceCheck {
      * accepted.
      */
     void onAnswered(final long sessionId, final byte[] frame, final byte[] reply) {
-        final ResultCode result = Replied.result(reply);
+        final ResultCode result = FrameFields.result(reply);
         final CommandHeaderDecoder header = header(frame);
         if (namesAnotherCluster(header)) {
             require(
@@ -53,7 +53,7 @@ final class FenceCheck {
                     reply);
         } else {
             require(result != ResultCode.FENCED, "no fence for the newest incarnation and session", header, reply);
-            if (isTaken(reply) && speaksForItself(frame, header)) {
+            if (isAccepted(reply) && isSubjectToFencing(frame, header)) {
                 remember(header, sessionId);
             }
         }
@@ -71,49 +71,49 @@ final class FenceCheck {
 
     /** Forgets the session IDs, which are meaningless after a server restart. */
     void forgetSessions() {
-        known.values().forEach(of -> of.replaceAll((sender, who) -> new Known(who.incarnation(), NO_SESSION)));
+        known.values().forEach(of -> of.replaceAll((sender, client) -> new KnownClient(client.incarnation(), NO_SESSION)));
     }
 
     private void remember(final CommandHeaderDecoder header, final long sessionId) {
-        final Known before = knownOf(header);
+        final KnownClient before = knownOf(header);
         known.computeIfAbsent(header.role(), absent -> new HashMap<>())
                 .put(
                         (int) header.sender(),
-                        new Known(header.incarnation(), sessionId == NO_SESSION ? before.session() : sessionId));
+                        new KnownClient(header.incarnation(), sessionId == NO_SESSION ? before.session() : sessionId));
     }
 
     private boolean isOlder(final long sessionId, final byte[] frame, final CommandHeaderDecoder header) {
-        final Known who = knownOf(header);
-        return speaksForItself(frame, header)
-                && (header.incarnation() < who.incarnation()
+        final KnownClient client = knownOf(header);
+        return isSubjectToFencing(frame, header)
+                && (header.incarnation() < client.incarnation()
                         || (sessionId != NO_SESSION
-                                && header.incarnation() == who.incarnation()
-                                && sessionId < who.session()));
+                                && header.incarnation() == client.incarnation()
+                                && sessionId < client.session()));
     }
 
     /**
      * Returns whether the command is subject to fencing: any command of an extent manager, but only the keepalives of a
      * chunk. A registration has the same effect whichever client sends it, and may carry a former ID.
      */
-    private static boolean speaksForItself(final byte[] frame, final CommandHeaderDecoder header) {
+    private static boolean isSubjectToFencing(final byte[] frame, final CommandHeaderDecoder header) {
         return header.role() == Role.EXTENT_MANAGER
-                || (header.role() == Role.CHUNK && Replied.templateId(frame) == KeepAliveDecoder.TEMPLATE_ID);
+                || (header.role() == Role.CHUNK && FrameFields.templateId(frame) == KeepAliveDecoder.TEMPLATE_ID);
     }
 
     /**
      * Returns whether the engine has recorded the command's sender. For a reservation, it does so even if it granted
      * nothing.
      */
-    private static boolean isTaken(final byte[] reply) {
-        final int templateId = Replied.templateId(reply);
-        return Replied.isOk(reply)
-                || Replied.result(reply) == ResultCode.PARTIAL
+    private static boolean isAccepted(final byte[] reply) {
+        final int templateId = FrameFields.templateId(reply);
+        return FrameFields.isOk(reply)
+                || FrameFields.result(reply) == ResultCode.PARTIAL
                 || templateId == ReserveForAllocationReplyDecoder.TEMPLATE_ID
                 || templateId == ReserveForRepositionReplyDecoder.TEMPLATE_ID;
     }
 
-    private Known knownOf(final CommandHeaderDecoder header) {
-        return known.getOrDefault(header.role(), Map.of()).getOrDefault((int) header.sender(), NOBODY);
+    private KnownClient knownOf(final CommandHeaderDecoder header) {
+        return known.getOrDefault(header.role(), Map.of()).getOrDefault((int) header.sender(), UNKNOWN);
     }
 
     private static boolean namesAnotherCluster(final CommandHeaderDecoder header) {
@@ -131,7 +131,7 @@ final class FenceCheck {
             throw new InvariantBroken(
                     "S7",
                     header.role() + " " + header.sender() + ": expected " + expected + ", found "
-                            + Replied.result(reply));
+                            + FrameFields.result(reply));
         }
     }
 }

@@ -18,7 +18,7 @@ final class FleetOracle {
     static final int NODE = 1;
     static final int RACK = 3;
     static final int ZONE = 4;
-    static final int MOST_LOSSES = 3;
+    static final int MAX_LOSSES = 3;
 
     /**
      * The location and state of one chunk. Its failure domains are named by their paths, in the order of
@@ -70,7 +70,7 @@ final class FleetOracle {
 
     /**
      * Returns how many failure domains of a level may fail at once, in the worst case, with the extent still readable.
-     * Capped at {@link #MOST_LOSSES}.
+     * Capped at {@link #MAX_LOSSES}.
      */
     int survives(final ExtentRecord extent, final int level) {
         return survival.computeIfAbsent(extent, this::tryAllLosses)[level];
@@ -84,9 +84,9 @@ final class FleetOracle {
             final int[] sameDomain = new int[width];
             for (int i = 0; i < width * width; i++) {
                 sameDomain[i / width] |=
-                        meet(extent.chunk(i / width), extent.chunk(i % width), level) ? 1 << (i % width) : 0;
+                        shareDomain(extent.chunk(i / width), extent.chunk(i % width), level) ? 1 << (i % width) : 0;
             }
-            losses[level] = MOST_LOSSES;
+            losses[level] = MAX_LOSSES;
             // Each subset of the segments represents the failure of their domains.
             for (int failed = 0; failed < 1 << width; failed++) {
                 int left = copies;
@@ -140,7 +140,7 @@ final class FleetOracle {
     int gain(final List<Integer> siblings, final int source, final int destination) {
         int gain = 0;
         for (int level = 0; level < LEVELS.size(); level++) {
-            final int fewer = met(siblings, source, level) - met(siblings, destination, level);
+            final int fewer = siblingsInDomain(siblings, source, level) - siblingsInDomain(siblings, destination, level);
             if (fewer < 0) {
                 return -1;
             }
@@ -167,8 +167,8 @@ final class FleetOracle {
     boolean addsDomain(final ExtentRecord extent, final int chunk, final int level) {
         return select(
                         extent,
-                        i -> met(extent.siblingsOf(i), extent.chunk(i), level) > 0
-                                && met(extent.siblingsOf(i), chunk, level) == 0
+                        i -> siblingsInDomain(extent.siblingsOf(i), extent.chunk(i), level) > 0
+                                && siblingsInDomain(extent.siblingsOf(i), chunk, level) == 0
                                 && gain(extent.siblingsOf(i), extent.chunk(i), chunk) > 0)
                 != 0;
     }
@@ -179,12 +179,12 @@ final class FleetOracle {
     }
 
     /** Returns how many of the siblings are in the chunk's failure domain at the level. */
-    int met(final List<Integer> siblings, final int chunk, final int level) {
+    int siblingsInDomain(final List<Integer> siblings, final int chunk, final int level) {
         return (int)
-                siblings.stream().filter(sibling -> meet(sibling, chunk, level)).count();
+                siblings.stream().filter(sibling -> shareDomain(sibling, chunk, level)).count();
     }
 
-    private boolean meet(final int one, final int other, final int level) {
+    private boolean shareDomain(final int one, final int other, final int level) {
         return Objects.equals(
                 chunk(one).domains.get(level), chunk(other).domains.get(level));
     }

@@ -113,7 +113,7 @@ final class GrantCheck {
             final byte[] reply,
             final Map<Integer, EngineView.ChunkRow> chunks,
             final Map<Integer, String> zones) {
-        if (Replied.templateId(reply) != ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
+        if (FrameFields.templateId(reply) != ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
             return;
         }
         final ReserveForAllocationDecoder request = new ReserveForAllocationDecoder()
@@ -124,34 +124,34 @@ final class GrantCheck {
         final long version = request.version();
         final ReserveForAllocationReplyDecoder.ItemsDecoder replies = granted.items();
         for (final ReserveForAllocationDecoder.ItemsDecoder item : request.items()) {
-            final Wanted wanted = Wanted.of(item);
+            final DecodedItem wanted = DecodedItem.of(item);
             replies.next();
             final long bytes = replies.segmentBytes();
             final ResultCode result = replies.result();
             final List<Integer> locations = new ArrayList<>();
             replies.chunks().forEach(chunk -> locations.add((int) chunk.chunk()));
-            requireMeant(wanted, result, chunks, zones);
+            requireValidPreferences(wanted, result, chunks, zones);
             requireLicensed(timestampMs, wanted, locations, result);
             requireNominalSize(wanted, bytes, locations);
             final String zone = zones.get(wanted.preferZone());
-            final Request asked = wanted.request(bytes, zone == null ? 0 : topology.zone(zone));
+            final Request modelRequest = wanted.request(bytes, zone == null ? 0 : topology.zone(zone));
             for (int i = 0; i < locations.size(); i += wanted.segments()) {
                 final List<Integer> extent = locations.subList(i, i + wanted.segments());
-                onExtent(em, version, wanted, asked, extent, chunks, false);
+                onExtent(em, version, wanted, modelRequest, extent, chunks, false);
             }
             if (!locations.isEmpty() && wanted.leavesHeadroom()) {
-                widths.granted(em, version, wanted.pool(), wanted.anywhere().tier(), wanted.afterwards());
+                widths.granted(em, version, wanted.pool(), wanted.anywhere().tier(), wanted.resultingWidth());
             }
             if (result == ResultCode.NO_SPACE || result == ResultCode.NO_DOMAIN) {
                 refusals++;
-                onRefused(wanted, asked, chunks);
+                onRefused(wanted, modelRequest, chunks);
             }
         }
     }
 
     /** Checks each item of the reply to a reposition request, and records the grants in the model. */
     void onReposition(final byte[] frame, final byte[] reply, final Map<Integer, EngineView.ChunkRow> chunks) {
-        if (Replied.templateId(reply) != ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
+        if (FrameFields.templateId(reply) != ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
             return;
         }
         final ReserveForRepositionDecoder request = new ReserveForRepositionDecoder()
@@ -164,9 +164,9 @@ final class GrantCheck {
         final ReserveForRepositionReplyDecoder.ItemsDecoder replies = granted.items();
         for (final ReserveForRepositionDecoder.ItemsDecoder item : request.items()) {
             final int replaced = (int) item.replace();
-            final Wanted wanted = Wanted.of(item, recovers, chunks);
+            final DecodedItem wanted = DecodedItem.of(item, recovers, chunks);
             replies.next();
-            final Request asked = wanted.request(replies.segmentBytes(), 0);
+            final Request modelRequest = wanted.request(replies.segmentBytes(), 0);
             final ResultCode result = replies.result();
             final int destination = (int) replies.destination();
             final long number = replies.reposition();
@@ -177,9 +177,9 @@ final class GrantCheck {
             switch (result) {
                 case OK -> {
                     if (!recovers) {
-                        moves.granted(cluster(chunks), asked, replaced, destination);
+                        moves.checkGranted(cluster(chunks), modelRequest, replaced, destination);
                     }
-                    onExtent(em, version, wanted, asked, List.of(destination), chunks, !recovers);
+                    onExtent(em, version, wanted, modelRequest, List.of(destination), chunks, !recovers);
                     final int read = Math.max(1, wanted.dataShards());
                     final List<Integer> ends = new ArrayList<>(ranked.subList(0, Math.min(read, ranked.size())));
                     ends.add(destination);
@@ -194,11 +194,11 @@ final class GrantCheck {
                 case NO_SPACE, NO_DOMAIN -> {
                     refusals++;
                     if (reason == Reason.MOVE_UPHILL || reason == Reason.MOVE_LOWERS_SPREAD) {
-                        moves.refused(cluster(chunks), asked, replaced);
+                        moves.checkRefused(cluster(chunks), modelRequest, replaced);
                     } else if (reason == Reason.SPREAD_AWAITED) {
-                        moves.waits(cluster(chunks), asked, replaced);
+                        moves.checkPostponed(cluster(chunks), modelRequest, replaced);
                     } else {
-                        onRefused(wanted, asked, chunks);
+                        onRefused(wanted, modelRequest, chunks);
                     }
                 }
                 default -> {}
@@ -226,7 +226,7 @@ final class GrantCheck {
      * because moves yield to waiting rebuilds, which the model does not track.
      */
     private static void requireFull(
-            final Wanted wanted, final Map<Integer, EngineView.ChunkRow> chunks, final Predicate<Integer> isFull) {
+            final DecodedItem wanted, final Map<Integer, EngineView.ChunkRow> chunks, final Predicate<Integer> isFull) {
         if (chunks.keySet().stream().noneMatch(isFull)) {
             throw new InvariantBroken("S4", "refused for a slot, and every chunk has free ones: " + wanted);
         }
@@ -235,24 +235,24 @@ final class GrantCheck {
     private void onExtent(
             final int em,
             final long version,
-            final Wanted wanted,
-            final Request asked,
+            final DecodedItem wanted,
+            final Request modelRequest,
             final List<Integer> locations,
             final Map<Integer, EngineView.ChunkRow> chunks,
             final boolean isMove) {
-        final long bytes = asked.segmentBytes();
+        final long bytes = modelRequest.segmentBytes();
         final List<Integer> placed = new ArrayList<>(wanted.existing());
         Cluster cluster = cluster(chunks);
-        final CriticalHosts critical = new CriticalHosts(cluster, asked);
+        final CriticalHosts critical = new CriticalHosts(cluster, modelRequest);
         for (final int chunk : locations) {
-            final HardRules rules = new HardRules(cluster, asked);
+            final HardRules rules = new HardRules(cluster, modelRequest);
             final Chunk chosen = cluster.chunks().get(chunk);
             if (chosen == null) {
-                throw granted(chunk, locations, "it is not ready for new segments", wanted);
+                throw wrongGrant(chunk, locations, "it is not ready for new segments", wanted);
             }
-            final String hard = rules.brokenBy(chosen, placed);
+            final String hard = rules.firstViolation(chosen, placed);
             if (!hard.isEmpty()) {
-                throw granted(chunk, locations, hard, wanted);
+                throw wrongGrant(chunk, locations, hard, wanted);
             }
             final RowKey key = wanted.key(chunk);
             if (!rules.fits(chosen)) {
@@ -268,12 +268,12 @@ final class GrantCheck {
                         "chunk " + chunk + " was given back what it lost, though " + PreferenceCheck.ids(feasible)
                                 + " could take it: " + wanted);
             }
-            final PreferenceRules preferences = new PreferenceRules(cluster, asked, placed);
+            final PreferenceRules preferences = new PreferenceRules(cluster, modelRequest, placed);
             // A copy must go to a chunk with a free slot, so preferences are checked only if slots do not restrict the
             // choice.
-            if (!isMove && preferences.isRenewedInPlace(feasible) && !isFull(wanted.prefer())) {
+            if (!isMove && preferences.isRebuiltOnPreferredChunk(feasible) && !isFull(wanted.prefer())) {
                 if (chunk != wanted.prefer()) {
-                    throw granted(chunk, locations, "it could be renewed in its place", wanted);
+                    throw wrongGrant(chunk, locations, "it could be renewed in its place", wanted);
                 }
             } else if (!isMove
                     && (!wanted.isRx() || feasible.stream().map(Chunk::id).noneMatch(this::isFull))) {
@@ -288,13 +288,13 @@ final class GrantCheck {
         requireHeadroom(wanted, locations, cluster);
     }
 
-    private static InvariantBroken granted(
-            final int chunk, final List<Integer> locations, final String though, final Wanted wanted) {
+    private static InvariantBroken wrongGrant(
+            final int chunk, final List<Integer> locations, final String reason, final DecodedItem wanted) {
         return new InvariantBroken(
-                "S5", "chunk " + chunk + " of " + locations + " was granted though " + though + ": " + wanted);
+                "S5", "chunk " + chunk + " of " + locations + " was granted though " + reason + ": " + wanted);
     }
 
-    private void requireHeadroom(final Wanted wanted, final List<Integer> locations, final Cluster cluster) {
+    private void requireHeadroom(final DecodedItem wanted, final List<Integer> locations, final Cluster cluster) {
         final long left = headroomLeft(wanted, cluster);
         if (left < -ROUNDING) {
             throw new InvariantBroken(
@@ -306,33 +306,33 @@ final class GrantCheck {
      * Returns how many bytes the item may still take without using the rebuild headroom. The item's own width counts as
      * in use.
      */
-    private long headroomLeft(final Wanted wanted, final Cluster cluster) {
+    private long headroomLeft(final DecodedItem wanted, final Cluster cluster) {
         if (!wanted.leavesHeadroom()) {
             return HeadroomRules.UNLIMITED;
         }
         final Tier tier = wanted.anywhere().tier();
         final Set<Integer> inUse = new TreeSet<>(widths.inUse(wanted.pool(), tier));
-        inUse.add(wanted.afterwards());
-        return new HeadroomRules(cluster, wanted.pool(), tier).left(inUse);
+        inUse.add(wanted.resultingWidth());
+        return new HeadroomRules(cluster, wanted.pool(), tier).remainingBytes(inUse);
     }
 
     /**
      * Checks that an item is refused as invalid if it prefers a chunk that it excludes, or a zone that does not exist.
      */
-    private static void requireMeant(
-            final Wanted wanted,
+    private static void requireValidPreferences(
+            final DecodedItem wanted,
             final ResultCode result,
             final Map<Integer, EngineView.ChunkRow> chunks,
             final Map<Integer, String> zones) {
         final boolean prefersExcluded =
                 wanted.excluded().contains(wanted.prefer()) && chunks.containsKey(wanted.prefer());
-        final boolean prefersNowhere = wanted.preferZone() != 0 && !zones.containsKey(wanted.preferZone());
-        if (prefersExcluded ? result != ResultCode.MALFORMED : prefersNowhere && isAnswered(result)) {
+        final boolean prefersUnknownZone = wanted.preferZone() != 0 && !zones.containsKey(wanted.preferZone());
+        if (prefersExcluded ? result != ResultCode.MALFORMED : prefersUnknownZone && isPlacementResult(result)) {
             throw new InvariantBroken("protocol", "prefers what cannot be, found " + result + ": " + wanted);
         }
     }
 
-    private static boolean isAnswered(final ResultCode result) {
+    private static boolean isPlacementResult(final ResultCode result) {
         return result == ResultCode.OK
                 || result == ResultCode.PARTIAL
                 || result == ResultCode.NO_SPACE
@@ -340,7 +340,7 @@ final class GrantCheck {
     }
 
     private void requireLicensed(
-            final long timestampMs, final Wanted wanted, final List<Integer> locations, final ResultCode result) {
+            final long timestampMs, final DecodedItem wanted, final List<Integer> locations, final ResultCode result) {
         final boolean refused = result == ResultCode.LICENCE_EXCEEDED;
         final boolean mustBeRefused = wanted.isNew() && licence.isExpired(timestampMs);
         if (mustBeRefused ? !locations.isEmpty() : refused) {
@@ -355,7 +355,7 @@ final class GrantCheck {
      * Checks the granted segment size. Unless the request specifies one, a replica has the extent size, and an EC(k,m)
      * shard has the extent size divided by k, rounded up to a thin block.
      */
-    private void requireNominalSize(final Wanted wanted, final long bytes, final List<Integer> locations) {
+    private void requireNominalSize(final DecodedItem wanted, final long bytes, final List<Integer> locations) {
         final long extent = model.settings().value(ConfigKey.EXTENT_BYTES);
         final long block = model.settings().value(ConfigKey.THIN_BLOCK_BYTES);
         final long shard = wanted.dataShards() == 0 ? extent : Math.ceilDiv(extent, wanted.dataShards());
@@ -371,17 +371,17 @@ final class GrantCheck {
      * Checks that a refused item was infeasible, for lack of separate chunks or of rebuild headroom. Only items for a
      * single extent are checked.
      */
-    private void onRefused(final Wanted wanted, final Request asked, final Map<Integer, EngineView.ChunkRow> chunks) {
+    private void onRefused(final DecodedItem wanted, final Request modelRequest, final Map<Integer, EngineView.ChunkRow> chunks) {
         if (wanted.extents() != 1) {
             return;
         }
         final Cluster cluster = cluster(chunks);
-        if (headroomLeft(wanted, cluster) < wanted.segments() * asked.segmentBytes() + ROUNDING) {
+        if (headroomLeft(wanted, cluster) < wanted.segments() * modelRequest.segmentBytes() + ROUNDING) {
             return;
         }
         final List<Integer> placed = new ArrayList<>(wanted.existing());
-        placed.addAll(new HardRules(cluster, asked).mostSegments(wanted.existing()));
-        if (placed.size() >= wanted.afterwards()) {
+        placed.addAll(new HardRules(cluster, modelRequest).mostSegments(wanted.existing()));
+        if (placed.size() >= wanted.resultingWidth()) {
             throw new InvariantBroken("S5", "refused, but " + placed + " could hold it: " + wanted);
         }
     }

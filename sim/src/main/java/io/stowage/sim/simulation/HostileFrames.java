@@ -49,7 +49,7 @@ final class HostileFrames {
         final ReserveForAllocationWriter writer = new ReserveForAllocationWriter();
         final int fault = world.below(8);
         final long version = fault == 0 ? -world.below(5) : FAR_VERSION;
-        address(writer.wrap(buffer, version), Role.EXTENT_MANAGER, em, incarnation);
+        fillHeader(writer.wrap(buffer, version), Role.EXTENT_MANAGER, em, incarnation);
         writer.item(THICK)
                 .extents(fault == 1 ? 0xFFFF_FFF0L : 1)
                 .segmentBytes(fault == 2 ? ABSURD_BYTES : fault == 3 ? -1 : 0)
@@ -68,7 +68,7 @@ final class HostileFrames {
         final ReserveForRepositionWriter writer = new ReserveForRepositionWriter();
         final int fault = world.below(5);
         final long version = fault == 0 ? -1 : FAR_VERSION;
-        address(writer.wrap(buffer, version, RepositionKind.MIGRATE), Role.EXTENT_MANAGER, em, incarnation);
+        fillHeader(writer.wrap(buffer, version, RepositionKind.MIGRATE), Role.EXTENT_MANAGER, em, incarnation);
         writer.item(THIN, fault == 2 ? 60_000 : chunk)
                 .segmentBytes(fault == 1 ? ABSURD_BYTES : 0)
                 .replicas((short) (fault == 3 ? 0 : 3))
@@ -82,7 +82,7 @@ final class HostileFrames {
     byte[] delta(final int em, final long incarnation, final int chunk) {
         final SpaceRowsWriter writer = new SpaceRowsWriter();
         final int fault = world.below(7);
-        address(writer.wrap(buffer, true, fault == 0 ? 0 : FAR_VERSION), Role.EXTENT_MANAGER, em, incarnation);
+        fillHeader(writer.wrap(buffer, true, fault == 0 ? 0 : FAR_VERSION), Role.EXTENT_MANAGER, em, incarnation);
         writer.row(
                 fault == 4 ? 60_000 : chunk,
                 THIN,
@@ -97,11 +97,11 @@ final class HostileFrames {
         return frame(writer.encodedLength());
     }
 
-    byte[] giveBack(final int em, final long incarnation, final int chunk) {
+    byte[] release(final int em, final long incarnation, final int chunk) {
         final FreeWriter writer = new FreeWriter();
         final int fault = world.below(4);
         final long segmentBytes = fault == 1 ? -1 : fault == 2 ? ABSURD_BYTES : TIB;
-        address(
+        fillHeader(
                 writer.wrap(buffer, false, fault == 0 ? -1 : FAR_VERSION, THICK, segmentBytes),
                 Role.EXTENT_MANAGER,
                 em,
@@ -114,7 +114,7 @@ final class HostileFrames {
     byte[] report(final int em, final long incarnation) {
         final ReportSpaceEndEncoder encoder = new ReportSpaceEndEncoder();
         clear();
-        address(Blank.message(encoder, buffer, messageHeader).header(), Role.EXTENT_MANAGER, em, incarnation);
+        fillHeader(Blank.message(encoder, buffer, messageHeader).header(), Role.EXTENT_MANAGER, em, incarnation);
         encoder.version(FAR_VERSION + world.below(9)).checksum(0).rowCount(0);
         return frame(encoder.encodedLength());
     }
@@ -122,7 +122,7 @@ final class HostileFrames {
     byte[] keepAlive(final int chunk, final long incarnation) {
         final KeepAliveWriter writer = new KeepAliveWriter();
         final int fault = world.below(7);
-        address(
+        fillHeader(
                 writer.wrap(buffer, fault == 1 ? 60_000 : chunk, fault == 2 ? Long.MAX_VALUE : -1)
                         .header(),
                 Role.CHUNK,
@@ -139,7 +139,7 @@ final class HostileFrames {
     byte[] setting() {
         final SetConfigEncoder encoder = new SetConfigEncoder();
         clear();
-        address(Blank.message(encoder, buffer, messageHeader).header(), Role.OPERATOR, 0, 0);
+        fillHeader(Blank.message(encoder, buffer, messageHeader).header(), Role.OPERATOR, 0, 0);
         encoder.value(world.chance(500) ? -1 : Long.MAX_VALUE).key(ConfigKey.HEADROOM_NEW_PPM);
         return frame(encoder.encodedLength());
     }
@@ -148,7 +148,7 @@ final class HostileFrames {
         final ReportSpreadEncoder encoder = new ReportSpreadEncoder();
         final int fault = world.below(5);
         clear();
-        address(Blank.message(encoder, buffer, messageHeader).header(), Role.EXTENT_MANAGER, em, incarnation);
+        fillHeader(Blank.message(encoder, buffer, messageHeader).header(), Role.EXTENT_MANAGER, em, incarnation);
         encoder.safetyVersion(fault == 0 ? 0 : fault == 1 ? FAR_VERSION : 1)
                 .rowsCount(1)
                 .next()
@@ -162,7 +162,7 @@ final class HostileFrames {
         final CheckStopEncoder encoder = new CheckStopEncoder();
         final int fault = world.below(8);
         clear();
-        address(Blank.message(encoder, buffer, messageHeader).header(), fault == 0 ? Role.CHUNK : Role.OPERATOR, 0, 0);
+        fillHeader(Blank.message(encoder, buffer, messageHeader).header(), fault == 0 ? Role.CHUNK : Role.OPERATOR, 0, 0);
         encoder.owner(fault == 1 ? 0 : 1)
                 .durationMs(fault == 2 ? -1 : fault == 3 ? Long.MAX_VALUE : 1_000)
                 .domain(fault == 4 ? 60_000 : 0)
@@ -173,8 +173,8 @@ final class HostileFrames {
     }
 
     /** Returns a frame that is truncated, has wrong length fields, or has an unknown template or schema ID. */
-    byte[] broken(final int em, final long incarnation) {
-        final byte[] whole = giveBack(em, incarnation, 1);
+    byte[] malformed(final int em, final long incarnation) {
+        final byte[] whole = release(em, incarnation, 1);
         final UnsafeBuffer frame = new UnsafeBuffer(whole);
         switch (world.below(5)) {
             case 0 -> {
@@ -195,7 +195,7 @@ final class HostileFrames {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
     }
 
-    private static void address(
+    private static void fillHeader(
             final CommandHeaderEncoder header, final Role role, final int sender, final long incarnation) {
         header.clusterHigh(SimulatedServer.CLUSTER_HIGH)
                 .clusterLow(SimulatedServer.CLUSTER_LOW)

@@ -81,7 +81,7 @@ final class Incidents {
     private void killNode(final ChunkFacts victim) {
         inDomain(victim, FleetOracle.NODE).forEach(chunk -> fleet.restart(chunk.id(), Integer.MAX_VALUE));
         ems.forEach(em -> em.calls().failAlways(anyCall()));
-        simulation.pass(LOSS_MS, false);
+        simulation.runFor(LOSS_MS, false);
         ems.forEach(em -> em.calls().failAlways(null));
         simulation.awaitRepairs();
     }
@@ -92,7 +92,7 @@ final class Incidents {
                     && row.capacity() > 0
                     && fleet.oracle().chunk(row.chunk()).pool() == pool
                     && world.chance(800)) {
-                fleet.give("removeChunk", "'chunk':" + row.chunk());
+                fleet.submit("removeChunk", "'chunk':" + row.chunk());
             }
         }
         simulation.awaitRepairs();
@@ -101,12 +101,12 @@ final class Incidents {
     /** Makes one kind of call keep throwing in each application, and checks that the server reports it (S25). */
     private void failCall() {
         ems.forEach(em -> em.calls().failAlways(anyCall()));
-        fleet.give("removeChunk", "'chunk':" + fleet.anyChunk());
-        simulation.pass(FINDING_MS + LOSS_MS, true);
+        fleet.submit("removeChunk", "'chunk':" + fleet.anyChunk());
+        simulation.runFor(FINDING_MS + LOSS_MS, true);
         final List<ExtentApplication> failing = ems.stream()
                 .filter(em -> em.calls().keepsFailing(FINDING_FAILURES, TimeUnit.MILLISECONDS.toNanos(FINDING_MS)))
                 .toList();
-        simulation.pass(REPORT_MS, false);
+        simulation.runFor(REPORT_MS, false);
         for (final ExtentApplication em : failing) {
             world.seen.add("finding checked");
             if (fleet.queries.troubles().stream()
@@ -129,9 +129,9 @@ final class Incidents {
     private void maintainRack(final ChunkFacts member) {
         inDomain(member, FleetOracle.RACK)
                 .forEach(chunk -> simulation.setMaintenance(chunk.node(), world.timestampMs() + LOSS_MS));
-        simulation.pass(REPORT_MS, true);
+        simulation.runFor(REPORT_MS, true);
         ems.forEach(em -> em.volumes.keepOnlyCapacityKinds());
-        simulation.pass(LOSS_MS - REPORT_MS + 1_000, true);
+        simulation.runFor(LOSS_MS - REPORT_MS + 1_000, true);
         useStocks();
     }
 
@@ -145,14 +145,14 @@ final class Incidents {
 
     private void shrinkDisk(final int chunk) {
         fleet.shrink(chunk);
-        simulation.pass(1_000, false);
+        simulation.runFor(1_000, false);
         useStocks();
     }
 
     private void useStocks() {
-        simulation.pass(StockLaw.RECHECK_MS, false);
+        simulation.runFor(StockInvariant.RECHECK_MS, false);
         ems.forEach(ExtentApplication::allocateBurst);
-        simulation.pass(1_000, false);
+        simulation.runFor(1_000, false);
     }
 
     /** An operator asks for all nodes that an extent can spare, while another of its segments is wiped or moved. It is the only extent, so the answer is yes. */
@@ -180,8 +180,8 @@ final class Incidents {
         } else {
             em.calls().delayCopies((int) REPORT_MS);
             inDomain(fleet.oracle().chunk(needed), FleetOracle.NODE)
-                    .forEach(chunk -> fleet.give("removeChunk", "'chunk':" + chunk.id()));
-            simulation.pass(1_000, false);
+                    .forEach(chunk -> fleet.submit("removeChunk", "'chunk':" + chunk.id()));
+            simulation.runFor(1_000, false);
             em.calls()
                     .copies
                     .values()
@@ -192,14 +192,14 @@ final class Incidents {
 
     /** The operator dies before the answer. */
     private void abandonHold(final int chunk) {
-        operator.request(StopMode.HOLD, 2 * StopLaw.UNCONFIRMED_MS, List.of(chunk));
-        simulation.pass(StopLaw.UNCONFIRMED_MS + REPORT_MS, false);
+        operator.request(StopMode.HOLD, 2 * StopInvariant.UNCONFIRMED_MS, List.of(chunk));
+        simulation.runFor(StopInvariant.UNCONFIRMED_MS + REPORT_MS, false);
     }
 
     private void keepRequesting(final StopMode mode, final List<Integer> chunks) {
         for (long ms = 0; ms < REPORT_MS + 1_000; ms += 100) {
             operator.request(mode, 2 * REPORT_MS, chunks);
-            simulation.pass(100, false);
+            simulation.runFor(100, false);
         }
     }
 
@@ -208,7 +208,7 @@ final class Incidents {
      */
     private void pauseServer() {
         ems.forEach(ExtentApplication::allocateBurst);
-        simulation.passWithoutServer(REPORT_MS);
+        simulation.runWithoutServer(REPORT_MS);
     }
 
     private Call anyCall() {

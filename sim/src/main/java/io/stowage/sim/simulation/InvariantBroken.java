@@ -6,9 +6,9 @@ final class InvariantBroken extends RuntimeException {
 
     private final String text;
 
-    InvariantBroken(final String law, final String text) {
-        super(law + ": " + text);
-        this.text = law + ": " + text;
+    InvariantBroken(final String invariant, final String text) {
+        super(invariant + ": " + text);
+        this.text = invariant + ": " + text;
     }
 
     String text() {

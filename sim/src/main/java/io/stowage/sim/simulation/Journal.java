@@ -3,7 +3,7 @@ package io.stowage.sim.simulation;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.log.LogEntry;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class Journal {
     private final int level;
 
     Journal() {
-        this(Limits.small(), RulesLevel.NEWEST);
+        this(Limits.small(), FeatureLevel.NEWEST);
     }
 
     Journal(final Limits limits, final int level) {
@@ -75,7 +75,7 @@ final class Journal {
 
     /** Returns a new engine that has replayed the whole log. */
     Engine fromZero() {
-        return applied(new Engine(limits, level), 0);
+        return replay(new Engine(limits, level), 0);
     }
 
     /**
@@ -85,10 +85,10 @@ final class Journal {
         final Snapshot snapshot = snapshots.get(snapshots.size() - 1 - age);
         final Engine engine = new Engine(limits, level);
         engine.load(snapshot.bytes(), 0, snapshot.bytes().capacity());
-        return applied(engine, snapshot.entries());
+        return replay(engine, snapshot.entries());
     }
 
-    private Engine applied(final Engine engine, final int from) {
+    private Engine replay(final Engine engine, final int from) {
         for (final LogEntry entry : entries.subList(from, entries.size())) {
             entry.applyTo(engine, ReplySink.NONE);
         }

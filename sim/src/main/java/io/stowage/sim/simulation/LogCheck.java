@@ -18,17 +18,17 @@ import java.util.TreeSet;
  */
 public final class LogCheck implements AutoCloseable {
     /** The invariant ID in an outcome without a violation. */
-    public static final String NO_LAW = "";
+    public static final String NO_VIOLATION = "";
 
     /**
      * The result of replaying a log.
      *
-     * @param law the ID of the violated invariant, or {@link #NO_LAW}.
+     * @param invariant the ID of the violated invariant, or {@link #NO_VIOLATION}.
      * @param text the violation's message, starting with that ID.
      * @param applied the number of entries applied, including the one that shows the violation.
      * @param difference how the engine's space accounting differs from the model's, if that is the violation.
      */
-    public record Outcome(String law, String text, int applied, Optional<SpaceDifference> difference) {}
+    public record Outcome(String invariant, String text, int applied, Optional<SpaceDifference> difference) {}
 
     private final World world = new World(SimulationOptions.of(0, 1));
     private final Set<Integer> chunks = new TreeSet<>();
@@ -70,11 +70,11 @@ public final class LogCheck implements AutoCloseable {
         server.close();
     }
 
-    private static Outcome run(final List<LogEntry> log, final boolean always) {
+    private static Outcome run(final List<LogEntry> log, final boolean checkEveryEntry) {
         try (LogCheck check = new LogCheck(log.getFirst())) {
             try {
-                check.apply(Renumbering.of(log), always);
-                return new Outcome(NO_LAW, "", check.applied, Optional.empty());
+                check.apply(Renumbering.of(log), checkEveryEntry);
+                return new Outcome(NO_VIOLATION, "", check.applied, Optional.empty());
             } catch (final InvariantBroken broken) {
                 return check.outcome(broken.text(), check.difference(broken.text()));
             } catch (final InvariantViolation broken) {
@@ -85,13 +85,13 @@ public final class LogCheck implements AutoCloseable {
         }
     }
 
-    private void apply(final List<LogEntry> log, final boolean always) {
+    private void apply(final List<LogEntry> log, final boolean checkEveryEntry) {
         for (final LogEntry entry : log.subList(1, log.size())) {
             applied++;
             world.advanceMs(entry.timestampMs() - world.timestampMs());
-            server.redo(entry);
+            server.replay(entry);
             chunks.addAll(world.touched.take());
-            if (always) {
+            if (checkEveryEntry) {
                 compare();
                 server.engine().verify();
             }
@@ -105,7 +105,7 @@ public final class LogCheck implements AutoCloseable {
         final Map<Integer, List<EngineView.SpaceRow>> rows = server.view().spaceByChunk();
         chunks.addAll(rows.keySet());
         for (final int chunk : chunks) {
-            server.twin().compare(chunk, rows.getOrDefault(chunk, List.of()));
+            server.modelCheck().compare(chunk, rows.getOrDefault(chunk, List.of()));
         }
     }
 
@@ -125,8 +125,8 @@ public final class LogCheck implements AutoCloseable {
             for (final EngineView.SpaceRow row : rows) {
                 final SpaceDifference difference = SpaceDifference.of(
                         row,
-                        server.twin().model().terms(row.chunk(), row.tier(), Priority.NORMAL),
-                        server.twin().model().terms(row.chunk(), row.tier(), Priority.PRIORITIZED));
+                        server.modelCheck().model().terms(row.chunk(), row.tier(), Priority.NORMAL),
+                        server.modelCheck().model().terms(row.chunk(), row.tier(), Priority.PRIORITIZED));
                 if (!difference.expected().isEmpty()) {
                     return Optional.of(difference);
                 }

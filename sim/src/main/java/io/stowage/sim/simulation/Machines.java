@@ -18,13 +18,13 @@ final class Machines {
     private static final int SPARE_ADDRESSES = 2;
 
     private final World world;
-    private final List<Bay> bays = new ArrayList<>();
+    private final List<DriveBay> bays = new ArrayList<>();
     private final List<Drive> shelf = new ArrayList<>();
     private final List<String> addresses;
     private int serials;
 
     /** Creates machines with two disks and one empty bay each. */
-    Machines(final World world, final Network network, final DiskLaw law, final int disks, final boolean claim) {
+    Machines(final World world, final Network network, final DiskInvariant invariant, final int disks, final boolean claimsId) {
         this.world = world;
         final int count = (disks + 1) / 2;
         addresses = IntStream.rangeClosed(1, count + SPARE_ADDRESSES)
@@ -32,44 +32,44 @@ final class Machines {
                 .toList();
         for (int machine = 0; machine < count; machine++) {
             for (int slot = 0; slot < BAYS; slot++) {
-                final Bay bay = new Bay(world, network, law, machine, addresses.get(machine), FIRST_PORT + slot, claim);
-                bay.exchange(slot < BAYS - 1 && serials < disks ? new Drive(++serials) : null);
+                final DriveBay bay = new DriveBay(world, network, invariant, machine, addresses.get(machine), FIRST_PORT + slot, claimsId);
+                bay.swapDrive(slot < BAYS - 1 && serials < disks ? new Drive(++serials) : null);
                 bays.add(bay);
             }
         }
     }
 
-    List<Bay> bays() {
+    List<DriveBay> bays() {
         return bays;
     }
 
-    Bay any() {
+    DriveBay any() {
         return bays.get(world.below(bays.size()));
     }
 
-    void suffer() {
-        final Bay bay = any();
-        final Bay other = any();
+    void injectFault() {
+        final DriveBay bay = any();
+        final DriveBay other = any();
         final Drive drive = bay.drive();
         final boolean isAPair = drive != null && !bay.equals(other);
-        if (drive == null && world.strikes("disk added", 15)) {
+        if (drive == null && world.drawAndCountFault("disk added", 15)) {
             put(bay, new Drive(++serials));
-        } else if (drive != null && world.strikes("disk replaced", 8)) {
+        } else if (drive != null && world.drawAndCountFault("disk replaced", 8)) {
             put(bay, new Drive(++serials));
-        } else if (!shelf.isEmpty() && world.strikes("old disk put back", 6)) {
+        } else if (!shelf.isEmpty() && world.drawAndCountFault("old disk put back", 6)) {
             put(bay, shelf.remove(world.below(shelf.size())));
-        } else if (isAPair && other.drive() != null && world.strikes("disks swapped", 12)) {
-            bay.exchange(other.exchange(drive));
-        } else if (drive != null && isAPair && bay.machine != other.machine && world.strikes("disk moved", 12)) {
-            bay.exchange(null);
+        } else if (isAPair && other.drive() != null && world.drawAndCountFault("disks swapped", 12)) {
+            bay.swapDrive(other.swapDrive(drive));
+        } else if (drive != null && isAPair && bay.machine != other.machine && world.drawAndCountFault("disk moved", 12)) {
+            bay.swapDrive(null);
             put(other, drive);
-        } else if (drive != null && isAPair && drive.id != 0 && world.strikes("disk cloned", 8)) {
+        } else if (drive != null && isAPair && drive.id != 0 && world.drawAndCountFault("disk cloned", 8)) {
             put(other, drive.copy());
-        } else if (world.strikes("node renumbered", 8)) {
-            renumber(bay.machine, bay.ip());
-        } else if (world.strikes("chunk restarted", 15)) {
+        } else if (world.drawAndCountFault("node renumbered", 8)) {
+            changeIp(bay.machine, bay.ip());
+        } else if (world.drawAndCountFault("chunk restarted", 15)) {
             bay.stop();
-        } else if (world.fault("session cut", 20)) {
+        } else if (world.drawFault("session cut", 20)) {
             bay.disconnect(world.between(0, 6_000));
         }
     }
@@ -77,40 +77,40 @@ final class Machines {
     /** Pulls all but one of each disk and its clones. Only an operator can resolve that conflict. */
     void pullClones() {
         final Set<Integer> seen = new HashSet<>();
-        for (final Bay bay : bays) {
+        for (final DriveBay bay : bays) {
             final Drive drive = bay.drive();
             if (drive != null && !seen.add(drive.serial)) {
-                bay.exchange(null);
+                bay.swapDrive(null);
             }
         }
     }
 
     /** Wipes the disks of removed chunks, so that they register as new ones. */
     void wipeRemoved() {
-        for (final Bay bay : bays) {
+        for (final DriveBay bay : bays) {
             if (bay.isRemoved()) {
                 world.seen.add("removed chunk turned away");
-                bay.exchange(new Drive(++serials));
+                bay.swapDrive(new Drive(++serials));
             }
         }
     }
 
-    private void put(final Bay bay, final Drive drive) {
-        final Drive pulled = bay.exchange(drive);
+    private void put(final DriveBay bay, final Drive drive) {
+        final Drive pulled = bay.swapDrive(drive);
         if (pulled != null) {
             shelf.add(pulled);
         }
     }
 
     /** Gives a machine another random IP address. If a second machine has that address, the two swap. */
-    private void renumber(final int machine, final String from) {
+    private void changeIp(final int machine, final String from) {
         final String to =
                 addresses.get((addresses.indexOf(from) + 1 + world.below(addresses.size() - 1)) % addresses.size());
-        for (final Bay bay : bays) {
+        for (final DriveBay bay : bays) {
             if (bay.machine == machine) {
-                bay.renumber(to);
+                bay.changeIp(to);
             } else if (bay.ip().equals(to)) {
-                bay.renumber(from);
+                bay.changeIp(from);
             }
         }
     }

@@ -16,26 +16,26 @@ final class MemberListCheck {
 
     /** Checks the engine's reply if the command is {@code SetMemberList}. */
     void onAnswered(final byte[] frame, final byte[] reply) {
-        if (Replied.templateId(frame) != SetMemberListDecoder.TEMPLATE_ID) {
+        if (FrameFields.templateId(frame) != SetMemberListDecoder.TEMPLATE_ID) {
             return;
         }
         final SetMemberListDecoder list =
                 new SetMemberListDecoder().wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder());
-        final long told = list.generation();
-        final Map<Integer, String> toldHosts = new TreeMap<>();
-        list.members().forEach(member -> toldHosts.put(member.member(), member.host()));
-        final boolean mayBeTaken = told > generation || (told == generation && toldHosts.equals(hosts));
-        if (mayBeTaken != Replied.isOk(reply)) {
+        final long sentGeneration = list.generation();
+        final Map<Integer, String> sentHosts = new TreeMap<>();
+        list.members().forEach(member -> sentHosts.put(member.member(), member.host()));
+        final boolean mustBeAccepted = sentGeneration > generation || (sentGeneration == generation && sentHosts.equals(hosts));
+        if (mustBeAccepted != FrameFields.isOk(reply)) {
             throw new InvariantBroken(
                     "S7",
-                    "member list of generation " + told + " " + toldHosts + " after that of generation " + generation
+                    "member list of generation " + sentGeneration + " " + sentHosts + " after that of generation " + generation
                             + " "
-                            + hosts + ": expected " + (mayBeTaken ? "it to be taken" : "a refusal") + ", found "
-                            + Replied.result(reply));
+                            + hosts + ": expected " + (mustBeAccepted ? "it to be taken" : "a refusal") + ", found "
+                            + FrameFields.result(reply));
         }
-        if (mayBeTaken) {
-            generation = told;
-            hosts = toldHosts;
+        if (mustBeAccepted) {
+            generation = sentGeneration;
+            hosts = sentHosts;
         }
     }
 

@@ -18,19 +18,19 @@ record MoveCheck(SlotModel slots) {
      * Checks a granted move: it may lower the spread only if the segment must leave its chunk and no destination would
      * keep the spread.
      */
-    void granted(final Cluster cluster, final Request asked, final int source, final int destination) {
-        final MoveRules rules = new MoveRules(cluster, asked, cluster.chunk(source));
+    void checkGranted(final Cluster cluster, final Request request, final int source, final int destination) {
+        final MoveRules rules = new MoveRules(cluster, request, cluster.chunk(source));
         if (rules.source().isReady() && !rules.keepsSpread(cluster.chunk(destination))) {
             throw new InvariantBroken(
-                    "S5", "a move from chunk " + source + " to " + destination + " lowers the spread: " + asked);
+                    "S5", "a move from chunk " + source + " to " + destination + " lowers the spread: " + request);
         }
         final Chunk chosen = cluster.chunk(destination);
-        final List<Chunk> better = rules.keepsSpread(chosen) ? List.of() : rules.ratherThan(chosen);
+        final List<Chunk> better = rules.keepsSpread(chosen) ? List.of() : rules.preferredOver(chosen);
         if (!better.isEmpty()) {
             throw new InvariantBroken(
                     "S5",
                     "a move from chunk " + source + " to " + destination + " lowers the spread, which "
-                            + PreferenceCheck.ids(better) + " would keep: " + asked);
+                            + PreferenceCheck.ids(better) + " would keep: " + request);
         }
     }
 
@@ -38,21 +38,21 @@ record MoveCheck(SlotModel slots) {
      * Checks a postponed move: the segment may wait only on a working chunk that it must leave, and only while another
      * chunk is expected to return.
      */
-    void waits(final Cluster cluster, final Request asked, final int source) {
-        final MoveRules rules = new MoveRules(cluster, asked, cluster.chunk(source));
+    void checkPostponed(final Cluster cluster, final Request request, final int source) {
+        final MoveRules rules = new MoveRules(cluster, request, cluster.chunk(source));
         if (rules.source().isReady()
                 || !rules.mayWait()
-                || cluster.inPool(asked.pool()).stream().noneMatch(chunk -> chunk.isAway() && chunk.id() != source)) {
-            throw new InvariantBroken("S5", "a segment waits on chunk " + source + " without cause: " + asked);
+                || cluster.inPool(request.pool()).stream().noneMatch(chunk -> chunk.isTemporarilyUnavailable() && chunk.id() != source)) {
+            throw new InvariantBroken("S5", "a segment waits on chunk " + source + " without cause: " + request);
         }
     }
 
     /**
      * Checks a move refused because of fill or spread, which must not happen to a segment that has to leave its chunk.
      */
-    void refused(final Cluster cluster, final Request asked, final int source) {
+    void checkRefused(final Cluster cluster, final Request request, final int source) {
         if (!cluster.chunk(source).isReady()) {
-            throw new InvariantBroken("S5", "a segment is kept on chunk " + source + ", which takes none: " + asked);
+            throw new InvariantBroken("S5", "a segment is kept on chunk " + source + ", which takes none: " + request);
         }
     }
 

@@ -49,7 +49,7 @@ final class Network {
     }
 
     private boolean fault(final String kind, final int perMille) {
-        return world.fault(kind, perMille) && reliableSinceNs == NEVER;
+        return world.drawFault(kind, perMille) && reliableSinceNs == NEVER;
     }
 
     Connection open(final Role role, final int owner) {
@@ -119,26 +119,26 @@ final class Network {
             connection.toServer.clear();
         } else if (world.chance(500)) {
             final byte[] last = connection.lastSent();
-            if (last.length > 0 && world.strikes("frame of an old session", 700)) {
+            if (last.length > 0 && world.drawAndCountFault("frame of an old session", 700)) {
                 connection.toServer.add(new Connection.Packet(world.nowNs(), last));
             }
-            comeMuchLater(connection.toServer);
+            delayAll(connection.toServer);
         }
     }
 
     void forget(final Connection connection) {
-        connection.closed();
+        connection.close();
         connections.remove(connection);
     }
 
     /** Closes all sessions after a server crash, and restarts the session IDs from 1. */
     void forgetAll() {
-        connections.forEach(Connection::closed);
+        connections.forEach(Connection::close);
         connections.clear();
         lastSessionId = 0;
     }
 
-    private void comeMuchLater(final ArrayDeque<Connection.Packet> stream) {
+    private void delayAll(final ArrayDeque<Connection.Packet> stream) {
         final List<Connection.Packet> packets = List.copyOf(stream);
         final long delayMs = world.between(300, 4_000);
         stream.clear();
@@ -155,7 +155,7 @@ final class Network {
         enqueue(stream, frame);
         if (fault("frame doubled", 12)) {
             world.faults.add("frame doubled");
-            enqueue(stream, world.makes(Mistake.FREE_TWICE) ? asAnother(frame) : frame);
+            enqueue(stream, world.makes(Mistake.FREE_TWICE) ? withNewCorrelationId(frame) : frame);
         }
     }
 
@@ -177,7 +177,7 @@ final class Network {
      * Returns a copy of a release command with a different correlation ID, so that it cannot be recognised as a
      * duplicate. Returns other frames unchanged.
      */
-    private static byte[] asAnother(final byte[] frame) {
+    private static byte[] withNewCorrelationId(final byte[] frame) {
         final int templateId = Engine.templateId(new UnsafeBuffer(frame), 0, frame.length);
         if (templateId != FreeForAllocationDecoder.TEMPLATE_ID && templateId != FreeForRepositionDecoder.TEMPLATE_ID) {
             return frame;

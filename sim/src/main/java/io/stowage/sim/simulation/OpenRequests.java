@@ -13,29 +13,29 @@ import org.jspecify.annotations.Nullable;
 final class OpenRequests {
     /** One outstanding request, with its items and its grants. */
     static final class Request {
-        private final List<Asked> items;
+        private final List<RequestedItem> items;
         private final List<Segment> moved;
         private final List<Segment> granted = new ArrayList<>();
         private boolean isForgotten;
 
-        private Request(final List<Asked> items, final List<Segment> moved) {
+        private Request(final List<RequestedItem> items, final List<Segment> moved) {
             this.items = items;
             this.moved = moved;
         }
 
-        static Request allocation(final List<Asked> items) {
+        static Request allocation(final List<RequestedItem> items) {
             return new Request(items, List.of());
         }
 
         static Request reposition(final List<Segment> moved) {
             return new Request(
                     moved.stream()
-                            .map(segment -> new Asked(segment.spaceClass(), segment.width()))
+                            .map(segment -> new RequestedItem(segment.spaceClass(), segment.width()))
                             .toList(),
                     moved);
         }
 
-        List<Asked> items() {
+        List<RequestedItem> items() {
             return items;
         }
 
@@ -50,11 +50,11 @@ final class OpenRequests {
         }
     }
 
-    private final GrantsUnderWay grants;
+    private final InFlightGrants grants;
     private final Map<Long, Request> inFlight = new TreeMap<>();
     private final Map<Long, List<Segment>> deferred = new TreeMap<>();
 
-    OpenRequests(final GrantsUnderWay grants) {
+    OpenRequests(final InFlightGrants grants) {
         this.grants = grants;
     }
 
@@ -86,7 +86,7 @@ final class OpenRequests {
     }
 
     /** Records that the engine has discarded all grants to this extent manager. */
-    void forgotten() {
+    void markForgotten() {
         deferred.values().forEach(segments -> segments.forEach(segment -> segment.forgotten(true)));
         for (final Request open : inFlight.values()) {
             open.granted.forEach(grants::ended);

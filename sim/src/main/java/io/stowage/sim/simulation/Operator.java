@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class Operator {
     /** The limit on concurrent commands that need no reservation: sinks per chunk, and elevations per cluster. */
-    static final int COMMANDS = 4;
+    static final int COMMAND_LIMIT = 4;
 
     private static final String POOL = "second";
     private static final int POOLS = 2;
@@ -28,14 +28,14 @@ final class Operator {
     private final World world;
     private final SimulatedServer server;
     private final List<SimulatedExtentManager> ems;
-    private final ScenarioRunner lines;
+    private final ScenarioRunner runner;
     private long acts;
 
     Operator(final World world, final SimulatedServer server, final List<SimulatedExtentManager> ems) {
         this.world = world;
         this.server = server;
         this.ems = ems;
-        lines = new ScenarioRunner(new Desk(world, server));
+        runner = new ScenarioRunner(new DirectTarget(world, server));
     }
 
     /**
@@ -49,8 +49,8 @@ final class Operator {
         config("COPY_DEADLINE_MS", 1_000);
         config("MASS_FAILURE_SHARE_PPM", 300_000);
         config("REPOSITION_LIMIT_PER_CHUNK", 4);
-        config("SINK_LIMIT_PER_CHUNK", COMMANDS);
-        config("ELEVATE_LIMIT", COMMANDS);
+        config("SINK_LIMIT_PER_CHUNK", COMMAND_LIMIT);
+        config("ELEVATE_LIMIT", COMMAND_LIMIT);
         config("OVERSUBSCRIPTION_PPM", 1_000_000 + world.below(3) * 1_000_000L);
         config("THIN_WATERMARK_PPM", 700_000 + world.below(300_000));
         for (int i = 0; i < 6; i++) {
@@ -74,27 +74,27 @@ final class Operator {
         }
         switch (world.below(12)) {
             case 0 ->
-                give(Effects.MAINTENANCE, "maintenance", "\"node\":" + row.node() + ",\"on\":" + world.chance(400));
-            case 1 -> give(Effects.ISOLATION, "isolate", "\"chunk\":" + chunk + ",\"on\":" + world.chance(400));
-            case 2, 3 -> give(Effects.CHUNK_EVACUATED, "removeChunk", "\"chunk\":" + chunk);
-            case 4 -> give(Effects.DECLARED_LOST, "declareLost", "\"chunk\":" + chunk);
+                submit(OperatorEffects.MAINTENANCE, "maintenance", "\"node\":" + row.node() + ",\"on\":" + world.chance(400));
+            case 1 -> submit(OperatorEffects.ISOLATION, "isolate", "\"chunk\":" + chunk + ",\"on\":" + world.chance(400));
+            case 2, 3 -> submit(OperatorEffects.CHUNK_DRAIN_STARTED, "removeChunk", "\"chunk\":" + chunk);
+            case 4 -> submit(OperatorEffects.DECLARED_LOST, "declareLost", "\"chunk\":" + chunk);
             case 5 ->
-                give(
-                        Effects.NODE_MOVED,
+                submit(
+                        OperatorEffects.NODE_MOVED,
                         "moveNode",
                         "\"node\":" + row.node() + ",\"zone\":\"z" + world.below(3) + "\",\"rack\":\"r" + world.below(4)
                                 + "\",\"brick\":\"" + (world.chance(500) ? "" : "b") + "\"");
             case 6, 7 -> {
-                if (world.allows(Effects.CONFIG_CHANGED)) {
+                if (world.allows(OperatorEffects.CONFIG_CHANGED)) {
                     changeConfig();
                 }
             }
             case 8 -> changeLicence();
             case 9 -> removeExtentManager();
             case 10 ->
-                give(Effects.CHUNK_MOVED, "moveChunk", "\"chunk\":" + chunk + ",\"pool\":" + (1 + world.below(POOLS)));
+                submit(OperatorEffects.CHUNK_MOVED, "moveChunk", "\"chunk\":" + chunk + ",\"pool\":" + (1 + world.below(POOLS)));
             default -> {
-                if (world.strikes("command of another cluster", 1000)) {
+                if (world.drawAndCountFault("command of another cluster", 1000)) {
                     run("{\"command\":\"removeEm\",\"em\":1,\"cluster\":\"00000000-0000-0000-0000-0000000000"
                             + (10 + world.below(89)) + "\"}");
                 }
@@ -109,25 +109,25 @@ final class Operator {
     private void moveMembers() {
         acts++;
         if (acts % 4 == 0) {
-            tellMembers(acts, acts);
+            sendMemberList(acts, acts);
         } else if (acts % 8 == 5) {
-            tellMembers(acts - 1, acts);
+            sendMemberList(acts - 1, acts);
         } else if (acts % 8 == 6) {
-            tellMembers(acts - 5, acts);
+            sendMemberList(acts - 5, acts);
         }
     }
 
-    private void tellMembers(final long generation, final long place) {
+    private void sendMemberList(final long generation, final long place) {
         final StringBuilder members = new StringBuilder();
         for (int member = 0; member < MEMBERS; member++) {
             members.append(member == 0 ? "" : ",").append("{\"member\":").append(member);
             members.append(member == place % MEMBERS ? ",\"host\":\"m" + place + "\"}" : "}");
         }
-        give(Effects.MEMBERS_MOVED, "setMemberList", "\"generation\":" + generation + ",\"members\":[" + members + ']');
+        submit(OperatorEffects.MEMBERS_MOVED, "setMemberList", "\"generation\":" + generation + ",\"members\":[" + members + ']');
     }
 
     /** Lifts all licence limits, so that they cannot prevent convergence. */
-    void restore() {
+    void clearLicence() {
         run("{\"command\":\"setLicence\"}");
     }
 
@@ -138,12 +138,12 @@ final class Operator {
     private void endRemoval(final int chunk) {
         final int choice = world.below(100);
         if (choice < 60) {
-            give(
-                    Effects.CHUNK_REMOVED,
+            submit(
+                    OperatorEffects.CHUNK_REMOVED,
                     "completeRemoval",
                     "\"chunk\":" + chunk + ",\"removeNode\":" + world.chance(300));
         } else if (choice < 85) {
-            give(Effects.CHUNK_MOVED, "moveChunk", "\"chunk\":" + chunk + ",\"pool\":" + (1 + world.below(POOLS)));
+            submit(OperatorEffects.CHUNK_MOVED, "moveChunk", "\"chunk\":" + chunk + ",\"pool\":" + (1 + world.below(POOLS)));
         } else {
             run("{\"command\":\"cancelRemoval\",\"chunk\":" + chunk + "}");
         }
@@ -176,15 +176,15 @@ final class Operator {
         final long expiryMs = choice == 0 ? world.timestampMs() + world.between(0, 2_000) : 0;
         final long rawBytes = choice == 1 ? world.between(60, 120) << 30 : 0;
         final int chunks = choice == 2 ? 1 + world.below(20) : 0;
-        give(
-                Effects.LICENCE_CHANGED,
+        submit(
+                OperatorEffects.LICENCE_CHANGED,
                 "setLicence",
                 "\"maxChunks\":" + chunks + ",\"maxRawBytes\":" + rawBytes + ",\"expiry\":" + expiryMs);
     }
 
     /** Removes a random extent manager, while it runs or after stopping it. It always reconnects later. */
     private void removeExtentManager() {
-        if (!world.allows(Effects.EM_REMOVED)) {
+        if (!world.allows(OperatorEffects.EM_REMOVED)) {
             return;
         }
         final SimulatedExtentManager em = ems.get(world.below(ems.size()));
@@ -197,7 +197,7 @@ final class Operator {
         run("{\"command\":\"removeEm\",\"em\":" + em.id() + "}");
     }
 
-    private void give(final String kind, final String command, final String fields) {
+    private void submit(final String kind, final String command, final String fields) {
         if (world.allows(kind)) {
             run("{\"command\":\"" + command + "\"," + fields + "}");
         }
@@ -208,10 +208,10 @@ final class Operator {
     }
 
     private void run(final String line) {
-        lines.runLine(line);
+        runner.runLine(line);
     }
 
-    private record Desk(World world, SimulatedServer server) implements ScenarioTarget {
+    private record DirectTarget(World world, SimulatedServer server) implements ScenarioTarget {
         @Override
         public DirectBuffer exchange(final MutableDirectBuffer frame, final int length) {
             final byte[] copy = new byte[length];

@@ -12,7 +12,7 @@ import java.util.List;
  * Checks the chunk chosen for one segment against the {@link PreferenceRules}. The load is not checked, because the
  * engine's random draw of candidates is not visible here.
  */
-record PreferenceCheck(PreferenceRules rules, Wanted wanted) {
+record PreferenceCheck(PreferenceRules rules, DecodedItem wanted) {
     private static final double TOO_CLOSE_PPM = 1e-3;
 
     /**
@@ -26,20 +26,20 @@ record PreferenceCheck(PreferenceRules rules, Wanted wanted) {
             throw broken(chosen, "better by room, zone and spread are " + ids(best));
         }
         final Chunk preferred = rules.cluster().chunks().get(request.preferredChunk());
-        final boolean isUndecided = preferred != null && request.isFirst(rules.placed()) && isTooCloseToTell(preferred);
+        final boolean isUndecided = preferred != null && request.isFirst(rules.placed()) && isBorderline(preferred);
         if (isUndecided && chosen.equals(preferred)) {
             return;
         }
-        final List<Chunk> roomiest = rules.roomiest(best);
+        final List<Chunk> emptiest = rules.emptiest(best);
         if (!isUndecided && rules.mustTakePreferred(best)) {
             if (!chosen.equals(preferred)) {
                 throw broken(chosen, "the preferred chunk would do");
             }
-        } else if (!roomiest.contains(chosen)) {
+        } else if (!emptiest.contains(chosen)) {
             throw broken(
                     chosen,
-                    "the most room is on " + ids(roomiest) + ", " + request.room(rules.cluster(), roomiest.getFirst())
-                            + " bytes beside " + request.room(rules.cluster(), chosen));
+                    "the most room is on " + ids(emptiest) + ", " + request.freeBytes(rules.cluster(), emptiest.getFirst())
+                            + " bytes beside " + request.freeBytes(rules.cluster(), chosen));
         }
     }
 
@@ -47,7 +47,7 @@ record PreferenceCheck(PreferenceRules rules, Wanted wanted) {
      * Returns whether the preferred chunk's load is so close to its threshold that the engine's floating-point
      * comparison could go either way.
      */
-    private boolean isTooCloseToTell(final Chunk preferred) {
+    private boolean isBorderline(final Chunk preferred) {
         final Space space = rules.request().space(preferred);
         final double loadPpm =
                 (double) Settings.MILLION * (space.allocated() + rules.request().segmentBytes()) / space.capacity();

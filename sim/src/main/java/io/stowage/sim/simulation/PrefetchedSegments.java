@@ -11,10 +11,10 @@ import java.util.function.Consumer;
  */
 final class PrefetchedSegments {
     private final World world;
-    private final GrantsUnderWay grants;
+    private final InFlightGrants grants;
     private final List<Segment> segments = new ArrayList<>();
 
-    PrefetchedSegments(final World world, final GrantsUnderWay grants) {
+    PrefetchedSegments(final World world, final InFlightGrants grants) {
         this.world = world;
         this.grants = grants;
     }
@@ -39,7 +39,7 @@ final class PrefetchedSegments {
         final Segment segment = removeAny();
         ledger.usePrefetched(segment.chunk, segment.spaceClass(), segment.bytes);
         segment.takenFromStock(ledger.version());
-        table.take(segment);
+        table.add(segment);
     }
 
     void dropAny(final ExtentLedger ledger) {
@@ -54,7 +54,7 @@ final class PrefetchedSegments {
     }
 
     /** Marks all segments as no longer counted by the engine. */
-    void forgotten() {
+    void markForgotten() {
         forEachCounted(grants::ended);
         segments.forEach(segment -> segment.forgotten(true));
     }

@@ -32,12 +32,12 @@ final class ReportDamage {
 
     /** Decides at random whether the frame is lost; false unless it is a report fragment. */
     boolean loses(final UnsafeBuffer frame) {
-        return isFragment(frame) && world.strikes("report fragment lost", 15);
+        return isFragment(frame) && world.drawAndCountFault("report fragment lost", 15);
     }
 
     /** Decides at random whether the frame is duplicated; false unless it is a report fragment. */
     boolean repeats(final UnsafeBuffer frame) {
-        return isFragment(frame) && world.strikes("report fragment repeated", 15);
+        return isFragment(frame) && world.drawAndCountFault("report fragment repeated", 15);
     }
 
     private static boolean isFragment(final UnsafeBuffer frame) {
@@ -47,23 +47,23 @@ final class ReportDamage {
 
     private void damageEnd(final UnsafeBuffer frame) {
         final ReportSpaceEndEncoder end = new ReportSpaceEndEncoder().wrap(frame, MessageHeaderDecoder.ENCODED_LENGTH);
-        if (world.strikes("wrong checksum of a report", 15)) {
+        if (world.drawAndCountFault("wrong checksum of a report", 15)) {
             end.checksum(world.between(1, 1L << 62));
         }
-        if (world.strikes("wrong row count of a report", 15)) {
+        if (world.drawAndCountFault("wrong row count of a report", 15)) {
             end.rowCount(world.below(100) + 10_000L);
         }
-        if (world.strikes("impossible width in a report", 15)) {
+        if (world.drawAndCountFault("impossible width in a report", 15)) {
             end.widths(world.chance(500) ? 1 : 1L << world.between(Limits.MAX_SEGMENTS_PER_EXTENT + 1, Long.SIZE - 1));
         }
     }
 
     private void damageRow(final UnsafeBuffer frame) {
-        if (world.strikes("wrong bytes in a report", 10)) {
+        if (world.drawAndCountFault("wrong bytes in a report", 10)) {
             final int at = FIRST_ROW + ReportSpaceRowsEncoder.RowsEncoder.bytesEncodingOffset();
             frame.putLong(at, Math.max(1, frame.getLong(at) + world.between(-4_096, 4_096) * 4_096 + 1));
         }
-        if (world.strikes("unknown chunk in a report", 5)) {
+        if (world.drawAndCountFault("unknown chunk in a report", 5)) {
             frame.putInt(FIRST_ROW + ReportSpaceRowsEncoder.RowsEncoder.chunkEncodingOffset(), NO_CHUNK);
         }
     }

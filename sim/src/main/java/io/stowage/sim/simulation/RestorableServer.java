@@ -15,7 +15,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.ScenarioTarget;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,20 +44,20 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
      */
     private static final long OUTAGE_MS = 600_000;
 
-    private record Copy(Journal journal, long hash, Set<Integer> removed) {}
+    private record Backup(Journal journal, long hash, Set<Integer> removed) {}
 
     private final World world;
     private final Network network;
     private final DiskMistake mistake;
     private final BiConsumer<Connection, byte[]> accepted;
     private final EngineView view = new EngineView(frame -> call(HOST, frame));
-    private final List<Copy> copies = new ArrayList<>();
+    private final List<Backup> backups = new ArrayList<>();
     private final byte[] hostEntry = new byte[64];
     private final Set<Integer> removed = new HashSet<>();
     private Journal journal;
     private Engine engine;
     private byte[] reply = new byte[0];
-    private List<EngineView.PlaceRow> places = List.of();
+    private List<EngineView.AddressRow> addresses = List.of();
     private Runnable afterTick = () -> {};
     private BiConsumer<byte[], byte[]> afterReply = (_, _) -> {};
     private long nextTickNs;
@@ -71,7 +71,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         this.network = network;
         this.mistake = mistake;
         this.accepted = accepted;
-        journal = new Journal(LIMITS, mistake == DiskMistake.OLD_RULES ? RulesLevel.V0_2 : RulesLevel.NEWEST);
+        journal = new Journal(LIMITS, mistake == DiskMistake.OLD_RULES ? FeatureLevel.V0_2 : FeatureLevel.NEWEST);
         engine = journal.fromZero();
         startCluster();
     }
@@ -84,11 +84,11 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
      * Returns each chunk's address and health according to the engine. The result is cached until the next log entry,
      * other than the keepalive of a chunk that is already alive.
      */
-    List<EngineView.PlaceRow> places() {
-        if (places.isEmpty()) {
-            places = view.places();
+    List<EngineView.AddressRow> addresses() {
+        if (addresses.isEmpty()) {
+            addresses = view.addresses();
         }
-        return places;
+        return addresses;
     }
 
     /** Returns the mutable set of chunks whose removal is in the current journal, and therefore known to the engine. */
@@ -127,12 +127,12 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         journal.snapshot(engine);
     }
 
-    void copy() {
-        copies.add(new Copy(journal.copy(), engine.stateHash(), Set.copyOf(removed)));
+    void backUp() {
+        backups.add(new Backup(journal.copy(), engine.stateHash(), Set.copyOf(removed)));
     }
 
-    boolean hasCopies() {
-        return !copies.isEmpty();
+    boolean hasBackups() {
+        return !backups.isEmpty();
     }
 
     /** Restarts the server from its own journal, and checks that the state is unchanged. */
@@ -147,7 +147,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
      */
     void restore() {
         world.advanceMs(OUTAGE_MS);
-        final Copy copy = copies.get(world.below(copies.size()));
+        final Backup copy = backups.get(world.below(backups.size()));
         journal = copy.journal.copy();
         removed.clear();
         removed.addAll(copy.removed);
@@ -159,7 +159,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     }
 
     /** Discards the journal, and starts the server with an empty state. */
-    void lose() {
+    void loseState() {
         world.advanceMs(OUTAGE_MS);
         journal.clear();
         removed.clear();
@@ -236,20 +236,20 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     }
 
     private void receive(final Connection session, final byte[] frame) {
-        final List<EngineView.PlaceRow> before = places;
+        final List<EngineView.AddressRow> before = addresses;
         final byte[] answer = call(session.sessionId, frame);
         if (answer.length == 0) {
             return;
         }
         network.reply(session, answer);
         afterReply.accept(frame, answer);
-        if (Replied.templateId(answer) == KeepAliveReplyDecoder.TEMPLATE_ID && Replied.isOk(answer)) {
+        if (FrameFields.templateId(answer) == KeepAliveReplyDecoder.TEMPLATE_ID && FrameFields.isOk(answer)) {
             final int chunk = chunkOfKeepAlive(frame);
             if (before.stream().anyMatch(place -> place.chunk() == chunk && place.isAlive())) {
-                places = before;
+                addresses = before;
             }
         }
-        if (Replied.isOk(answer)) {
+        if (FrameFields.isOk(answer)) {
             accepted.accept(session, frame);
         }
     }
@@ -312,7 +312,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         } else {
             journal.append(LogPosition.after(position(), frame.length), timestampMs(), sessionId, buffer);
             journal.entries().getLast().applyTo(engine, this);
-            places = List.of();
+            addresses = List.of();
         }
         return reply;
     }

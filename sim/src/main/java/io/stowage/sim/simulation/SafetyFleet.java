@@ -44,11 +44,11 @@ final class SafetyFleet {
         private List<String> domainsInBackup = List.of();
     }
 
-    final BlockingQueries queries = BlockingQueries.over(this::ask);
+    final BlockingQueries queries = BlockingQueries.over(this::sendAsOperator);
 
     private final World world;
     private final RestorableServer server;
-    private final ScenarioRunner lines;
+    private final ScenarioRunner runner;
     private final List<Daemon> daemons = new ArrayList<>();
     private final KeepAliveWriter keepAlive = new KeepAliveWriter();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -65,7 +65,7 @@ final class SafetyFleet {
     SafetyFleet(final World world, final RestorableServer server) {
         this.world = world;
         this.server = server;
-        lines = new ScenarioRunner(server);
+        runner = new ScenarioRunner(server);
         zones = 1 + world.below(3);
         racks = 1 + world.below(3);
         isPerformanceScarce = world.chance(600);
@@ -82,18 +82,18 @@ final class SafetyFleet {
         set("TOPOLOGY_STABLE_MS", 1_000);
         set("BALANCE_PERIOD_MS", 2_000);
         set("MODE_STAY_MS", 2_000);
-        set("RESTORE_WAIT_MS", RestoreLaw.WAIT_MS);
+        set("RESTORE_WAIT_MS", RestoreInvariant.WAIT_MS);
         allowSharedNodes(world.chance(300));
-        give("createPool", "'name':'second'");
+        submit("createPool", "'name':'second'");
         while (daemons.size() < chunks) {
             nodes++;
             final String ip = "'10.0.0." + nodes + "'";
-            give("registerNode", "'name':'n" + nodes + "','dataIp':" + ip + ",'zone':'z0','rack':'r0'");
+            submit("registerNode", "'name':'n" + nodes + "','dataIp':" + ip + ",'zone':'z0','rack':'r0'");
             for (int left = 1 + world.below(3); left > 0 && daemons.size() < chunks; left--) {
                 final Daemon daemon = new Daemon();
                 daemon.address = "'ip':" + ip + ",'port':" + (daemons.size() + 1)
                         + (world.chance(300) ? ",'pool':'second'" : "");
-                give("registerChunk", daemon.address);
+                submit("registerChunk", daemon.address);
                 daemons.add(daemon);
                 daemon.id = daemons.size();
                 daemon.node = nodes;
@@ -140,7 +140,7 @@ final class SafetyFleet {
         final String zone = "z" + world.below(zones);
         final String rack = "r" + world.below(racks);
         final String brick = world.chance(500) ? "" : "b" + world.below(2);
-        give("moveNode", "'node':" + node + ",'zone':'" + zone + "','rack':'" + rack + "','brick':'" + brick + "'");
+        submit("moveNode", "'node':" + node + ",'zone':'" + zone + "','rack':'" + rack + "','brick':'" + brick + "'");
         for (final Daemon daemon : daemons) {
             if (daemon.node == node) {
                 final String brickPath = brick.isEmpty() ? "n" + node : zone + rack + brick;
@@ -150,7 +150,7 @@ final class SafetyFleet {
     }
 
     void backUp() {
-        server.copy();
+        server.backUp();
         daemons.forEach(daemon -> daemon.domainsInBackup = daemon.domains);
     }
 
@@ -184,7 +184,7 @@ final class SafetyFleet {
     }
 
     /** Suppresses a daemon's keepalives for a few seconds, while it keeps serving I/O. */
-    void silence(final int chunk) {
+    void suppressKeepAlives(final int chunk) {
         daemons.get(chunk - 1).keepAliveAtNs =
                 world.nowNs() + TimeUnit.MILLISECONDS.toNanos(world.between(1_500, 6_000));
     }
@@ -234,10 +234,10 @@ final class SafetyFleet {
                 }
                 final int length = MessageHeaderEncoder.ENCODED_LENGTH + keepAlive.encodedLength();
                 final byte[] reply = send(buffer, length, Role.CHUNK).byteArray();
-                daemon.fence = Replied.isOk(reply) ? server.position() : -1;
-                if (Replied.result(reply) == ResultCode.UNKNOWN_CHUNK) {
+                daemon.fence = FrameFields.isOk(reply) ? server.position() : -1;
+                if (FrameFields.result(reply) == ResultCode.UNKNOWN_CHUNK) {
                     // A restored server requires each disk to register its address again.
-                    give(
+                    submit(
                             "registerChunk",
                             daemon.address + ",'role':'CHUNK','sender':" + daemon.id + ",'incarnation':"
                                     + daemon.incarnation);
@@ -269,19 +269,19 @@ final class SafetyFleet {
         return oracle;
     }
 
-    void give(final String command, final String fields) {
+    void submit(final String command, final String fields) {
         final String line = "{'command':'" + command + "'," + fields + '}';
-        final String reply = lines.runLine(line.replace('\'', '"'));
+        final String reply = runner.runLine(line.replace('\'', '"'));
         if (reply.contains("MALFORMED")) {
             throw new InvariantBroken("protocol", line + ": " + reply);
         }
     }
 
     private void set(final String key, final long value) {
-        give("setConfig", "'key':'" + key + "','value':" + value);
+        submit("setConfig", "'key':'" + key + "','value':" + value);
     }
 
-    private DirectBuffer ask(final MutableDirectBuffer frame, final int length) {
+    private DirectBuffer sendAsOperator(final MutableDirectBuffer frame, final int length) {
         return send(frame, length, Role.OPERATOR);
     }
 

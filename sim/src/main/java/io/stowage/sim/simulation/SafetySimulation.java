@@ -53,15 +53,15 @@ public final class SafetySimulation implements AutoCloseable {
     private final SafetyFleet fleet;
     private final List<ExtentApplication> ems = new ArrayList<>();
     private final List<StopOperator> operators = new ArrayList<>();
-    private final SurvivalLaw survivalLaw;
-    private final StopLaw stopLaw;
-    private final MoveLaw moveLaw;
-    private final TierLaw tierLaw;
-    private final DataLaw dataLaw;
-    private final RepairLaw repairLaw;
-    private final ConversionLaw conversionLaw;
-    private final StockLaw stockLaw;
-    private final RestoreLaw restoreLaw;
+    private final SurvivalInvariant survivalInvariant;
+    private final StopInvariant stopInvariant;
+    private final MoveInvariant moveInvariant;
+    private final TierInvariant tierInvariant;
+    private final DataInvariant dataInvariant;
+    private final RepairInvariant repairInvariant;
+    private final ConversionInvariant conversionInvariant;
+    private final StockInvariant stockInvariant;
+    private final RestoreInvariant restoreInvariant;
     private int step;
 
     private SafetySimulation(final SimulationOptions options) {
@@ -70,27 +70,27 @@ public final class SafetySimulation implements AutoCloseable {
         server = new RestorableServer(world, network, DiskMistake.NONE, this::onAccepted);
         fleet = new SafetyFleet(world, server);
         final ReportDeadline deadline = new ReportDeadline(world, network);
-        survivalLaw = new SurvivalLaw(world, ems, deadline);
-        stopLaw = new StopLaw(world, ems, deadline);
-        moveLaw = new MoveLaw(world, fleet.queries);
-        tierLaw = new TierLaw(world, fleet.queries);
-        repairLaw = new RepairLaw(world, fleet, ems);
-        conversionLaw = new ConversionLaw(world, fleet, ems, deadline, tierLaw);
-        stockLaw = new StockLaw(world, fleet, ems, deadline);
-        restoreLaw = new RestoreLaw(world, fleet.queries);
+        survivalInvariant = new SurvivalInvariant(world, ems, deadline);
+        stopInvariant = new StopInvariant(world, ems, deadline);
+        moveInvariant = new MoveInvariant(world, fleet.queries);
+        tierInvariant = new TierInvariant(world, fleet.queries);
+        repairInvariant = new RepairInvariant(world, fleet, ems);
+        conversionInvariant = new ConversionInvariant(world, fleet, ems, deadline, tierInvariant);
+        stockInvariant = new StockInvariant(world, fleet, ems, deadline);
+        restoreInvariant = new RestoreInvariant(world, fleet.queries);
         server.afterReply(this::onReply);
         server.afterTick(() -> {
-            tierLaw.onTick(fleet.oracle());
-            UsableSpaceLaw.check(fleet);
+            tierInvariant.onTick(fleet.oracle());
+            UsableSpaceInvariant.check(fleet);
         });
-        dataLaw = new DataLaw(world, ems);
+        dataInvariant = new DataInvariant(world, ems);
         // With few extents, most stops are approved.
         final int extents = world.chance(300) ? 2 : 16;
         for (int id = 1; id <= options.ems(); id++) {
             ems.add(new ExtentApplication(world, network, fleet, id, options.chunks(), extents));
         }
         for (int left = world.below(OPERATORS_MAX + 1); left > 0; left--) {
-            operators.add(new StopOperator(world, fleet, stopLaw));
+            operators.add(new StopOperator(world, fleet, stopInvariant));
         }
     }
 
@@ -133,10 +133,10 @@ public final class SafetySimulation implements AutoCloseable {
             world.advanceMs(world.between(20, STEP_MAX_MS));
             failProcesses();
             administer();
-            turn(true);
+            pollAndCheck(true);
         }
         heal();
-        new Incidents(world, fleet, ems, this, new StopOperator(world, fleet, stopLaw)).runFor(options.seed());
+        new Incidents(world, fleet, ems, this, new StopOperator(world, fleet, stopInvariant)).runFor(options.seed());
         // A sample is enough, because the simulator's default mode replays every history.
         if (world.chance(250)) {
             server.checkReplay();
@@ -144,82 +144,82 @@ public final class SafetySimulation implements AutoCloseable {
     }
 
     private void failProcesses() {
-        if (world.strikes("chunk restarted", 10)) {
+        if (world.drawAndCountFault("chunk restarted", 10)) {
             final int chunk = fleet.anyChunk();
             final long incarnation = fleet.restart(chunk, world.between(0, world.chance(500) ? 800 : 7_000));
-            if (world.strikes("segments wiped", 500)) {
+            if (world.drawAndCountFault("segments wiped", 500)) {
                 ems.forEach(em -> em.wipe(chunk, incarnation));
             }
         }
-        if (world.strikes("chunk unresponsive", 4)) {
-            fleet.silence(fleet.anyChunk());
+        if (world.drawAndCountFault("chunk unresponsive", 4)) {
+            fleet.suppressKeepAlives(fleet.anyChunk());
         }
-        if (world.strikes("node rebooted", 2)) {
+        if (world.drawAndCountFault("node rebooted", 2)) {
             fleet.reboot(Set.of(fleet.anyNode()));
         }
-        if (world.strikes("extent manager restarted", 3)) {
+        if (world.drawAndCountFault("extent manager restarted", 3)) {
             ems.get(world.below(ems.size())).restart();
         }
-        if (world.fault("session cut", 3)) {
+        if (world.drawFault("session cut", 3)) {
             ems.get(world.below(ems.size())).disconnect();
         }
         if (world.chance(2)) {
             server.snapshot();
         }
-        if (world.strikes("server restarted", 1)) {
+        if (world.drawAndCountFault("server restarted", 1)) {
             server.restart();
         }
         // Back up only after all extent managers have reported: a restored server cannot know one whose first space
         // report is newer than the backup.
-        if (!server.hasCopies()
+        if (!server.hasBackups()
                 && world.chance(2)
                 && fleet.queries.ems().stream()
                                 .filter(em -> em.lastVersion() != 0)
                                 .count()
                         == ems.size()) {
             fleet.backUp();
-        } else if (server.hasCopies() && world.strikes("backup restored", 1)) {
+        } else if (server.hasBackups() && world.drawAndCountFault("backup restored", 1)) {
             fleet.restore();
-            moveLaw.onRestored();
-            restoreLaw.onRestored(ems);
+            moveInvariant.onRestored();
+            restoreInvariant.onRestored(ems);
         }
     }
 
     private void administer() {
-        if (world.strikes(Effects.NODE_MOVED, 6)) {
+        if (world.drawAndCountFault(OperatorEffects.NODE_MOVED, 6)) {
             fleet.moveNode(fleet.anyNode());
         }
-        if (world.strikes(Effects.MAINTENANCE, 8)) {
+        if (world.drawAndCountFault(OperatorEffects.MAINTENANCE, 8)) {
             final int node = fleet.anyNode();
             final long untilMs = world.chance(400) ? 0 : world.timestampMs() + world.between(500, 10_000);
             setMaintenance(node, untilMs);
         }
-        if (world.strikes(Effects.CHUNK_EVACUATED, 1)) {
-            fleet.give("removeChunk", "'chunk':" + fleet.anyChunk());
+        if (world.drawAndCountFault(OperatorEffects.CHUNK_DRAIN_STARTED, 1)) {
+            fleet.submit("removeChunk", "'chunk':" + fleet.anyChunk());
         }
-        if (world.strikes("MIN_SPREAD changed", 1)) {
+        if (world.drawAndCountFault("MIN_SPREAD changed", 1)) {
             fleet.allowSharedNodes(!fleet.mayShareNodes());
         }
     }
 
     /** Puts a node into maintenance until the timestamp {@code untilMs}; 0 ends its maintenance. */
     void setMaintenance(final int node, final long untilMs) {
-        fleet.give("maintenance", "'node':" + node + ",'on':" + (untilMs != 0) + ",'until':" + untilMs);
-        stopLaw.onMaintenance(node, untilMs);
+        fleet.submit("maintenance", "'node':" + node + ",'on':" + (untilMs != 0) + ",'until':" + untilMs);
+        stopInvariant.onMaintenance(node, untilMs);
     }
 
-    void pass(final long ms, final boolean hasWorkload) {
+    void runFor(final long ms, final boolean hasWorkload) {
         for (long left = ms; left > 0; left -= STEP_MAX_MS) {
             world.advanceMs(STEP_MAX_MS);
-            turn(hasWorkload);
+            pollAndCheck(hasWorkload);
         }
     }
 
-    void passWithoutServer(final long ms) {
+    void runWithoutServer(final long ms) {
         for (long left = ms; left > 0; left -= STEP_MAX_MS) {
             world.advanceMs(STEP_MAX_MS);
             ems.forEach(em -> em.poll(false));
-            stockLaw.check();
+            stockInvariant.check();
         }
     }
 
@@ -235,35 +235,35 @@ public final class SafetySimulation implements AutoCloseable {
             } else if (waitedMs >= HEAL_STEPS * STEP_MAX_MS) {
                 throw violation;
             }
-            pass(1_000, false);
+            runFor(1_000, false);
         }
     }
 
     void awaitRepairs() {
-        await(repairLaw::unrepaired);
+        await(repairInvariant::unrepaired);
     }
 
-    private FleetOracle turn(final boolean hasWorkload) {
+    private FleetOracle pollAndCheck(final boolean hasWorkload) {
         fleet.poll(this::thinBytes);
         server.poll();
-        if (!world.isCalm()) {
+        if (!world.areFaultsStopped()) {
             operators.forEach(StopOperator::poll);
         }
         ems.forEach(em -> em.poll(hasWorkload));
         final FleetOracle oracle = fleet.oracle();
         // The survival check is the most expensive one, and little changes without faults, so it is then only sampled.
-        if (!world.isCalm() || world.chance(100)) {
-            survivalLaw.check(fleet.queries.safety(), oracle);
+        if (!world.areFaultsStopped() || world.chance(100)) {
+            survivalInvariant.check(fleet.queries.safety(), oracle);
         }
-        stopLaw.check(oracle);
-        moveLaw.observe(oracle);
-        if (!restoreLaw.isOutdated()) {
-            tierLaw.check(ems);
+        stopInvariant.check(oracle);
+        moveInvariant.observe(oracle);
+        if (!restoreInvariant.isOutdated()) {
+            tierInvariant.check(ems);
         }
-        repairLaw.check();
-        conversionLaw.check();
-        stockLaw.check();
-        dataLaw.check();
+        repairInvariant.check();
+        conversionInvariant.check();
+        stockInvariant.check();
+        dataInvariant.check();
         return oracle;
     }
 
@@ -278,19 +278,19 @@ public final class SafetySimulation implements AutoCloseable {
     private void onAccepted(final Connection session, final byte[] frame) {
         if (session.role == Role.EXTENT_MANAGER) {
             ems.get(session.owner - 1).sent.onAccepted(frame);
-            restoreLaw.onAccepted(session.owner, frame);
+            restoreInvariant.onAccepted(session.owner, frame);
         }
     }
 
     private void onReply(final byte[] frame, final byte[] reply) {
-        if (Replied.templateId(frame) == ReserveForAllocationDecoder.TEMPLATE_ID
-                || Replied.templateId(frame) == ReserveForRepositionDecoder.TEMPLATE_ID) {
-            restoreLaw.onReply(reply);
+        if (FrameFields.templateId(frame) == ReserveForAllocationDecoder.TEMPLATE_ID
+                || FrameFields.templateId(frame) == ReserveForRepositionDecoder.TEMPLATE_ID) {
+            restoreInvariant.onReply(reply);
         }
-        if (Replied.templateId(reply) == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
-            moveLaw.onRepositions(frame, reply, fleet.oracle());
-        } else if (Replied.templateId(reply) == ReserveForAllocationReplyDecoder.TEMPLATE_ID && Replied.isOk(reply)) {
-            tierLaw.onAllocation(frame, reply, fleet.oracle());
+        if (FrameFields.templateId(reply) == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
+            moveInvariant.onRepositions(frame, reply, fleet.oracle());
+        } else if (FrameFields.templateId(reply) == ReserveForAllocationReplyDecoder.TEMPLATE_ID && FrameFields.isOk(reply)) {
+            tierInvariant.onAllocation(frame, reply, fleet.oracle());
         }
     }
 
@@ -298,30 +298,30 @@ public final class SafetySimulation implements AutoCloseable {
      * Stops the faults and runs until the cluster has converged. The operators stop without releasing their stop locks.
      */
     private void heal() {
-        world.calm();
+        world.stopFaults();
         network.reliable(true);
-        fleet.oracle().chunks().forEach(chunk -> fleet.give("cancelRemoval", "'chunk':" + chunk.id()));
-        long wrongAtNs = world.nowNs();
-        InvariantBroken wrong = notHealed("S3", "");
+        fleet.oracle().chunks().forEach(chunk -> fleet.submit("cancelRemoval", "'chunk':" + chunk.id()));
+        long lastViolationNs = world.nowNs();
+        InvariantBroken lastViolation = notHealed("S3", "");
         for (int healing = 0; healing < HEAL_STEPS; healing++) {
             world.advanceMs(STEP_MAX_MS);
             if (healing % 100 == 0) {
                 ems.forEach(ExtentApplication::writeAll);
             }
-            final FleetOracle oracle = turn(false);
-            final InvariantBroken unhealed = unhealed(oracle, world.nowNs() - wrongAtNs > STAYS_HEALED_NS);
+            final FleetOracle oracle = pollAndCheck(false);
+            final InvariantBroken unhealed = unhealed(oracle, world.nowNs() - lastViolationNs > STAYS_HEALED_NS);
             if (unhealed != null) {
-                wrong = unhealed;
-                wrongAtNs = world.nowNs();
-            } else if (world.nowNs() - wrongAtNs > STAYS_HEALED_NS) {
+                lastViolation = unhealed;
+                lastViolationNs = world.nowNs();
+            } else if (world.nowNs() - lastViolationNs > STAYS_HEALED_NS) {
                 return;
             }
         }
-        throw wrong;
+        throw lastViolation;
     }
 
-    private static InvariantBroken notHealed(final String law, final String what) {
-        return new InvariantBroken(law, "not healed after " + HEAL_STEPS + " calm steps: " + what);
+    private static InvariantBroken notHealed(final String invariant, final String what) {
+        return new InvariantBroken(invariant, "not healed after " + HEAL_STEPS + " calm steps: " + what);
     }
 
     private @Nullable InvariantBroken unhealed(final FleetOracle oracle, final boolean isQuiet) {
@@ -333,34 +333,34 @@ public final class SafetySimulation implements AutoCloseable {
         if (!isQuiet) {
             return null;
         }
-        final List<ExtentApplication> counting =
+        final List<ExtentApplication> reporting =
                 ems.stream().filter(ExtentApplication::isCurrent).toList();
-        if (counting.size() == ems.size()
+        if (reporting.size() == ems.size()
                 && !fleet.queries.safety().spread().stream().allMatch(SpreadRow::known)) {
             return notHealed("S3", "the survival is not known");
         }
         final List<SpaceRow> space = fleet.queries.space();
-        final String unconverted = conversionLaw.unconverted(space, oracle);
+        final String unconverted = conversionInvariant.unconverted(space, oracle);
         if (unconverted != null) {
             return notHealed("S17", unconverted);
         }
-        final String differs = dataLaw.disagreement(space);
+        final String differs = dataInvariant.disagreement(space);
         if (differs != null) {
             return notHealed("S18", differs);
         }
-        final String poor = poorSpread(counting, oracle);
+        final String poor = poorSpread(reporting, oracle);
         if (poor != null) {
             return notHealed("S3", poor);
         }
-        final String remote = moveLaw.remoteExtent(counting, oracle);
-        return remote == null ? repairLaw.unrepaired() : notHealed("S16", remote);
+        final String remote = moveInvariant.remoteExtent(reporting, oracle);
+        return remote == null ? repairInvariant.unrepaired() : notHealed("S16", remote);
     }
 
-    private @Nullable String poorSpread(final List<ExtentApplication> counting, final FleetOracle oracle) {
+    private @Nullable String poorSpread(final List<ExtentApplication> reporting, final FleetOracle oracle) {
         final List<SpaceRow> withSpace = fleet.queries.space().stream()
                 .filter(row -> row.allocated() + ExtentRecord.SEGMENT_BYTES <= row.capacity() * 9 / 10)
                 .toList();
-        for (final ExtentApplication em : counting) {
+        for (final ExtentApplication em : reporting) {
             for (final ExtentRecord extent : em.table().values()) {
                 for (final SpaceRow row : withSpace) {
                     if (extent.stale() == 0
@@ -368,7 +368,7 @@ public final class SafetySimulation implements AutoCloseable {
                             && row.tier() == extent.kind().tier()
                             && (!extent.isPinned()
                                     || row.thickPrioritized() + ExtentRecord.SEGMENT_BYTES <= row.capacity() / 2)
-                            && gains(extent, row.chunk(), oracle)) {
+                            && improvesSpread(extent, row.chunk(), oracle)) {
                         return "chunk " + row.chunk() + " would improve the spread of " + extent + " of extent manager "
                                 + em.id;
                     }
@@ -378,14 +378,14 @@ public final class SafetySimulation implements AutoCloseable {
         return null;
     }
 
-    private boolean gains(final ExtentRecord extent, final int chunk, final FleetOracle oracle) {
+    private boolean improvesSpread(final ExtentRecord extent, final int chunk, final FleetOracle oracle) {
         for (int i = 0;
                 i < extent.kind().segments()
                         && oracle.chunk(chunk).pool() == extent.kind().pool();
                 i++) {
             if (extent.indexOf(chunk) < 0
                     && oracle.gain(extent.siblingsOf(i), extent.chunk(i), chunk) > 0
-                    && (fleet.mayShareNodes() || oracle.met(extent.siblingsOf(i), chunk, 1) == 0)) {
+                    && (fleet.mayShareNodes() || oracle.siblingsInDomain(extent.siblingsOf(i), chunk, 1) == 0)) {
                 return true;
             }
         }

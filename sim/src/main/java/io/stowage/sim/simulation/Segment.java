@@ -53,7 +53,7 @@ final class Segment {
     /**
      * Records the number of the reposition that fills this segment, and the chunks that it reads. Returns this segment.
      */
-    Segment runs(final long number, final List<Integer> sources) {
+    Segment startCopy(final long number, final List<Integer> sources) {
         reposition = number;
         isCounted = true;
         readFrom = sources;
@@ -95,7 +95,7 @@ final class Segment {
     }
 
     /** Marks the copy into this segment as complete. */
-    void copied() {
+    void completeCopy() {
         isRx = false;
         isAltered = true;
     }
@@ -117,7 +117,7 @@ final class Segment {
     }
 
     /** Changes the segment's provision from thick to thin. */
-    void becomesThin() {
+    void makeThin() {
         isAltered = true;
         wasThick = true;
         spaceClass = SpaceClass.of(SpaceClass.tier(spaceClass), Provision.THIN, SpaceClass.priority(spaceClass));
@@ -137,7 +137,7 @@ final class Segment {
     }
 
     /** Clears the space version, because the extent manager that reserved the segment has restarted. */
-    void belongsToEarlierIncarnation() {
+    void markFromEarlierIncarnation() {
         version = 0;
     }
 
@@ -152,9 +152,9 @@ final class Segment {
     /**
      * Sets whether the engine has forgotten the segment. Once forgotten, the slots of its copy are never counted again.
      */
-    void forgotten(final boolean isSo) {
-        isForgotten = isSo;
-        isCounted &= !isSo;
+    void forgotten(final boolean value) {
+        isForgotten = value;
+        isCounted &= !value;
     }
 
     boolean isThin() {

@@ -51,7 +51,7 @@ final class SentTables {
     }
 
     void onAccepted(final byte[] frame) {
-        if (Replied.templateId(frame) == ReportSpreadDecoder.TEMPLATE_ID) {
+        if (FrameFields.templateId(frame) == ReportSpreadDecoder.TEMPLATE_ID) {
             atReport = byFrame.getOrDefault(ByteBuffer.wrap(frame), Map.of());
             isReportExact = !sentInDoubt.contains(ByteBuffer.wrap(frame));
         } else {

@@ -44,19 +44,19 @@ final class SimulatedChunk implements ChunkListener {
     private final Network network;
     private final ChunkRegistration registration;
     private final Disk disk;
-    private final Map<Long, Reading> sent = new LinkedHashMap<>();
+    private final Map<Long, ThinUsageReading> sent = new LinkedHashMap<>();
     private final NavigableSet<Integer> ids = new TreeSet<>();
     private int id;
-    private boolean isEvacuated;
+    private boolean isDraining;
     private boolean isRetired;
     private long skewNs;
     private long incarnation = 1;
     private ChunkProtocol protocol;
     private ChunkMeasurement next = new ChunkMeasurement();
     private ChunkMeasurement handedOver = new ChunkMeasurement();
-    private @Nullable Reading open;
-    private Reading latest = new Reading();
-    private Reading applied = new Reading();
+    private @Nullable ThinUsageReading open;
+    private ThinUsageReading latest = new ThinUsageReading();
+    private ThinUsageReading applied = new ThinUsageReading();
     private long completeAtNs;
     private long reconnectAtNs;
     private @Nullable Connection connection;
@@ -76,7 +76,7 @@ final class SimulatedChunk implements ChunkListener {
     }
 
     /** Returns whether this daemon has the chunk ID, or had it before a removal. */
-    boolean isOrWas(final int chunk) {
+    boolean hasOrHadId(final int chunk) {
         return ids.contains(chunk);
     }
 
@@ -88,12 +88,12 @@ final class SimulatedChunk implements ChunkListener {
     /** Records that the engine has lost all measurements of this chunk. */
     void onForgotten() {
         sent.clear();
-        applied = new Reading();
+        applied = new ThinUsageReading();
     }
 
     /** Returns whether the last keepalive reply showed that the chunk is being drained. */
-    boolean isEvacuated() {
-        return isEvacuated;
+    boolean isDraining() {
+        return isDraining;
     }
 
     /** Steps this daemon's own clock by {@code millis}, which may be negative. */
@@ -161,7 +161,7 @@ final class SimulatedChunk implements ChunkListener {
     }
 
     /** Cancels the wait before reconnecting. */
-    void hurry() {
+    void reconnectNow() {
         reconnectAtNs = Math.min(reconnectAtNs, world.nowNs());
     }
 
@@ -177,11 +177,11 @@ final class SimulatedChunk implements ChunkListener {
 
     /** Records that the engine accepted a keepalive, and therefore knows the measurement in it. */
     void onApplied(final long incarnationOfSender, final long correlationId) {
-        final Reading reading = sent.get(key(incarnationOfSender, correlationId));
+        final ThinUsageReading reading = sent.get(key(incarnationOfSender, correlationId));
         if (reading == null) {
             throw new IllegalStateException("the engine took a keepalive that chunk " + id + " never sent");
         }
-        applied = reading.over(applied);
+        applied = reading.mergedWith(applied);
     }
 
     /** Returns whether the newest measurement that the engine accepted includes the thin segment. */
@@ -203,7 +203,7 @@ final class SimulatedChunk implements ChunkListener {
     public void onRegistered(final int chunk, final int node) {
         if (chunk != id) {
             sent.clear();
-            applied = new Reading();
+            applied = new ThinUsageReading();
         }
         id = chunk;
         ids.add(chunk);
@@ -212,7 +212,7 @@ final class SimulatedChunk implements ChunkListener {
     @Override
     public void onAck(final long fence, final Health health, final AdminState adminState, final Isolation isolation) {
         acks++;
-        isEvacuated = adminState == AdminState.REMOVING;
+        isDraining = adminState == AdminState.REMOVING;
     }
 
     /**
@@ -243,8 +243,8 @@ final class SimulatedChunk implements ChunkListener {
     private void measure() {
         if (open == null) {
             protocol.startMeasurement(next);
-            completeAtNs = world.nowNs() + world.between(0, world.isCalm() ? 50 : 900) * NS_PER_MS;
-            open = new Reading();
+            completeAtNs = world.nowNs() + world.between(0, world.areFaultsStopped() ? 50 : 900) * NS_PER_MS;
+            open = new ThinUsageReading();
             disk.readInto(open);
         }
         if (world.nowNs() >= completeAtNs) {
@@ -258,10 +258,10 @@ final class SimulatedChunk implements ChunkListener {
         }
     }
 
-    private void fill(final ChunkMeasurement measurement, final Reading reading) {
+    private void fill(final ChunkMeasurement measurement, final ThinUsageReading reading) {
         disk.condition().report(measurement);
         for (final Tier tier : EngineView.TIERS) {
-            if (reading.tellsOf(tier)) {
+            if (reading.reports(tier)) {
                 measurement.tier(
                         tier,
                         disk.totalBytes(tier),

@@ -51,14 +51,14 @@ final class SimulatedCommands {
     }
 
     /** Marks the running commands, and those that start before the next session opens, as unknown to the engine. */
-    void forgotten() {
+    void markForgotten() {
         isKnown = false;
         for (int i = 0; i < running.length; i++) {
-            forgotten(i);
+            markForgotten(i);
         }
     }
 
-    private void forgotten(final int i) {
+    private void markForgotten(final int i) {
         isForgotten[i] = true;
         unknown[i] = running[i];
     }
@@ -66,17 +66,17 @@ final class SimulatedCommands {
     /**
      * Marks the commands on chunks that are not in {@code chunks}, and so no longer exist, as unknown to the engine.
      */
-    void endWithout(final Set<Integer> chunks) {
+    void forgetRemovedChunks(final Set<Integer> chunks) {
         for (int i = 0; i < running.length; i++) {
             final int chunk = SHARED.get(i).chunk;
             if (chunk != 0 && !chunks.contains(chunk)) {
-                forgotten(i);
+                markForgotten(i);
             }
         }
     }
 
     /** Records that the engine has accepted a new session. The client learns of it later, in {@link #onSession}. */
-    void onKnown() {
+    void onConnectAccepted() {
         isKnown = true;
     }
 
@@ -89,14 +89,14 @@ final class SimulatedCommands {
     void work(final ExtentProtocol protocol) {
         final int i = world.below(SHARED.size());
         final Slots slots = SHARED.get(i);
-        if (running[i] > 0 && (world.isCalm() || world.chance(100))) {
+        if (running[i] > 0 && (world.areFaultsStopped() || world.chance(100))) {
             if (!world.makes(Mistake.FORGOTTEN_COMMANDS)) {
                 protocol.releaseSlot(slots.kind, slots.chunk);
             }
             running[i]--;
             unknown[i] = Math.min(unknown[i], running[i]);
         }
-        if (world.isCalm()) {
+        if (world.areFaultsStopped()) {
             waiting[i] = 0;
         } else if (world.chance(60)) {
             waiting[i] += 1 + world.below(3);

@@ -30,7 +30,7 @@ final class SimulatedExtentManager implements ExtentListener {
     private final Workload workload;
     private final int id;
     private final ExtentTable table;
-    private final boolean tellsWidths;
+    private final boolean reportsWidths;
     private final OpenRequests open;
     private final boolean prefetches;
     private final PrefetchedSegments stock;
@@ -45,17 +45,17 @@ final class SimulatedExtentManager implements ExtentListener {
      * Whether the client cannot know when its slots expire, because it has not connected since it started or since its
      * clock jumped back.
      */
-    private boolean isUntimed = true;
+    private boolean isExpiryUnknown = true;
 
     /** Whether the slots expired at a time when the client could not know it. */
     private boolean isOverdue;
 
     private long incarnation;
-    private Voice voice;
+    private ForwardingListener listener;
     private ExtentProtocol protocol;
-    private Changes changes;
+    private SegmentChanges changes;
     private @Nullable Connection connection;
-    private @Nullable Superseded superseded;
+    private @Nullable SupersededProcess superseded;
     private boolean isOpening = true;
     private int lostChunk = NO_CHUNK;
     private long reconnectAtNs;
@@ -67,22 +67,22 @@ final class SimulatedExtentManager implements ExtentListener {
             final Network network,
             final SimulatedFleet fleet,
             final Workload workload,
-            final GrantsUnderWay grants,
+            final InFlightGrants grants,
             final int id) {
         this.world = world;
         this.network = network;
         this.workload = workload;
         this.id = id;
         table = new ExtentTable(world, fleet);
-        tellsWidths = world.chance(700);
+        reportsWidths = world.chance(700);
         open = new OpenRequests(grants);
         prefetches = world.chance(500);
         stock = new PrefetchedSegments(world, grants);
         commands = new SimulatedCommands(world);
         incarnation = 1;
-        voice = new Voice(this);
+        listener = new ForwardingListener(this);
         protocol = newProtocol();
-        changes = new Changes(world, table, protocol);
+        changes = new SegmentChanges(world, table, protocol);
     }
 
     int id() {
@@ -100,7 +100,7 @@ final class SimulatedExtentManager implements ExtentListener {
 
     /** Returns the previous process that is still running, unaware that it was replaced, or null. */
     @Nullable
-    Superseded superseded() {
+    SupersededProcess superseded() {
         return superseded;
     }
 
@@ -125,7 +125,7 @@ final class SimulatedExtentManager implements ExtentListener {
         return reports;
     }
 
-    void wantReport() {
+    void requestReport() {
         protocol.reportSpace();
     }
 
@@ -133,11 +133,11 @@ final class SimulatedExtentManager implements ExtentListener {
      * Returns whether the client is ready and has no request, prefetched segment, copy, command, report or delta
      * outstanding.
      */
-    boolean isQuiet() {
+    boolean isIdle() {
         return protocol.state() == ExtentState.READY
                 && open.isEmpty()
                 && stock.isEmpty()
-                && !table.copies()
+                && !table.isCopying()
                 && commands.isIdle()
                 && !protocol.isReporting()
                 && protocol.pendingDeltas() == 0;
@@ -180,7 +180,7 @@ final class SimulatedExtentManager implements ExtentListener {
     void restart(final long afterMs) {
         disconnect(afterMs);
         incarnation++;
-        startAnew();
+        startProcess();
     }
 
     /** Like {@link #restart}, but deletes all extents first. */
@@ -199,17 +199,17 @@ final class SimulatedExtentManager implements ExtentListener {
             return;
         }
         world.faults.add("two sessions of one incarnation");
-        final Superseded first = new Superseded(world, network, protocol, old);
-        voice.tells(first);
+        final SupersededProcess first = new SupersededProcess(world, network, protocol, old);
+        listener.forwardTo(first);
         superseded = first;
-        commands.forgotten();
+        commands.markForgotten();
         connection = null;
         reconnectAtNs = world.nowNs();
-        startAnew();
+        startProcess();
     }
 
     /** Cancels the wait before reconnecting, and ends any superseded process. */
-    void hurry() {
+    void reconnectNow() {
         reconnectAtNs = Math.min(reconnectAtNs, world.nowNs());
         if (superseded != null) {
             superseded.end();
@@ -220,22 +220,22 @@ final class SimulatedExtentManager implements ExtentListener {
     /** Steps this client's own clock by {@code millis}, which may be negative. */
     void skew(final long millis) {
         skewNs += millis * NS_PER_MS;
-        isUntimed |= millis < 0;
+        isExpiryUnknown |= millis < 0;
     }
 
     private long localNs() {
         return world.nowNs() + skewNs;
     }
 
-    private void startAnew() {
+    private void startProcess() {
         open.endAll();
         stock.clear();
-        isUntimed = true;
+        isExpiryUnknown = true;
         lostChunk = NO_CHUNK;
-        table.belongsToEarlierIncarnation();
-        voice = new Voice(this);
+        table.markFromEarlierIncarnation();
+        listener = new ForwardingListener(this);
         protocol = newProtocol();
-        changes = new Changes(world, table, protocol);
+        changes = new SegmentChanges(world, table, protocol);
     }
 
     // Notifications from the simulator about the engine's actions
@@ -255,17 +255,17 @@ final class SimulatedExtentManager implements ExtentListener {
      * them.
      */
     void onForgotten() {
-        table.forgotten();
-        open.forgotten();
-        stock.forgotten();
-        commands.forgotten();
+        table.markForgotten();
+        open.markForgotten();
+        stock.markForgotten();
+        commands.markForgotten();
     }
 
     /** Records that the engine has expired this extent manager's slots. */
     void onExpired() {
-        if (isUntimed) {
+        if (isExpiryUnknown) {
             isOverdue = true;
-            commands.forgotten();
+            commands.markForgotten();
         }
     }
 
@@ -275,9 +275,9 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /** Records that the engine has accepted a connection from this extent manager. */
-    void onKnown() {
+    void onConnectAccepted() {
         if (superseded == null) {
-            commands.onKnown();
+            commands.onConnectAccepted();
         }
     }
 
@@ -285,7 +285,7 @@ final class SimulatedExtentManager implements ExtentListener {
      * Marks the segments that an applied report covers as counted by the engine, if the report came from the current
      * session.
      */
-    void onReportTaken(final long sessionId, final long version) {
+    void onReportApplied(final long sessionId, final long version) {
         if (connection != null && connection.sessionId == sessionId) {
             table.reported(version);
         }
@@ -296,36 +296,36 @@ final class SimulatedExtentManager implements ExtentListener {
     @Override
     public ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
-        if (world.fault("reply pushed back", 40)) {
+        if (world.drawFault("reply pushed back", 40)) {
             return ReserveAction.RETRY;
         }
-        final OpenRequests.Request asked = requireOpen(correlationId);
-        return take(correlationId, asked, Granted.segments(reply, asked.items(), version));
+        final OpenRequests.Request pending = requireOpen(correlationId);
+        return handleGrant(correlationId, pending, GrantedSegments.segments(reply, pending.items(), version));
     }
 
     @Override
     public ReserveAction onRepositionReserved(
             final long correlationId, final long version, final ReserveForRepositionReplyDecoder reply) {
-        if (world.fault("reply pushed back", 40)) {
+        if (world.drawFault("reply pushed back", 40)) {
             return ReserveAction.RETRY;
         }
-        final OpenRequests.Request asked = requireOpen(correlationId);
-        return take(correlationId, asked, Granted.destinations(reply, asked, version));
+        final OpenRequests.Request pending = requireOpen(correlationId);
+        return handleGrant(correlationId, pending, GrantedSegments.destinations(reply, pending, version));
     }
 
     private OpenRequests.Request requireOpen(final long correlationId) {
-        final OpenRequests.Request asked = open.find(correlationId);
-        if (asked == null) {
+        final OpenRequests.Request pending = open.find(correlationId);
+        if (pending == null) {
             throw new InvariantBroken("client", "a reply came for request " + correlationId + ", which had ended");
         }
-        return asked;
+        return pending;
     }
 
-    private ReserveAction take(
-            final long correlationId, final OpenRequests.Request asked, final List<Segment> segments) {
-        segments.forEach(segment -> segment.forgotten(asked.isForgotten()));
+    private ReserveAction handleGrant(
+            final long correlationId, final OpenRequests.Request pending, final List<Segment> segments) {
+        segments.forEach(segment -> segment.forgotten(pending.isForgotten()));
         final int choice = world.below(100);
-        if (choice < 12 && !world.isCalm()) {
+        if (choice < 12 && !world.areFaultsStopped()) {
             open.defer(correlationId, segments);
             return ReserveAction.DEFER;
         }
@@ -334,11 +334,11 @@ final class SimulatedExtentManager implements ExtentListener {
             world.seen.add("reply abandoned");
             return ReserveAction.ABANDON;
         }
-        if (prefetches && choice < 55 && asked.moved().isEmpty() && !world.isCalm()) {
+        if (prefetches && choice < 55 && pending.moved().isEmpty() && !world.areFaultsStopped()) {
             segments.forEach(stock::add);
             return ReserveAction.PREFETCH;
         }
-        segments.forEach(table::take);
+        segments.forEach(table::add);
         return ReserveAction.ACCEPT;
     }
 
@@ -355,7 +355,7 @@ final class SimulatedExtentManager implements ExtentListener {
 
     @Override
     public void onReady(final long version) {
-        isUntimed = false;
+        isExpiryUnknown = false;
         isOverdue = false;
     }
 
@@ -387,7 +387,7 @@ final class SimulatedExtentManager implements ExtentListener {
      */
     @Override
     public long extentWidths() {
-        return tellsWidths ? table.widths() : 0;
+        return reportsWidths ? table.widths() : 0;
     }
 
     @Override
@@ -415,7 +415,7 @@ final class SimulatedExtentManager implements ExtentListener {
     // Workload
 
     private void work() {
-        if (open.oldestDeferred() != 0 && (world.isCalm() || world.chance(150))) {
+        if (open.oldestDeferred() != 0 && (world.areFaultsStopped() || world.chance(150))) {
             decide(open.oldestDeferred());
         }
         for (final Segment copy : toStop.isEmpty() ? List.<Segment>of() : List.copyOf(table.segments())) {
@@ -441,14 +441,14 @@ final class SimulatedExtentManager implements ExtentListener {
             commands.onSession();
         }
         commands.work(protocol);
-        if (world.isCalm()) {
+        if (world.areFaultsStopped()) {
             changes.endCopies(1000, localNs());
             return;
         }
-        ask();
+        sendRequests();
         changes.endCopies(60, localNs());
         if (!table.isEmpty() && world.chance(workload.dropPerMille(table.size()))) {
-            changes.drop(table.toDrop(), localNs());
+            changes.drop(table.pickToDrop(), localNs());
         }
         if (!table.isEmpty() && world.chance(60)) {
             changes.makeThin(table.any());
@@ -459,7 +459,7 @@ final class SimulatedExtentManager implements ExtentListener {
         if (stock.isEmpty()) {
             return;
         }
-        if (world.isCalm()) {
+        if (world.areFaultsStopped()) {
             stock.dropAll(protocol.ledger());
             protocol.reportSpace();
         } else if (world.chance(200)) {
@@ -471,9 +471,9 @@ final class SimulatedExtentManager implements ExtentListener {
         }
     }
 
-    private void ask() {
+    private void sendRequests() {
         if (world.chance(250)) {
-            final List<Asked> items = workload.fill(request.clear(), table.segments());
+            final List<RequestedItem> items = workload.fill(request.clear(), table.segments());
             sent(protocol.reserve(request, localNs()), OpenRequests.Request.allocation(items));
         }
         if (!table.isEmpty() && world.chance(60)) {
@@ -497,7 +497,7 @@ final class SimulatedExtentManager implements ExtentListener {
                 if (!protocol.commit(correlationId, segment.spaceClass(), segment.bytes, segment.chunk)) {
                     throw new InvariantBroken("client", "a deferred reply was forgotten");
                 }
-                table.take(segment);
+                table.add(segment);
             } else {
                 final int[] chunks = {segment.chunk};
                 protocol.abandon(correlationId, segment.spaceClass(), segment.bytes, chunks, 0, 1, localNs());
@@ -518,7 +518,7 @@ final class SimulatedExtentManager implements ExtentListener {
         }
         final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, id, incarnation)
                 .cluster(SimulatedServer.CLUSTER_HIGH, SimulatedServer.CLUSTER_LOW);
-        final ExtentProtocol started = new ExtentProtocol(workload.settings(), ledger, identity, voice);
+        final ExtentProtocol started = new ExtentProtocol(workload.settings(), ledger, identity, listener);
         for (final Segment segment : table.segments()) {
             started.preloadReposition(segment.number(), segment.chunk, segment.spaceClass(), segment.bytes);
         }

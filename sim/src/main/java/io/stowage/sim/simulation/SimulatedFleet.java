@@ -61,13 +61,13 @@ final class SimulatedFleet {
 
     /** Returns whether some daemon has ever received this chunk ID. */
     boolean knows(final int id) {
-        return chunks.stream().anyMatch(chunk -> chunk.isOrWas(id));
+        return chunks.stream().anyMatch(chunk -> chunk.hasOrHadId(id));
     }
 
     /** Returns the daemon that has this chunk ID, or had it before a removal. */
     SimulatedChunk chunk(final int id) {
         for (final SimulatedChunk chunk : chunks) {
-            if (chunk.isOrWas(id)) {
+            if (chunk.hasOrHadId(id)) {
                 return chunk;
             }
         }
@@ -79,33 +79,33 @@ final class SimulatedFleet {
     }
 
     /** Injects random faults into daemons and disks, each kind with its own probability. */
-    void suffer() {
+    void injectFaults() {
         changeCondition(chunks.get(world.diskRandom.nextInt(chunks.size())).disk(), 3);
-        if (world.fault("session cut", 10)) {
+        if (world.drawFault("session cut", 10)) {
             any().disconnect(outageMs());
         }
-        if (world.strikes("chunk restarted", 4)) {
+        if (world.drawAndCountFault("chunk restarted", 4)) {
             any().restart(outageMs());
         }
-        if (world.strikes("mass silence", 1)) {
+        if (world.drawAndCountFault("mass silence", 1)) {
             final long afterMs = world.between(3_000, 15_000);
             chunks.stream().filter(chunk -> world.chance(700)).forEach(chunk -> chunk.disconnect(afterMs));
         }
-        if (world.strikes("chunk clock skewed", 3)) {
+        if (world.drawAndCountFault("chunk clock skewed", 3)) {
             any().skew(world.between(-3_000, 5_000));
         }
         final Tier tier = world.chance(500) ? Tier.CAPACITY : Tier.PERFORMANCE;
         final Disk disk = any().disk();
-        if (world.strikes("capacity changed", 6)) {
+        if (world.drawAndCountFault("capacity changed", 6)) {
             disk.failed(tier, world.chance(500) ? 0 : disk.totalBytes(tier) / 8 * world.between(1, 5));
         }
-        if (world.strikes("disk failed", 2)) {
+        if (world.drawAndCountFault("disk failed", 2)) {
             disk.failed(tier, world.chance(500) ? disk.totalBytes(tier) : disk.totalBytes(tier) / 2);
         }
-        if (disk.totalBytes(tier) > 0 && disk.totalBytes(tier) < 24 * GIB && world.strikes("disk grown", 1)) {
+        if (disk.totalBytes(tier) > 0 && disk.totalBytes(tier) < 24 * GIB && world.drawAndCountFault("disk grown", 1)) {
             disk.grow(tier, world.between(1, 4) * GIB / 2);
         }
-        if (disk.offers(Tier.PERFORMANCE) && world.strikes("tier withdrawn", 2)) {
+        if (disk.offers(Tier.PERFORMANCE) && world.drawAndCountFault("tier withdrawn", 2)) {
             disk.withdraw(Tier.PERFORMANCE, true);
         } else if (world.chance(3)) {
             disk.withdraw(Tier.PERFORMANCE, false);
@@ -116,7 +116,7 @@ final class SimulatedFleet {
     void recover() {
         for (final SimulatedChunk chunk : chunks) {
             chunk.disk().withdraw(Tier.PERFORMANCE, false);
-            chunk.hurry();
+            chunk.reconnectNow();
         }
     }
 

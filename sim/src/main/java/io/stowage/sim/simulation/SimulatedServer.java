@@ -22,7 +22,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.log.LogEntry;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -56,29 +56,29 @@ final class SimulatedServer implements AutoCloseable {
     private final World world;
     private final Network network;
     private final Observer observer;
-    private final ExpiryCheck expiry = new ExpiryCheck();
+    private final SlotExpiryCheck expiry = new SlotExpiryCheck();
     private final List<Integer> expired = new ArrayList<>();
-    private Twin twin;
+    private ReferenceModelCheck modelCheck;
     private final FenceCheck fences = new FenceCheck();
     private final MemberListCheck memberLists = new MemberListCheck();
-    private final Effects effects;
+    private final OperatorEffects effects;
     private final EngineView view = new EngineView(this::query);
-    private AfreshCheck afresh = new AfreshCheck();
-    private HeadroomLaws headroom;
-    private DiskHealthLaw diskHealth;
+    private StateLossCheck stateLoss = new StateLossCheck();
+    private HeadroomInvariants headroom;
+    private DiskHealthInvariant diskHealth;
     private final Journal journal = new Journal();
     private final ReplySink sink = new Collector();
     private final UnsafeBuffer hostEntry = new UnsafeBuffer(new byte[256]);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
-    private Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+    private Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
     private Map<Integer, EngineView.ChunkRow> chunks = Map.of();
     private Map<Integer, String> zones = Map.of();
     private byte @Nullable [] reply;
-    private final BitSet heard = new BitSet();
+    private final BitSet unloggedKeepAlives = new BitSet();
     private long position;
     private long nextTickNs;
     private long lastEntryMs;
-    private boolean toldOfAPause;
+    private boolean mayHavePaused;
     private long ticks;
     private long grants;
     private long refusals;
@@ -87,10 +87,10 @@ final class SimulatedServer implements AutoCloseable {
         this.world = world;
         this.network = network;
         this.observer = observer;
-        twin = new Twin(world.touched);
-        headroom = new HeadroomLaws(view, twin);
-        diskHealth = new DiskHealthLaw(world.seen);
-        effects = new Effects(world, fences);
+        modelCheck = new ReferenceModelCheck(world.touched);
+        headroom = new HeadroomInvariants(view, modelCheck);
+        diskHealth = new DiskHealthInvariant(world.seen);
+        effects = new OperatorEffects(world, fences);
         start(placementSeed);
     }
 
@@ -98,37 +98,37 @@ final class SimulatedServer implements AutoCloseable {
         final ClusterStartEncoder start = new ClusterStartEncoder().wrapAndApplyHeader(hostEntry, 0, messageHeader);
         start.clusterHigh(CLUSTER_HIGH).clusterLow(CLUSTER_LOW).seed(placementSeed);
         applyHostEntry(start.encodedLength());
-        view.config().forEach(twin.model()::configure);
+        view.config().forEach(modelCheck.model()::configure);
     }
 
     /** Discards the log and all snapshots, and restarts with an empty state that the clients must fill again. */
-    void lose(final long placementSeed, final int ems, final int firstNewChunk) {
+    void loseState(final long placementSeed, final int ems, final int firstNewChunk) {
         network.forgetAll();
-        heard.clear();
+        unloggedKeepAlives.clear();
         engine.close();
-        engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+        engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
         position = 0;
         journal.clear();
-        grants += twin.grantCheck().grants();
-        refusals += twin.grantCheck().refusals();
-        twin = new Twin(world.touched);
-        headroom = new HeadroomLaws(view, twin);
-        diskHealth = new DiskHealthLaw(world.seen);
+        grants += modelCheck.grantCheck().grants();
+        refusals += modelCheck.grantCheck().refusals();
+        modelCheck = new ReferenceModelCheck(world.touched);
+        headroom = new HeadroomInvariants(view, modelCheck);
+        diskHealth = new DiskHealthInvariant(world.seen);
         fences.forgetAll();
         memberLists.forgetAll();
-        afresh = new AfreshCheck();
+        stateLoss = new StateLossCheck();
         start(placementSeed);
         startAfresh(ems, firstNewChunk);
     }
 
     /** Returns the number of segments granted since the simulation began. */
     long grants() {
-        return grants + twin.grantCheck().grants();
+        return grants + modelCheck.grantCheck().grants();
     }
 
     /** Returns the number of request items refused for lack of space or failure domains since the simulation began. */
     long refusals() {
-        return refusals + twin.grantCheck().refusals();
+        return refusals + modelCheck.grantCheck().refusals();
     }
 
     Engine engine() {
@@ -146,8 +146,8 @@ final class SimulatedServer implements AutoCloseable {
         return taken;
     }
 
-    Twin twin() {
-        return twin;
+    ReferenceModelCheck modelCheck() {
+        return modelCheck;
     }
 
     long position() {
@@ -164,7 +164,7 @@ final class SimulatedServer implements AutoCloseable {
      *
      * @return the reply; empty for an entry written by the server itself.
      */
-    byte[] redo(final LogEntry entry) {
+    byte[] replay(final LogEntry entry) {
         final byte[] frame = new byte[entry.frame().capacity()];
         entry.frame().getBytes(0, frame);
         if (entry.templateId() < ClusterStartEncoder.TEMPLATE_ID) {
@@ -174,7 +174,7 @@ final class SimulatedServer implements AutoCloseable {
         chunks = Map.of();
         diskHealth.onHostEntry(frame, world.timestampMs(), this::chunks);
         if (entry.templateId() == StartAfreshEncoder.TEMPLATE_ID) {
-            afresh.startedAfresh(emsOf(entry));
+            stateLoss.onStateLost(emsOf(entry));
         }
         if (closesAllSessions(entry)) {
             fences.forgetSessions();
@@ -245,13 +245,13 @@ final class SimulatedServer implements AutoCloseable {
         final StartAfreshEncoder start = new StartAfreshEncoder().wrapAndApplyHeader(hostEntry, 0, messageHeader);
         start.firstNewChunk(firstNewChunk);
         final StartAfreshEncoder.EmsEncoder named = start.emsCount(ems);
-        final Set<Integer> owing = new TreeSet<>();
+        final Set<Integer> awaited = new TreeSet<>();
         for (int em = 1; em <= ems; em++) {
             named.next().em(em);
-            owing.add(em);
+            awaited.add(em);
         }
         applyHostEntry(start.encodedLength());
-        afresh.startedAfresh(owing);
+        stateLoss.onStateLost(awaited);
     }
 
     /** Saves a snapshot for later restarts. */
@@ -267,16 +267,16 @@ final class SimulatedServer implements AutoCloseable {
      */
     void restart() {
         final long before = engine.stateHash();
-        if (world.fault("journal tail torn", 500)) {
-            takeUnwritten();
+        if (world.drawFault("journal tail torn", 500)) {
+            applyUnjournaled();
         }
-        final boolean fromZero = journal.snapshots() == 0 || world.strikes("replay from zero", 100);
+        final boolean fromZero = journal.snapshots() == 0 || world.drawAndCountFault("replay from zero", 100);
         final Engine started = fromZero ? journal.fromZero() : journal.fromSnapshot(world.below(journal.snapshots()));
         engine.close();
         engine = started;
         requireHash(before, engine, fromZero ? "the whole log" : "a snapshot and the tail of the log");
         network.forgetAll();
-        heard.clear();
+        unloggedKeepAlives.clear();
         fences.forgetSessions();
         closeSession(0);
     }
@@ -309,11 +309,11 @@ final class SimulatedServer implements AutoCloseable {
      * Simulates a torn journal tail: applies a few frames in flight to the engine that is about to crash, without
      * journaling them.
      */
-    private void takeUnwritten() {
-        final int most = 1 + world.below(6);
+    private void applyUnjournaled() {
+        final int max = 1 + world.below(6);
         int taken = 0;
         for (final Connection connection : network.connections()) {
-            while (taken < most && !connection.toServer.isEmpty()) {
+            while (taken < max && !connection.toServer.isEmpty()) {
                 final byte[] frame = connection.toServer.remove().frame();
                 if (!Engine.isQuery(templateId(frame))) {
                     final long at = LogPosition.after(engine.position(), frame.length);
@@ -338,7 +338,7 @@ final class SimulatedServer implements AutoCloseable {
      * Applies an invalid command twice, and checks that it is refused both times. The first attempt may record that the
      * sender is alive; the second must not change the state at all.
      */
-    void refuse(final byte[] frame) {
+    void expectRefused(final byte[] frame) {
         requireRefused(apply(HOST, frame), frame);
         final long hashBefore = engine.stateHash();
         requireRefused(apply(HOST, frame), frame);
@@ -347,10 +347,10 @@ final class SimulatedServer implements AutoCloseable {
     }
 
     /** Applies a malformed frame, and checks that it is refused without changing the state. */
-    void refuseBroken(final byte[] frame) {
+    void expectMalformed(final byte[] frame) {
         final long hashBefore = engine.stateHash();
         append(HOST, frame);
-        final ResultCode result = Replied.result(answered());
+        final ResultCode result = FrameFields.result(requireReply());
         if (result != ResultCode.MALFORMED && result != ResultCode.CONFLICT) {
             throw new InvariantBroken("protocol", "a broken frame: expected MALFORMED, found " + result);
         }
@@ -358,11 +358,11 @@ final class SimulatedServer implements AutoCloseable {
     }
 
     private static void requireRefused(final byte[] answer, final byte[] frame) {
-        final ResultCode result = Replied.result(answer);
+        final ResultCode result = FrameFields.result(answer);
         if (result == ResultCode.OK || result == ResultCode.PARTIAL) {
             throw new InvariantBroken(
                     "protocol",
-                    "a hostile command of template " + Replied.templateId(frame) + ": expected a refusal, found "
+                    "a hostile command of template " + FrameFields.templateId(frame) + ": expected a refusal, found "
                             + result);
         }
     }
@@ -375,31 +375,31 @@ final class SimulatedServer implements AutoCloseable {
     private byte[] query(final byte[] frame) {
         reply = null;
         engine.onQuery(HOST, new UnsafeBuffer(frame), 0, frame.length, sink);
-        return answered();
+        return requireReply();
     }
 
     private byte[] apply(final long sessionId, final byte[] frame) {
-        if (isAnsweredQuietly(sessionId, frame)) {
-            final byte[] answer = answered();
+        if (tryReplyWithoutEntry(sessionId, frame)) {
+            final byte[] answer = requireReply();
             effects.onApplied(frame, answer);
             return answer;
         }
-        final Map<Integer, EngineView.ChunkRow> before = goesByChunks(templateId(frame)) ? chunks() : Map.of();
+        final Map<Integer, EngineView.ChunkRow> before = needsChunkStates(templateId(frame)) ? chunks() : Map.of();
         headroom.before(frame, chunks().keySet());
         final boolean mustBeRefused = fences.mustBeRefused(sessionId, frame);
         final long hashBefore = mustBeRefused ? engine.stateHash() : 0;
         append(sessionId, frame);
-        final byte[] answer = answered();
-        forgetChunksAfter(frame, answer);
+        final byte[] answer = requireReply();
+        invalidateChunksAfter(frame, answer);
         fences.onAnswered(sessionId, frame, answer);
         memberLists.onAnswered(frame, answer);
-        afresh.onAnswered(frame, answer);
+        stateLoss.onAnswered(frame, answer);
         diskHealth.onAnswered(frame, answer);
         if (mustBeRefused) {
-            world.seen.add(Replied.result(answer).name());
+            world.seen.add(FrameFields.result(answer).name());
             requireUnchanged(hashBefore, frame);
         }
-        twin.onApplied(position, world.timestampMs(), frame, answer, before, zones);
+        modelCheck.onApplied(position, world.timestampMs(), frame, answer, before, zones);
         headroom.after(frame, answer, chunks());
         effects.onApplied(frame, answer);
         observer.onEntry(sessionId, frame, answer);
@@ -410,41 +410,41 @@ final class SimulatedServer implements AutoCloseable {
      * Tries to answer a keepalive without a log entry, as a real server does, and returns whether that worked. Such
      * chunks are logged together before the next tick.
      */
-    private boolean isAnsweredQuietly(final long sessionId, final byte[] frame) {
+    private boolean tryReplyWithoutEntry(final long sessionId, final byte[] frame) {
         reply = null;
         final int chunk = engine.answerQuietly(sessionId, new UnsafeBuffer(frame), 0, frame.length, sink);
         if (chunk >= 0) {
-            heard.set(chunk);
+            unloggedKeepAlives.set(chunk);
             world.seen.add("keepalive without an entry");
         }
         return chunk >= 0;
     }
 
-    private void tellWhoWasHeard() {
-        if (!heard.isEmpty()) {
-            final long[] words = heard.toLongArray();
-            final ChunksHeardEncoder told = new ChunksHeardEncoder().wrapAndApplyHeader(hostEntry, 0, messageHeader);
-            final ChunksHeardEncoder.WordsEncoder each = told.wordsCount(words.length);
+    private void logKeepAlives() {
+        if (!unloggedKeepAlives.isEmpty()) {
+            final long[] words = unloggedKeepAlives.toLongArray();
+            final ChunksHeardEncoder encoder = new ChunksHeardEncoder().wrapAndApplyHeader(hostEntry, 0, messageHeader);
+            final ChunksHeardEncoder.WordsEncoder each = encoder.wordsCount(words.length);
             for (final long word : words) {
                 each.next().chunks(word);
             }
-            applyHostEntry(told.encodedLength());
-            heard.clear();
+            applyHostEntry(encoder.encodedLength());
+            unloggedKeepAlives.clear();
         }
     }
 
     private void requireUnchanged(final long hashBefore, final byte[] frame) {
         // Even a refused entry changes the state if its timestamp reveals a clock step or a pause.
-        if (!toldOfAPause && engine.stateHash() != hashBefore) {
+        if (!mayHavePaused && engine.stateHash() != hashBefore) {
             throw new InvariantBroken(
                     "S7",
-                    "a command of template " + Replied.templateId(frame) + " that was refused: expected state "
+                    "a command of template " + FrameFields.templateId(frame) + " that was refused: expected state "
                             + Long.toHexString(hashBefore) + ", found " + Long.toHexString(engine.stateHash()));
         }
     }
 
     /** Returns whether checking this kind of command needs the chunks' pools and states from before it was applied. */
-    private static boolean goesByChunks(final int templateId) {
+    private static boolean needsChunkStates(final int templateId) {
         return templateId == ReportSpaceEndDecoder.TEMPLATE_ID
                 || templateId == ReserveForAllocationDecoder.TEMPLATE_ID
                 || templateId == ReserveForRepositionDecoder.TEMPLATE_ID;
@@ -454,7 +454,7 @@ final class SimulatedServer implements AutoCloseable {
      * Invalidates the cached chunks, unless the command cannot have changed them: a reservation, report or delta, or
      * the keepalive of a chunk that was ready and still is.
      */
-    private void forgetChunksAfter(final byte[] frame, final byte[] answer) {
+    private void invalidateChunksAfter(final byte[] frame, final byte[] answer) {
         final int templateId = templateId(frame);
         final boolean isAboutSpace =
                 templateId >= EmHeartbeatDecoder.TEMPLATE_ID && templateId <= RemoveExtentsDecoder.TEMPLATE_ID;
@@ -467,17 +467,17 @@ final class SimulatedServer implements AutoCloseable {
         final KeepAliveDecoder keepAlive =
                 new KeepAliveDecoder().wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder());
         final EngineView.ChunkRow before = chunks.get((int) keepAlive.chunk());
-        return before != null && before.ready() && Replied.saysReady(answer);
+        return before != null && before.ready() && FrameFields.isChunkReady(answer);
     }
 
     private void append(final long sessionId, final byte[] frame) {
         position = LogPosition.after(position, frame.length);
         final UnsafeBuffer entry = new UnsafeBuffer(frame);
         final long passedMs = world.timestampMs() - lastEntryMs;
-        toldOfAPause = passedMs < 0 || passedMs > SHORTEST_PAUSE_MS;
+        mayHavePaused = passedMs < 0 || passedMs > SHORTEST_PAUSE_MS;
         lastEntryMs = world.timestampMs();
         if (templateId(frame) != ClusterStartEncoder.TEMPLATE_ID
-                && (passedMs < 0 || passedMs > twin.model().settings().value(ConfigKey.TICK_GAP_MS))) {
+                && (passedMs < 0 || passedMs > modelCheck.model().settings().value(ConfigKey.TICK_GAP_MS))) {
             diskHealth.onPause(passedMs);
         }
         journal.append(position, world.timestampMs(), sessionId, entry);
@@ -485,14 +485,14 @@ final class SimulatedServer implements AutoCloseable {
         engine.speculate(); // as an idle server does; a replay never does
         expiry.before(engine, frame);
         engine.onEntry(position, world.timestampMs(), sessionId, entry, 0, frame.length, sink);
-        for (final int em : expiry.after(engine, twin.model().settings(), world.timestampMs(), frame, reply)) {
-            twin.grantCheck().slots().forget(em);
+        for (final int em : expiry.after(engine, modelCheck.model().settings(), world.timestampMs(), frame, reply)) {
+            modelCheck.grantCheck().slots().forget(em);
             expired.add(em);
             world.seen.add("slots expired");
         }
     }
 
-    private byte[] answered() {
+    private byte[] requireReply() {
         final byte[] answer = reply;
         if (answer == null) {
             throw new InvariantBroken("protocol", "a command or query got no reply");
@@ -503,7 +503,7 @@ final class SimulatedServer implements AutoCloseable {
     private void tick() {
         if (world.nowNs() >= nextTickNs) {
             nextTickNs = world.nowNs() + TICK_INTERVAL_NS;
-            tellWhoWasHeard();
+            logKeepAlives();
             final TickEncoder tick = new TickEncoder().wrapAndApplyHeader(hostEntry, 0, messageHeader);
             tick.sequence(++ticks);
             applyHostEntry(tick.encodedLength());

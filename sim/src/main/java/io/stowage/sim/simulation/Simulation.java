@@ -30,7 +30,7 @@ public final class Simulation implements AutoCloseable {
     private static final int VERIFY_INTERVAL = 50;
     private static final int HEAL_STEPS = 6_000;
     private static final int ACKS_TO_HEAL = 6;
-    private static final long LONGEST_STEP_MS = 86_400_000;
+    private static final long MAX_CLOCK_STEP_MS = 86_400_000;
 
     private final SimulationOptions options;
     private final World world;
@@ -39,8 +39,8 @@ public final class Simulation implements AutoCloseable {
     private final SimulatedFleet fleet;
     private final List<SimulatedExtentManager> ems = new ArrayList<>();
     private final Operator operator;
-    private final Hostile hostile;
-    private final Truth truth;
+    private final HostileClient hostile;
+    private final GroundTruth truth;
     private int step;
 
     private Simulation(final SimulationOptions options) {
@@ -51,16 +51,16 @@ public final class Simulation implements AutoCloseable {
         fleet = new SimulatedFleet(world, network, options.chunks());
         final Workload workload =
                 new Workload(world, options, () -> server.zones().keySet());
-        final GrantsUnderWay grants = new GrantsUnderWay(world.touched);
+        final InFlightGrants grants = new InFlightGrants(world.touched);
         for (int em = 1; em <= options.ems(); em++) {
             ems.add(new SimulatedExtentManager(world, network, fleet, workload, grants, em));
         }
-        if (world.strikes("started afresh", 300)) {
+        if (world.drawAndCountFault("started afresh", 300)) {
             server.startAfresh(1 + world.below(options.ems()), 1);
         }
         operator = new Operator(world, server, ems);
-        hostile = new Hostile(world, server, fleet, ems);
-        truth = new Truth(fleet, ems, grants);
+        hostile = new HostileClient(world, server, fleet, ems);
+        truth = new GroundTruth(fleet, ems, grants);
     }
 
     /** Runs one simulation and returns its result. A violated invariant is listed in the result, not thrown. */
@@ -113,7 +113,7 @@ public final class Simulation implements AutoCloseable {
             step++;
             world.advanceMs(world.between(1, 30));
             injectFaults();
-            turn();
+            pollAndCheck();
         }
     }
 
@@ -122,22 +122,22 @@ public final class Simulation implements AutoCloseable {
      * converged (S3).
      */
     private void heal() {
-        world.calm();
-        operator.restore();
+        world.stopFaults();
+        operator.clearLicence();
         fleet.recover();
-        ems.forEach(SimulatedExtentManager::hurry);
+        ems.forEach(SimulatedExtentManager::reconnectNow);
         final long[] acks =
                 fleet.chunks().stream().mapToLong(SimulatedChunk::acks).toArray();
-        boolean reportsAsked = false;
+        boolean reportsRequested = false;
         boolean reported = false;
         for (int healing = 0; healing < HEAL_STEPS; healing++) {
             world.advanceMs(20);
-            turn();
-            final boolean quiet = ems.stream().allMatch(SimulatedExtentManager::isQuiet);
-            if (!reportsAsked && quiet) {
-                ems.forEach(SimulatedExtentManager::wantReport);
-                reportsAsked = true;
-            } else if (reportsAsked && !reported && quiet) {
+            pollAndCheck();
+            final boolean idle = ems.stream().allMatch(SimulatedExtentManager::isIdle);
+            if (!reportsRequested && idle) {
+                ems.forEach(SimulatedExtentManager::requestReport);
+                reportsRequested = true;
+            } else if (reportsRequested && !reported && idle) {
                 reported = true;
                 for (int i = 0; i < acks.length; i++) {
                     acks[i] = fleet.chunks().get(i).acks();
@@ -161,18 +161,18 @@ public final class Simulation implements AutoCloseable {
         return true;
     }
 
-    private void turn() {
+    private void pollAndCheck() {
         server.poll();
         server.takeExpired().forEach(em -> ems.get(em - 1).onExpired());
         deliver();
         fleet.chunks().forEach(SimulatedChunk::poll);
         ems.forEach(SimulatedExtentManager::poll);
-        if (!world.isCalm()) {
+        if (!world.areFaultsStopped()) {
             fleet.any().disk().write(world);
         }
         checkTouched();
         SlotCheck.check(server.engine(), ems);
-        SlotCheck.checkCommands(server.engine(), ems, server.chunks().keySet(), Operator.COMMANDS);
+        SlotCheck.checkCommands(server.engine(), ems, server.chunks().keySet(), Operator.COMMAND_LIMIT);
         if (step % VERIFY_INTERVAL == 0) {
             checkAll();
         }
@@ -182,7 +182,7 @@ public final class Simulation implements AutoCloseable {
     private void checkTouched() {
         for (final int chunk : world.touched.take()) {
             final List<EngineView.SpaceRow> rows = server.view().space(chunk);
-            server.twin().compare(chunk, rows);
+            server.modelCheck().compare(chunk, rows);
             truth.checkNeverUnderCounted(chunk, rows);
         }
     }
@@ -190,11 +190,11 @@ public final class Simulation implements AutoCloseable {
     /** Checks all chunks, and recomputes every sum in the engine, the reference model and the ground truth. */
     private void checkAll() {
         server.engine().verify();
-        server.twin().model().verify();
+        server.modelCheck().model().verify();
         final Map<Integer, List<EngineView.SpaceRow>> rows = server.view().spaceByChunk();
-        rows.forEach(server.twin()::compare);
+        rows.forEach(server.modelCheck()::compare);
         for (final SimulatedChunk chunk : fleet.chunks()) {
-            server.twin().compare(chunk.id(), rows.getOrDefault(chunk.id(), List.of()));
+            server.modelCheck().compare(chunk.id(), rows.getOrDefault(chunk.id(), List.of()));
         }
         truth.checkNeverUnderCounted(rows);
         server.checkHeadroom();
@@ -218,7 +218,7 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    private void deliver(final @Nullable Superseded process) {
+    private void deliver(final @Nullable SupersededProcess process) {
         while (process != null
                 && isDue(process.connection().toClient.peek())
                 && process.onFrame(process.connection().toClient.element().frame())) {
@@ -231,46 +231,46 @@ public final class Simulation implements AutoCloseable {
     }
 
     private void injectFaults() {
-        fleet.suffer();
+        fleet.injectFaults();
         final SimulatedExtentManager em = ems.get(world.below(ems.size()));
-        if (world.fault("session cut", 10)) {
+        if (world.drawFault("session cut", 10)) {
             em.disconnect(outageMs());
         }
-        if (world.strikes("extent manager restarted", 4)) {
+        if (world.drawAndCountFault("extent manager restarted", 4)) {
             em.restart(outageMs());
         }
-        if (world.fault("two sessions of one incarnation", 3)) {
+        if (world.drawFault("two sessions of one incarnation", 3)) {
             em.supersede();
         }
-        if (world.strikes("extent manager clock skewed", 3)) {
+        if (world.drawAndCountFault("extent manager clock skewed", 3)) {
             em.skew(world.between(-2_000, 4_000));
         }
         if (world.chance(40)) {
             operator.act();
         }
-        if (world.strikes("hostile command", 8)) {
+        if (world.drawAndCountFault("hostile command", 8)) {
             hostile.attack();
         }
         if (world.chance(4)) {
             server.snapshot();
         }
-        if (world.strikes("server restarted", 1)) {
+        if (world.drawAndCountFault("server restarted", 1)) {
             server.restart();
         }
-        if (world.chance(300) && world.strikes("state lost", 1)) {
+        if (world.chance(300) && world.drawAndCountFault("state lost", 1)) {
             loseState();
         }
-        if (world.strikes("clock set", 1)) {
-            world.setClock(world.between(-LONGEST_STEP_MS, LONGEST_STEP_MS));
+        if (world.drawAndCountFault("clock set", 1)) {
+            world.setClock(world.between(-MAX_CLOCK_STEP_MS, MAX_CLOCK_STEP_MS));
         }
-        if (world.strikes("server paused", 1)) {
+        if (world.drawAndCountFault("server paused", 1)) {
             world.advanceMs(world.between(5_500, 12_000));
         }
     }
 
     /** Makes the server lose its whole state. The extent managers keep their tables, and the chunks keep their IDs. */
     private void loseState() {
-        server.lose(
+        server.loseState(
                 world.between(1, Long.MAX_VALUE - 1),
                 ems.size(),
                 1 + fleet.highestId(server.chunks().keySet()));
@@ -289,24 +289,24 @@ public final class Simulation implements AutoCloseable {
     /** Updates the simulator's records of the affected client after the engine has applied a command. */
     private void onEntry(final long sessionId, final byte[] frame, final byte[] reply) {
         final UnsafeBuffer buffer = new UnsafeBuffer(frame);
-        final int replied = Replied.templateId(reply);
+        final int replied = FrameFields.templateId(reply);
         if (replied == ReserveForAllocationReplyDecoder.TEMPLATE_ID
                 || replied == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
             final CommandHeaderDecoder header =
                     new CommandHeaderDecoder().wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH);
             final SimulatedExtentManager em = ems.get((int) header.sender() - 1);
-            em.onGranted(header.incarnation(), header.correlationId(), Granted.onTheWay(frame, reply));
+            em.onGranted(header.incarnation(), header.correlationId(), GrantedSegments.inFlight(frame, reply));
         } else if (replied == KeepAliveReplyDecoder.TEMPLATE_ID) {
             final KeepAliveDecoder keepAlive =
                     new KeepAliveDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
             final CommandHeaderDecoder header = keepAlive.header();
             fleet.chunk((int) keepAlive.chunk()).onApplied(header.incarnation(), header.correlationId());
-        } else if (Replied.isOk(reply)) {
-            onTaken(sessionId, Replied.templateId(frame), buffer);
+        } else if (FrameFields.isOk(reply)) {
+            onAccepted(sessionId, FrameFields.templateId(frame), buffer);
         }
     }
 
-    private void onTaken(final long sessionId, final int templateId, final UnsafeBuffer buffer) {
+    private void onAccepted(final long sessionId, final int templateId, final UnsafeBuffer buffer) {
         switch (templateId) {
             case ReportSpaceEndDecoder.TEMPLATE_ID -> {
                 final ReportSpaceEndDecoder end =
@@ -314,12 +314,12 @@ public final class Simulation implements AutoCloseable {
                 final int em = (int) end.header().sender();
                 final long version = end.version();
                 hostile.stale().onReported(em, version);
-                ems.get(em - 1).onReportTaken(sessionId, version);
+                ems.get(em - 1).onReportApplied(sessionId, version);
             }
             case ConnectEmDecoder.TEMPLATE_ID -> {
                 final CommandHeaderDecoder header =
                         new CommandHeaderDecoder().wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH);
-                ems.get((int) header.sender() - 1).onKnown();
+                ems.get((int) header.sender() - 1).onConnectAccepted();
             }
             case RemoveEmDecoder.TEMPLATE_ID -> {
                 final RemoveEmDecoder removal =

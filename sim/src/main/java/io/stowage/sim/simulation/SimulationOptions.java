@@ -42,8 +42,8 @@ public record SimulationOptions(long seed, int steps, int chunks, int ems, Mista
     }
 
     /** Returns a copy with the given deliberate client error. */
-    public SimulationOptions with(final Mistake made) {
-        return new SimulationOptions(seed, steps, chunks, ems, made, without);
+    public SimulationOptions with(final Mistake newMistake) {
+        return new SimulationOptions(seed, steps, chunks, ems, newMistake, without);
     }
 
     /** Returns a copy with the given number of steps. */

@@ -50,7 +50,7 @@ final class SlotCheck {
             }
         });
         for (final SimulatedExtentManager em : ems) {
-            em.commands().endWithout(chunks);
+            em.commands().forgetRemovedChunks(chunks);
             em.commands().check(em.id(), slots -> bounds.getOrDefault(em.id() + " " + slots, 0));
         }
     }

@@ -15,7 +15,7 @@ final class SourceCheck {
     private SourceCheck() {}
 
     static void check(
-            final Wanted wanted,
+            final DecodedItem wanted,
             final boolean recovers,
             final int replaced,
             final ResultCode result,

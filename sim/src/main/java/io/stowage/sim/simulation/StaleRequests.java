@@ -30,7 +30,7 @@ final class StaleRequests {
     }
 
     /** Returns whether the extent manager has a superseded space version. */
-    boolean knows(final int em) {
+    boolean hasStaleVersion(final int em) {
         return reported.getOrDefault(em, 0L) > 1;
     }
 
@@ -38,7 +38,7 @@ final class StaleRequests {
     byte[] reservation(final int em, final long incarnation) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
         final ReserveForAllocationWriter writer = new ReserveForAllocationWriter();
-        address(writer.wrap(buffer, reported.getOrDefault(em, 0L) - 1), em, incarnation);
+        fillHeader(writer.wrap(buffer, reported.getOrDefault(em, 0L) - 1), em, incarnation);
         writer.item(0).extents(1).replicas((short) 1).purpose(Purpose.TEMPORARY);
         return frame(buffer, writer.encodedLength());
     }
@@ -47,12 +47,12 @@ final class StaleRequests {
     byte[] report(final int em, final long incarnation) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
         final ReportSpaceBeginEncoder encoder = new ReportSpaceBeginEncoder();
-        address(Blank.message(encoder, buffer, messageHeader).header(), em, incarnation);
+        fillHeader(Blank.message(encoder, buffer, messageHeader).header(), em, incarnation);
         encoder.version(reported.getOrDefault(em, 0L));
         return frame(buffer, encoder.encodedLength());
     }
 
-    private static void address(final CommandHeaderEncoder header, final int em, final long incarnation) {
+    private static void fillHeader(final CommandHeaderEncoder header, final int em, final long incarnation) {
         header.clusterHigh(SimulatedServer.CLUSTER_HIGH)
                 .clusterLow(SimulatedServer.CLUSTER_LOW)
                 .correlationId(0)

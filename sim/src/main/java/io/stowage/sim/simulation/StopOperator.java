@@ -22,7 +22,7 @@ final class StopOperator {
 
     private final World world;
     private final SafetyFleet fleet;
-    private final StopLaw law;
+    private final StopInvariant invariant;
     private long owner;
     private @Nullable StopRequest request;
 
@@ -34,10 +34,10 @@ final class StopOperator {
 
     private String domain = "";
 
-    StopOperator(final World world, final SafetyFleet fleet, final StopLaw law) {
+    StopOperator(final World world, final SafetyFleet fleet, final StopInvariant invariant) {
         this.world = world;
         this.fleet = fleet;
-        this.law = law;
+        this.invariant = invariant;
         owner = world.between(1, 1L << 62);
     }
 
@@ -45,23 +45,23 @@ final class StopOperator {
         if (request == null && world.chance(40)) {
             request = anyRequest();
         }
-        final StopRequest asked = request;
-        if (asked == null || !world.chance(400)) {
+        final StopRequest current = request;
+        if (current == null || !world.chance(400)) {
             return;
         }
-        final Set<Integer> nodes = new TreeSet<>(asked.nodes());
+        final Set<Integer> nodes = new TreeSet<>(current.nodes());
         fleet.oracle().chunks().stream()
                 .filter(chunk -> chunk.domains().get(level).equals(domain))
                 .forEach(chunk -> nodes.add(chunk.node()));
-        final StopResult result = send(asked, nodes);
-        if (result.held() && world.strikes("held nodes rebooted", 20)) {
+        final StopResult result = send(current, nodes);
+        if (result.held() && world.drawAndCountFault("held nodes rebooted", 20)) {
             fleet.reboot(nodes);
         }
-        final boolean goesOn = result.answer() == StopAnswer.PENDING || result.answer() == StopAnswer.YES;
-        if (world.strikes("operator died", 8)) {
+        final boolean mayProceed = result.answer() == StopAnswer.PENDING || result.answer() == StopAnswer.YES;
+        if (world.drawAndCountFault("operator died", 8)) {
             owner = world.between(1, 1L << 62);
             request = null;
-        } else if (world.chance(result.held() || result.answer() == StopAnswer.PENDING ? 40 : goesOn ? 150 : 700)) {
+        } else if (world.chance(result.held() || result.answer() == StopAnswer.PENDING ? 40 : mayProceed ? 150 : 700)) {
             request = world.chance(300) ? anyRequest() : null;
             if (request == null) {
                 send(StopRequest.release(owner), Set.of());
@@ -69,14 +69,14 @@ final class StopOperator {
         }
     }
 
-    private StopResult send(final StopRequest asked, final Set<Integer> nodes) {
-        final StopResult result = fleet.queries.safety().checkStop(asked);
+    private StopResult send(final StopRequest current, final Set<Integer> nodes) {
+        final StopResult result = fleet.queries.safety().checkStop(current);
         if (!result.outcome().isOk()) {
             count("stop refused: ", result.outcome().reason());
             return result;
         }
-        law.onResult(asked, nodes, result, fleet.oracle());
-        if (asked.mode() != StopMode.RELEASE) {
+        invariant.onResult(current, nodes, result, fleet.oracle());
+        if (current.mode() != StopMode.RELEASE) {
             count(result.held() ? "stop held: " : "stop: ", result.answer());
             result.ems().forEach(em -> count("stop basis: ", em.basis()));
         }

@@ -53,14 +53,14 @@ final class Volumes {
     void change() {
         final int volume = world.below(COUNT);
         final ExtentPolicy was = policies[volume];
-        if (world.strikes("volume attached elsewhere", 12)) {
+        if (world.drawAndCountFault("volume attached elsewhere", 12)) {
             // Most volumes are on a few nodes, which locality fills beyond their share.
             policies[volume] =
                     was.attachedTo(world.chance(600) ? 1 + world.below(2) : world.chance(200) ? 0 : fleet.anyNode());
-        } else if (world.strikes("policy changed", 5)) {
+        } else if (world.drawAndCountFault("policy changed", 5)) {
             policies[volume] = anyKinds(pools[volume]).attachedTo(was.attachedNode());
             changedAtNs[volume] = world.nowNs();
-        } else if (world.strikes("preferred zone changed", 1)) {
+        } else if (world.drawAndCountFault("preferred zone changed", 1)) {
             policies[volume] =
                     was.preferZone(fleet.oracle().chunk(fleet.anyChunk()).zone());
             changedAtNs[volume] = world.nowNs();

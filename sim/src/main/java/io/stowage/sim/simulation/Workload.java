@@ -56,14 +56,14 @@ final class Workload {
     }
 
     /** Fills an allocation request with random items, and returns a summary of each. */
-    List<Asked> fill(final ReserveRequest request, final List<Segment> table) {
-        final List<Asked> items = new ArrayList<>();
+    List<RequestedItem> fill(final ReserveRequest request, final List<Segment> table) {
+        final List<RequestedItem> items = new ArrayList<>();
         for (int left = 1 + world.below(MAX_ITEMS); left > 0; left--) {
             final int spaceClass = SpaceClass.of(
                     world.chance(700) ? Tier.CAPACITY : Tier.PERFORMANCE,
                     world.chance(500) ? Provision.THICK : Provision.THIN,
                     world.chance(750) ? Priority.NORMAL : Priority.PRIORITIZED);
-            items.add(new Asked(spaceClass, fillItem(request, spaceClass, table)));
+            items.add(new RequestedItem(spaceClass, fillItem(request, spaceClass, table)));
         }
         return items;
     }
@@ -73,7 +73,7 @@ final class Workload {
         request.clear(world.chance(500) ? RepositionKind.MIGRATE : RepositionKind.RECOVER);
         final List<Segment> moved = new ArrayList<>();
         for (int left = 1 + world.below(MAX_ITEMS); left > 0; left--) {
-            final Segment segment = table.toDrop();
+            final Segment segment = table.pickToDrop();
             if (!segment.isRx() && !moved.contains(segment)) {
                 fillItem(request, segment, table);
                 moved.add(segment);

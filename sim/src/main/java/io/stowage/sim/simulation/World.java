@@ -25,7 +25,7 @@ final class World {
     private final Set<String> without;
     private long nowNs;
     private long aheadMs;
-    private boolean calm;
+    private boolean faultsStopped;
 
     World(final SimulationOptions options) {
         random = new SplittableRandom(options.seed());
@@ -61,22 +61,22 @@ final class World {
      * Decides whether a fault occurs, with a probability of {@code perMille} in 1,000, without counting it. Always
      * false if that kind is disabled or faults have been stopped.
      */
-    boolean fault(final String kind, final int perMille) {
-        return chance(perMille) && !calm && !without.contains(kind);
+    boolean drawFault(final String kind, final int perMille) {
+        return chance(perMille) && !faultsStopped && !without.contains(kind);
     }
 
-    /** Like {@link #fault}, but also counts the fault if it occurs. */
-    boolean strikes(final String kind, final int perMille) {
-        final boolean struck = fault(kind, perMille);
-        if (struck) {
+    /** Like {@link #drawFault}, but also counts the fault if it occurs. */
+    boolean drawAndCountFault(final String kind, final int perMille) {
+        final boolean occurs = drawFault(kind, perMille);
+        if (occurs) {
             faults.add(kind);
         }
-        return struck;
+        return occurs;
     }
 
     /** Returns whether a kind of fault is currently enabled. */
     boolean allows(final String kind) {
-        return !calm && !without.contains(kind);
+        return !faultsStopped && !without.contains(kind);
     }
 
     int below(final int bound) {
@@ -88,12 +88,12 @@ final class World {
     }
 
     /** Stops all random faults, so that the state can converge. */
-    void calm() {
-        calm = true;
+    void stopFaults() {
+        faultsStopped = true;
     }
 
-    boolean isCalm() {
-        return calm;
+    boolean areFaultsStopped() {
+        return faultsStopped;
     }
 
     boolean makes(final Mistake one) {

@@ -70,10 +70,10 @@ public class MemoryDisks implements Disks {
     public final List<Copy> copies = new ArrayList<>();
     public int deletions;
     public int listings;
-    public int longestMs = 300;
+    public int maxDelayMs = 300;
 
     /** An extra delay before deletions take effect and before copies complete. */
-    public int lateMs;
+    public int extraDelayMs;
 
     private final Random random;
     private final List<Step> steps = new ArrayList<>();
@@ -112,7 +112,7 @@ public class MemoryDisks implements Disks {
         return read(copy.sources(), extent)
                 .thenCompose(
                         generation -> write(copy.destination(), extent.kind().tier(), extent, generation))
-                .thenCompose(generation -> pause(lateMs).thenApply(_ -> generation));
+                .thenCompose(generation -> pause(extraDelayMs).thenApply(_ -> generation));
     }
 
     @Override
@@ -133,7 +133,7 @@ public class MemoryDisks implements Disks {
     }
 
     public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
-        return pause(lateMs)
+        return pause(extraDelayMs)
                 .thenCompose(_ -> later(() -> {
                     // Deletes the file whatever chunk ID it was written under, so that a wrong deletion by the keeper
                     // does lose data.
@@ -181,7 +181,7 @@ public class MemoryDisks implements Disks {
     }
 
     private CompletableFuture<Boolean> pause() {
-        return pause(random.nextInt(longestMs));
+        return pause(random.nextInt(maxDelayMs));
     }
 
     public final CompletableFuture<Boolean> pause(final int ms) {

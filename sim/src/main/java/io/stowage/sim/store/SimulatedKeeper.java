@@ -44,7 +44,7 @@ public final class SimulatedKeeper {
     public SimulatedKeeper(final long seed, final int chunks, final NanoClock clock) {
         this.clock = clock;
         disks = new TieredMemoryDisks(new Random(seed));
-        disks.longestMs = 150;
+        disks.maxDelayMs = 150;
         for (int chunk = 1; chunk <= chunks; chunk++) {
             disks.all.computeIfAbsent(chunk, _ -> new Disk()).chunk = chunk;
         }

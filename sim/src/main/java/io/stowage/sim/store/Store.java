@@ -37,7 +37,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -77,7 +77,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     private static final short SPARE_LOW = 1;
 
     public final List<String> errors = new ArrayList<>();
-    public final List<Chunk> heard = new ArrayList<>();
+    public final List<Chunk> chunkEvents = new ArrayList<>();
     public final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
 
     /** The thin bytes that every disk reports as used, regardless of its segments. */
@@ -103,13 +103,13 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     public Tap tap = new Tap() {};
 
     /** The number of reposition items that the keeper has requested, including retries. */
-    public long askedRepositions;
+    public long requestedRepositions;
 
     /** The number of requested reposition items that were for balance. */
-    public long askedForBalance;
+    public long requestedForBalance;
 
     /** Whether allocation replies imitate a 0.2 server, which gives no reason for a refusal. */
-    public boolean tellsNoReason;
+    public boolean omitsRefusalReason;
 
     public LocalEngine server;
     public Keeper keeper;
@@ -141,7 +141,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
             final Consumer<KeeperSettings> options) {
         super(disks, table);
         settings.compareIntervalNs = TimeUnit.MILLISECONDS.toNanos(COMPARE_MS);
-        settings.chunkListener = heard::add;
+        settings.chunkListener = chunkEvents::add;
         settings.maxCopies = Integer.MAX_VALUE;
         options.accept(settings);
         server = newServer();
@@ -157,7 +157,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     // The server and the disks
 
     private LocalEngine newServer() {
-        final LocalEngine started = new LocalEngine(new Engine(Limits.small(), RulesLevel.NEWEST), 1_000_000 + nowMs)
+        final LocalEngine started = new LocalEngine(new Engine(Limits.small(), FeatureLevel.NEWEST), 1_000_000 + nowMs)
                 .observe(this)
                 .start(1, 2, 3);
         started.require(started.configure(operator, ConfigKey.EXTENT_BYTES, MIB));
@@ -175,19 +175,19 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     /**
-     * Kills the server, and restarts it with the same state after {@code awayMs}. The keeper keeps running meanwhile.
+     * Kills the server, and restarts it with the same state after {@code downtimeMs}. The keeper keeps running meanwhile.
      */
-    public void restartServer(final long awayMs) {
+    public void restartServer(final long downtimeMs) {
         disconnect();
         final ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         server.engine()
                 .snapshot((buffer, offset, length) ->
                         snapshot.writeBytes(copyOf(buffer, offset, length).byteArray()));
-        final long backAtMs = server.nowMs() + awayMs;
+        final long backAtMs = server.nowMs() + downtimeMs;
         server.close();
-        server = new LocalEngine(new Engine(Limits.small(), RulesLevel.NEWEST), backAtMs).observe(this);
+        server = new LocalEngine(new Engine(Limits.small(), FeatureLevel.NEWEST), backAtMs).observe(this);
         server.load(new UnsafeBuffer(snapshot.toByteArray()));
-        for (final long endMs = nowMs + awayMs; nowMs < endMs; ) {
+        for (final long endMs = nowMs + downtimeMs; nowMs < endMs; ) {
             nowMs += STEP_MS;
             disks.run(nowMs);
             protocol.poll(nowNs());
@@ -298,7 +298,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     public void restart(final MemoryTable found) {
         disconnect();
         disks.forgetCalls();
-        heard.clear();
+        chunkEvents.clear();
         table = found;
         keeper = newKeeper();
         protocol = newProtocol();
@@ -343,8 +343,8 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
             for (final var item : new ReserveForRepositionDecoder()
                     .wrapAndApplyHeader(buffer, offset, header)
                     .items()) {
-                askedRepositions++;
-                askedForBalance += item.forBalance() == BooleanType.TRUE ? 1 : 0;
+                requestedRepositions++;
+                requestedForBalance += item.forBalance() == BooleanType.TRUE ? 1 : 0;
                 item.sbeSkip();
             }
         }
@@ -363,7 +363,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         if (sessionId == session) {
             final UnsafeBuffer frame = copyOf(buffer, offset, length);
-            if (tellsNoReason
+            if (omitsRefusalReason
                     && new MessageHeaderDecoder().wrap(frame, 0).templateId()
                             == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
                 new MessageHeaderEncoder().wrap(frame, 0).version(2);
@@ -391,7 +391,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return TimeUnit.MILLISECONDS.toNanos(nowMs);
     }
 
-    public void pass(final long ms) {
+    public void runFor(final long ms) {
         for (final long endMs = nowMs + ms; nowMs < endMs; ) {
             nowMs += STEP_MS;
             server.tick(STEP_MS);
@@ -416,8 +416,8 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return isConnected && toServer.isEmpty() && toClient.isEmpty();
     }
 
-    public void await(final String what, final BooleanSupplier isSo) {
-        for (final long endMs = nowMs + 10 * COMPARE_MS; !isSo.getAsBoolean(); pass(STEP_MS)) {
+    public void await(final String what, final BooleanSupplier condition) {
+        for (final long endMs = nowMs + 10 * COMPARE_MS; !condition.getAsBoolean(); runFor(STEP_MS)) {
             Require.that(
                     nowMs < endMs,
                     () -> "timed out waiting until " + what + "; " + keeper.status() + ", " + table.extents());
@@ -436,13 +436,13 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
 
     /** Allocates {@code count} extents, writes each once, and returns them. */
     public List<Extent> fill(final int count, final ExtentKind kind) {
-        final List<CompletableFuture<Extent>> asked = new ArrayList<>();
+        final List<CompletableFuture<Extent>> allocations = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            asked.add(allocate(kind));
+            allocations.add(allocate(kind));
         }
-        await("all are allocated", () -> asked.stream().allMatch(CompletableFuture::isDone));
-        asked.forEach(each -> Require.that(write(each.join().id()), () -> "cannot write " + each.join()));
-        return asked.stream().map(each -> extent(each.join().id())).toList();
+        await("all are allocated", () -> allocations.stream().allMatch(CompletableFuture::isDone));
+        allocations.forEach(each -> Require.that(write(each.join().id()), () -> "cannot write " + each.join()));
+        return allocations.stream().map(each -> extent(each.join().id())).toList();
     }
 
     /**
@@ -481,16 +481,16 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
      * Runs until all extents have all their segments on running disks, no orphaned segment remains, and the server's
      * accounting matches exactly.
      */
-    public void awaitOrder() {
+    public void awaitConsistent() {
         await(
                 "tables and disks agree",
                 () -> keeper.status().equals(KeeperStatus.SETTLED)
-                        && isWhole()
+                        && isFullyRedundant()
                         && orphans().isEmpty());
         await("the server counts what the table has", this::isCounted);
     }
 
-    public boolean isWhole() {
+    public boolean isFullyRedundant() {
         return table.extents().stream()
                 .allMatch(extent -> goodSegments(extent) == extent.kind().segments()
                         && extent.currentChunks().stream().allMatch(chunk -> disks.of(chunk).isUp));

@@ -36,7 +36,7 @@ public final class TieredMemoryDisks extends MemoryDisks implements TieredDisks 
             written = written.thenCompose(
                     generation -> write(chunk, conversion.target().tier(), extent, generation));
         }
-        return written.thenCompose(generation -> pause(lateMs).thenApply(_ -> generation))
+        return written.thenCompose(generation -> pause(extraDelayMs).thenApply(_ -> generation))
                 .whenComplete((_, _) -> running.remove(conversion));
     }
 

@@ -21,7 +21,7 @@ class ClassEditorTest {
     private static final String LIMITS = "io.stowage.engine.state.SpaceLimits";
 
     @Test
-    void shouldLeaveOutTheCallThatIsMeant() throws IOException {
+    void shouldDropOnlyTheSelectedCall() throws IOException {
         // given
         final Call put = Call.of("SpaceLimits.put");
         final byte[] original = bytesOf(LIMITS);
@@ -46,7 +46,7 @@ class ClassEditorTest {
     }
 
     @Test
-    void shouldSayWhatDoesNotFit() {
+    void shouldExplainAnEditThatDoesNotMatch() {
         assertThatThrownBy(() -> editor(
                                 "put", Edit.drop(Call.of("ConfigTable.share").all(2)))
                         .edit(bytesOf(LIMITS)))
@@ -58,7 +58,7 @@ class ClassEditorTest {
     }
 
     @Test
-    void shouldFindNothingWhereNothingIsWrong() {
+    void shouldFindNoViolationWithANoOpEdit() {
         // given: the engine and simulator are reloaded, with an edit that changes nothing
         final ClassEdit same = new ClassEdit(
                 ConfigTable.class.getName(),
@@ -67,7 +67,7 @@ class ClassEditorTest {
 
         // when
         final String violation =
-                FaultyEngineLoader.open("nothing", Law.S1, List.of(same)).firstViolation(5, 400);
+                FaultyEngineLoader.open("nothing", Invariant.S1, List.of(same)).firstViolation(5, 400);
 
         // then
         assertThat(violation).isEqualTo(FaultyRun.NO_VIOLATION);
@@ -82,7 +82,7 @@ class ClassEditorTest {
         return ClassFile.of().parse(bytes).methods().stream()
                 .filter(each -> each.methodName().equalsString(method))
                 .flatMap(ClassEditorTest::invocations)
-                .filter(call::isOf)
+                .filter(call::matches)
                 .count();
     }
 

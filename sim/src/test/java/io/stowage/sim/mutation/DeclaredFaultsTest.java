@@ -32,55 +32,55 @@ class DeclaredFaultsTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void shouldStillFitTheCode(final String name) {
+    void shouldStillMatchTheCode(final String name) {
         // given
         final Fault fault = MutationCheck.fault(name);
 
         // when, then: an edit that does not match throws, and the JVM verifies the edited classes
         assertThat(fault.open()).isNotNull();
-        assertThat(fault.openForItsLawAlone()).isNotNull();
+        assertThat(fault.openWithOwnInvariantOnly()).isNotNull();
     }
 
     @Test
-    void shouldCoverEveryLawWithDistinctNames() {
+    void shouldCoverEveryInvariantWithDistinctNames() {
         // when
         final List<Fault> faults = MutationCheck.faults();
 
         // then
-        final Set<Law> laws = faults.stream().map(Fault::law).collect(Collectors.toSet());
-        assertThat(laws).isEqualTo(EnumSet.allOf(Law.class));
+        final Set<Invariant> invariants = faults.stream().map(Fault::invariant).collect(Collectors.toSet());
+        assertThat(invariants).isEqualTo(EnumSet.allOf(Invariant.class));
         assertThat(faults).extracting(Fault::name).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(20);
-        assertThat(faults).extracting(Fault::sentence).doesNotHaveDuplicates().allMatch(text -> text.endsWith("."));
+        assertThat(faults).extracting(Fault::description).doesNotHaveDuplicates().allMatch(text -> text.endsWith("."));
     }
 
     @Test
     @Tag("slow")
-    void shouldFindACheapFaultOfSeveralLaws() {
+    void shouldDetectSampleFaultsByTheirOwnInvariants() {
         // given
         final List<Fault> faults = List.of(
                 MutationCheck.fault("fresh-dropped"),
                 MutationCheck.fault("excluded-chosen"),
                 MutationCheck.fault("headroom-ignored"));
-        final List<MutationResult> told = new ArrayList<>();
+        final List<MutationResult> reported = new ArrayList<>();
 
         // when
-        final List<MutationResult> results = new MutationCheck(5, STEPS).run(faults, told::add);
+        final List<MutationResult> results = new MutationCheck(5, STEPS).run(faults, reported::add);
 
         // then
         assertThat(results).extracting(MutationResult::fault).isEqualTo(faults);
         assertThat(results).allMatch(MutationResult::found);
         assertThat(results)
                 .allSatisfy(result ->
-                        assertThat(alone(result)).isEqualTo(result.fault().law().name()));
-        assertThat(told).isEqualTo(results);
+                        assertThat(alone(result)).isEqualTo(result.fault().invariant().name()));
+        assertThat(reported).isEqualTo(results);
     }
 
     @Test
     @Tag("long")
-    void shouldFindEveryFaultOutsideSafety() {
+    void shouldDetectEveryFaultOfTheDefaultMode() {
         // given
         final List<Fault> faults = MutationCheck.faults().stream()
-                .filter(fault -> !fault.law().isOfSafety())
+                .filter(fault -> !fault.invariant().needsSafetySimulation())
                 .toList();
 
         // when
@@ -93,7 +93,7 @@ class DeclaredFaultsTest {
     @ParameterizedTest
     @MethodSource("safetyFaults")
     @Tag("sized")
-    void shouldFindEveryFaultOfSafety(final String name) {
+    void shouldDetectEveryFaultOfTheSafetyMode(final String name) {
         // given
         final Fault fault = MutationCheck.fault(name);
 
@@ -102,13 +102,13 @@ class DeclaredFaultsTest {
                 new MutationCheck(200, SafetySimulation.STEPS).run(List.of(fault), _ -> {});
 
         // then
-        assertThat(alone(results.getFirst())).isEqualTo(fault.law().name());
+        assertThat(alone(results.getFirst())).isEqualTo(fault.invariant().name());
     }
 
     /** Returns all faults of the safety simulation in the long tests, and a small sample in the ordinary build. */
     static Stream<String> safetyFaults() {
         return Boolean.getBoolean("tests.long")
-                ? names().filter(name -> MutationCheck.fault(name).law().isOfSafety())
+                ? names().filter(name -> MutationCheck.fault(name).invariant().needsSafetySimulation())
                 : Stream.of(
                         "survival-outlives-chunk",
                         "one-shard-suffices",
@@ -119,7 +119,7 @@ class DeclaredFaultsTest {
     }
 
     @Test
-    void shouldSayWhatWasNotFound() {
+    void shouldReportAnUndetectedFault() {
         // given: in a single step nothing can be chosen wrongly
         final Fault fault = MutationCheck.fault("excluded-chosen");
 
@@ -136,7 +136,7 @@ class DeclaredFaultsTest {
     }
 
     @Test
-    void shouldRefuseNamesAndFiguresThatMeanNothing() {
+    void shouldRejectAnUnknownFaultAndZeroSeeds() {
         assertThatThrownBy(() -> MutationCheck.fault("no-such-fault"))
                 .hasMessage("there is no fault 'no-such-fault'; docs/internals/simulation-faults.md lists them");
         assertThatThrownBy(() -> new MutationCheck(0, 10))

@@ -39,11 +39,11 @@ class FaultPageTest {
         final StringBuilder list =
                 new StringBuilder("\n| fault | breaks | where | what is wrong |\n| --- | --- | --- | --- |\n");
         for (final Fault fault : MutationCheck.faults()) {
-            list.append("| `").append(fault.name()).append("` | ").append(fault.law());
+            list.append("| `").append(fault.name()).append("` | ").append(fault.invariant());
             list.append(" | `")
-                    .append(fault.place())
+                    .append(fault.location())
                     .append("` | ")
-                    .append(fault.sentence())
+                    .append(fault.description())
                     .append(" |\n");
         }
         return list.append('\n').toString();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeltaDebuggingTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 10, 57})
-    void shouldLeaveWhatIsNeededAlone(final int needed) {
+    void shouldKeepExactlyTheNeededItems(final int needed) {
         for (long seed = 1; seed <= 20; seed++) {
             // given
             final SplittableRandom random = new SplittableRandom(seed);
@@ -35,7 +35,7 @@ class DeltaDebuggingTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void shouldLeaveNothingThatCanGoAlone(final long seed) {
+    void shouldLeaveNoSingleRemovableItem(final long seed) {
         // given
         final List<Integer> items =
                 new SplittableRandom(seed).ints(120, 0, 50).boxed().toList();

@@ -42,7 +42,7 @@ class ShrinkerTest {
                 .orElseThrow();
 
         // when
-        final Shrunk shrunk = fault.openShrinker()
+        final ShrunkFailure shrunk = fault.openShrinker()
                 .shrink(seed, STEPS, progress -> assertThat(progress).startsWith("shrinking: "))
                 .orElseThrow();
 
@@ -51,11 +51,11 @@ class ShrinkerTest {
                 name + ": " + shrunk.arguments() + "\n" + String.join("\n", shrunk.scenario()) + "\n" + shrunk.note());
         assertThat(shrunk.note()).startsWith("the scenario fails, as it should: line ");
         assertThat(shrunk.scenario()).hasSizeBetween(5, 40);
-        runOnTheRightEngine(shrunk);
+        runOnCorrectEngine(shrunk);
     }
 
     @Test
-    void shouldSayThatTheLogAloneBreaksNoLaw() {
+    void shouldReportWhenTheLogAloneViolatesNoInvariant() {
         // given
         final SimulationOptions broken = LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> SimulationOptions.of(seed, STEPS).with(Mistake.FORGOTTEN_SEGMENT))
@@ -65,7 +65,7 @@ class ShrinkerTest {
         final int steps = Simulation.run(broken).steps();
 
         // when
-        final Shrunk shrunk = Shrinker.shrink(broken, progress -> {}).orElseThrow();
+        final ShrunkFailure shrunk = Shrinker.shrink(broken, progress -> {}).orElseThrow();
 
         // then
         assertThat(shrunk.scenario()).isEmpty();
@@ -76,11 +76,11 @@ class ShrinkerTest {
     }
 
     @Test
-    void shouldLeaveAloneWhatDoesNotFail() {
+    void shouldNotShrinkAPassingRun() {
         assertThat(Shrinker.shrink(SimulationOptions.of(1, 50), progress -> {})).isEmpty();
     }
 
-    private static void runOnTheRightEngine(final Shrunk shrunk) {
+    private static void runOnCorrectEngine(final ShrunkFailure shrunk) {
         try (EngineTarget target = new EngineTarget(Limits.small(), true)) {
             final ScenarioRunner runner = new ScenarioRunner(target);
             shrunk.scenario().forEach(runner::runLine);

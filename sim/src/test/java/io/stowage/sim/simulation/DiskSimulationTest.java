@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DiskSimulationTest {
     @Test
     @Tag("sized")
-    void shouldKeepTheLawUnderEveryKindOfFault() {
+    void shouldKeepTheInvariantUnderEveryKindOfFault() {
         // when
         final List<SimulationResult> results =
                 run(1, Boolean.getBoolean("tests.long") ? 200 : 50, DiskSimulation.STEPS / 2);
@@ -44,7 +44,7 @@ class DiskSimulationTest {
 
     @Test
     @Tag("long")
-    void shouldKeepTheLawInThousandsOfHistories() {
+    void shouldKeepTheInvariantInThousandsOfHistories() {
         assertThat(violations(run(1, 5_000, DiskSimulation.STEPS))).isEmpty();
     }
 

@@ -23,7 +23,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,12 +60,12 @@ class QuotaTest {
     /** The engine, the extent managers, and the simulated network between them. */
     private static final class World implements ReplySink, AutoCloseable {
         private final SplittableRandom random;
-        private final Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+        private final Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
         private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64 << 10]);
         private final MessageHeaderEncoder header = new MessageHeaderEncoder();
         private final CommandIdentity operator = new CommandIdentity(Role.OPERATOR, 0, 1).cluster(HIGH, LOW);
         private final List<Manager> managers = new ArrayList<>();
-        private boolean isCalm;
+        private boolean isFaultFree;
         private long nowMs = 1_000_000;
         private long session;
 
@@ -99,10 +99,10 @@ class QuotaTest {
         }
 
         private void apply(final long from, final int bodyLength) {
-            take(from, buffer, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
+            applyFrame(from, buffer, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
         }
 
-        void take(final long from, final DirectBuffer frame, final int length) {
+        void applyFrame(final long from, final DirectBuffer frame, final int length) {
             engine.onEntry(LogPosition.after(engine.position(), length), nowMs, from, frame, 0, length, this);
         }
 
@@ -128,7 +128,7 @@ class QuotaTest {
         }
 
         void step() {
-            nowMs += isCalm ? 500 : random.nextInt(2_000);
+            nowMs += isFaultFree ? 500 : random.nextInt(2_000);
             for (final Manager each : managers) {
                 each.step();
             }
@@ -206,13 +206,13 @@ class QuotaTest {
 
         private void step() {
             final SplittableRandom random = world.random;
-            if (!world.isCalm && random.nextInt(300) == 0) {
+            if (!world.isFaultFree && random.nextInt(300) == 0) {
                 incarnation++;
                 protocol = start();
             }
             work(SHARED.get(random.nextInt(SHARED.size())));
             protocol.poll(world.nowMs * 1_000_000);
-            deliver(outgoing, frame -> world.take(session, frame, frame.capacity()));
+            deliver(outgoing, frame -> world.applyFrame(session, frame, frame.capacity()));
             deliver(incoming, frame -> protocol.onFrame(frame, 0, frame.capacity(), world.nowMs * 1_000_000));
         }
 
@@ -223,9 +223,9 @@ class QuotaTest {
                 protocol.releaseSlot(slots.kind, slots.chunk);
                 running.merge(slots, -1, Integer::sum);
                 begin(slots);
-            } else if (random.nextInt(world.isCalm ? 2 : 8) == 0) {
+            } else if (random.nextInt(world.isFaultFree ? 2 : 8) == 0) {
                 waiting.merge(slots, 1 + random.nextInt(4), Integer::sum);
-            } else if (!world.isCalm && random.nextInt(20) == 0) {
+            } else if (!world.isFaultFree && random.nextInt(20) == 0) {
                 waiting.put(slots, 0);
             }
             protocol.wantSlots(slots.kind, slots.chunk, waiting.getOrDefault(slots, 0));
@@ -248,9 +248,9 @@ class QuotaTest {
          */
         private void deliver(final List<UnsafeBuffer> frames, final java.util.function.Consumer<UnsafeBuffer> to) {
             for (int i = frames.size(); i > 0 && !frames.isEmpty(); i--) {
-                final int at = world.isCalm ? 0 : world.random.nextInt(frames.size());
+                final int at = world.isFaultFree ? 0 : world.random.nextInt(frames.size());
                 final UnsafeBuffer frame = frames.get(at);
-                final int fate = world.isCalm ? 50 : world.random.nextInt(100);
+                final int fate = world.isFaultFree ? 50 : world.random.nextInt(100);
                 if (fate < 85) {
                     frames.remove(at);
                 }
@@ -292,10 +292,10 @@ class QuotaTest {
     }
 
     @Test
-    void shouldLetEverybodyHaveATurnAndNoSlotIdle() {
+    void shouldStarveNoExtentManagerAndKeepSlotsBusy() {
         final int managers = 16;
         try (World world = new World(7, managers)) {
-            world.isCalm = true;
+            world.isFaultFree = true;
             for (int step = 0; step < 200; step++) {
                 world.step();
             }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SafetySimulationTest {
     @Test
-    void shouldKeepTheLawsAndMeetEveryAnswer() {
+    void shouldKeepTheInvariantsAndCoverTheCommonEvents() {
         final List<String> wanted = List.of(
                 "survival known",
                 "survival not known",
@@ -61,7 +61,7 @@ class SafetySimulationTest {
 
     @Test
     @Tag("long")
-    void shouldKeepTheLawsInThousandsOfHistories() {
+    void shouldKeepTheInvariantsInThousandsOfHistories() {
         assertThat(run(1, 3_000))
                 .contains(
                         "backup restored",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.ScenarioWriter;
@@ -31,7 +31,7 @@ class SimulationAsScenarioTest {
     private static final List<RecordedRun> WHOLE_RUNS = LongStream.rangeClosed(1, 40)
             .mapToObj(seed -> Simulation.record(SimulationOptions.of(seed, 400)))
             .filter(run ->
-                    ScenarioWriter.canExpress(run.log()).size() == run.log().size())
+                    ScenarioWriter.expressibleEntries(run.log()).size() == run.log().size())
             .limit(4)
             .toList();
 
@@ -40,7 +40,7 @@ class SimulationAsScenarioTest {
     }
 
     @Test
-    void shouldFindRunsThatCanBeToldWhole() {
+    void shouldFindRunsThatAScenarioCanFullyExpress() {
         assertThat(wholeRuns()).hasSize(4);
     }
 
@@ -69,7 +69,7 @@ class SimulationAsScenarioTest {
         final SplittableRandom random = new SplittableRandom(seed);
         final List<LogEntry> part = new ArrayList<>();
         final Set<Integer> kinds = new TreeSet<>();
-        for (final LogEntry entry : ScenarioWriter.canExpress(
+        for (final LogEntry entry : ScenarioWriter.expressibleEntries(
                 Simulation.record(SimulationOptions.of(seed, 300)).log())) {
             if (part.isEmpty() || random.nextInt(3) > 0) {
                 part.add(entry);
@@ -108,7 +108,7 @@ class SimulationAsScenarioTest {
     }
 
     private static Engine replay(final List<LogEntry> log) {
-        final Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
+        final Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
         log.forEach(entry -> entry.applyTo(engine, io.stowage.engine.ReplySink.NONE));
         return engine;
     }

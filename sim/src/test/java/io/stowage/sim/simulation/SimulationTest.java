@@ -24,7 +24,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @MethodSource("fixedSeeds")
-    void shouldKeepAllLaws(final long seed) {
+    void shouldKeepAllInvariants(final long seed) {
         // when
         final SimulationResult result = Simulation.run(SimulationOptions.of(seed, STEPS));
 
@@ -40,12 +40,12 @@ class SimulationTest {
      */
     @Test
     @Tag("slow")
-    void shouldSeeThatASilentChunkUnderRemovalIsBack() {
+    void shouldNoticeThatAnUnresponsiveDrainingChunkIsBack() {
         assertThat(Simulation.run(SimulationOptions.of(43, STEPS)).violations()).isEmpty();
     }
 
     @Test
-    void shouldKeepAllLawsWithAFreshSeed() {
+    void shouldKeepAllInvariantsWithAFreshSeed() {
         // given
         final long seed = new SplittableRandom().nextLong();
         System.out.println("fresh seed: " + seed);
@@ -71,7 +71,7 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
-    void shouldSeeWhatItIsThereFor() {
+    void shouldCoverTheExpectedFaultsAndEvents() {
         // given
         final List<String> wanted = List.of(
                 "back pressure",

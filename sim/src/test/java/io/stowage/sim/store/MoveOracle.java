@@ -87,16 +87,16 @@ final class MoveOracle {
      * the high-water mark.
      */
     long movable(final Site from, final List<Site> others, final Set<Long> pinnedExtents) {
-        final List<Site> takers = others.stream()
+        final List<Site> destinations = others.stream()
                 .filter(to -> to.disk.isUp && !to.disk.reportsFailure && held(to) < to.segments(HIGH_WATER_PERCENT))
                 .toList();
         return store.table.extentsOn(from.disk.chunk).stream()
                 .filter(extent -> !pinnedExtents.contains(extent.id()))
                 .map(extent ->
                         live(extent).stream().filter(site -> !site.equals(from)).toList())
-                .filter(siblings -> takers.stream()
-                        .anyMatch(to -> met(siblings, to, Site::node) == 0
-                                && met(siblings, to, Site::domain) <= met(siblings, from, Site::domain)))
+                .filter(siblings -> destinations.stream()
+                        .anyMatch(to -> siblingsInDomain(siblings, to, Site::node) == 0
+                                && siblingsInDomain(siblings, to, Site::domain) <= siblingsInDomain(siblings, from, Site::domain)))
                 .count();
     }
 
@@ -104,13 +104,13 @@ final class MoveOracle {
         return held.getOrDefault(site.disk.chunk, 0L);
     }
 
-    /** Returns a disk's fill in percent, with {@code more} segments added (or removed, if negative). */
-    double fill(final Site site, final int more) {
+    /** Returns a disk's fill in percent, with {@code extraSegments} segments added (or removed, if negative). */
+    double fill(final Site site, final int extraSegments) {
         final long segmentBytes = store.thinBytesPerSegment > 0 ? store.thinBytesPerSegment : Store.MIB;
-        return 100.0 * (held(site) + more) * segmentBytes / site.disk.bytes;
+        return 100.0 * (held(site) + extraSegments) * segmentBytes / site.disk.bytes;
     }
 
-    private static long met(final List<Site> siblings, final Site site, final ToIntFunction<Site> level) {
+    private static long siblingsInDomain(final List<Site> siblings, final Site site, final ToIntFunction<Site> level) {
         return siblings.stream()
                 .filter(sibling -> level.applyAsInt(sibling) == level.applyAsInt(site))
                 .count();

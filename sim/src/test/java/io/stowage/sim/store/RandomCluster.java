@@ -30,7 +30,7 @@ final class RandomCluster implements AutoCloseable {
     /** Longer than balance waits before it counts as blocked. */
     private static final int STALLED_PERIODS = 72;
 
-    private static final int MOST_PERIODS = 1_500;
+    private static final int MAX_PERIODS = 1_500;
 
     final Store store;
     final List<Site> sites = new ArrayList<>();
@@ -92,15 +92,15 @@ final class RandomCluster implements AutoCloseable {
     private void fill(final int percent) {
         long left = sites.stream().mapToLong(site -> site.segments(percent)).sum();
         while (left > 0) {
-            final List<CompletableFuture<Extent>> asked = new ArrayList<>();
-            while (left > 0 && asked.size() < 32) {
+            final List<CompletableFuture<Extent>> allocations = new ArrayList<>();
+            while (left > 0 && allocations.size() < 32) {
                 // The first kind is the most common one.
                 final ExtentKind kind = kinds.get(random.nextBoolean() ? 0 : random.nextInt(kinds.size()));
-                asked.add(store.allocate(kind));
+                allocations.add(store.allocate(kind));
                 left -= kind.segments();
             }
-            store.await("all are answered", () -> asked.stream().allMatch(CompletableFuture::isDone));
-            for (final CompletableFuture<Extent> each : asked) {
+            store.await("all are answered", () -> allocations.stream().allMatch(CompletableFuture::isDone));
+            for (final CompletableFuture<Extent> each : allocations) {
                 if (each.isCompletedExceptionally()) {
                     left = 0;
                 } else {
@@ -109,7 +109,7 @@ final class RandomCluster implements AutoCloseable {
             }
             if (isThin) {
                 // The server limits thin data by what the disks have measured.
-                store.pass(PERIOD_MS);
+                store.runFor(PERIOD_MS);
             }
         }
     }
@@ -128,7 +128,7 @@ final class RandomCluster implements AutoCloseable {
         dead.forEach(site -> site.disk().isUp = false);
         store.await(
                 "the node is lost",
-                () -> store.heard.stream()
+                () -> store.chunkEvents.stream()
                                 .filter(chunk -> chunk.health() == Health.LOST)
                                 .count()
                         >= dead.size());
@@ -137,7 +137,7 @@ final class RandomCluster implements AutoCloseable {
     /** Runs until nothing is copied any more, and balance has either ended or given up. */
     void settle() {
         for (int period = 0, quiet = 0; quiet < STALLED_PERIODS; period++) {
-            assertThat(period).as("periods until the moves end").isLessThan(MOST_PERIODS);
+            assertThat(period).as("periods until the moves end").isLessThan(MAX_PERIODS);
             quiet = copiesIn(1) == 0 ? quiet + 1 : 0;
             if (quiet >= QUIET_PERIODS && balance().state() == BalanceState.EVEN && !hasDataOnFailingDisk()) {
                 return;
@@ -180,7 +180,7 @@ final class RandomCluster implements AutoCloseable {
                 sites.forEach(site -> site.disk().thinDriftBytes =
                         (long) (random.nextDouble(-NOISE_POINTS, NOISE_POINTS) / 100 * site.disk().bytes));
             }
-            store.pass(PERIOD_MS);
+            store.runFor(PERIOD_MS);
         }
         return store.disks.copies.size() - before;
     }

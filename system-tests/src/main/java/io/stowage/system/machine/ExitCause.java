@@ -15,10 +15,10 @@ public enum ExitCause {
     private static final Pattern ERROR_LINE = Pattern.compile("stowage: \\S.*");
     private static final Pattern UNEXPLAINED = Pattern.compile("\\bnull\\b|(Exception|Error|:)\\s*$|internal error");
 
-    private final Pattern words;
+    private final Pattern pattern;
 
-    ExitCause(final String words) {
-        this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
+    ExitCause(final String pattern) {
+        this.pattern = Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
     }
 
     /** Whether a member's last line is an error message with a cause, which must be among the injected ones if there are any. */
@@ -27,6 +27,6 @@ public enum ExitCause {
                 && !UNEXPLAINED.matcher(lastLine).find()
                 && (injected.isEmpty()
                         || injected.stream()
-                                .anyMatch(cause -> cause.words.matcher(lastLine).find()));
+                                .anyMatch(cause -> cause.pattern.matcher(lastLine).find()));
     }
 }

@@ -40,7 +40,7 @@ class BalanceAndDrainIT {
      * The number of segments that must move. A third of the disks are new, so a third of the segments move: one per
      * three-replica extent.
      */
-    private static final int DUE = THICK_EXTENTS + THIN_EXTENTS;
+    private static final int EXPECTED_MOVES = THICK_EXTENTS + THIN_EXTENTS;
 
     /**
      * The minimum duration of a copy. With one slot per chunk, balance and drain each take several times as long as an
@@ -65,7 +65,7 @@ class BalanceAndDrainIT {
 
     @Test
     @Timeout(1_200)
-    void shouldMoveEachSegmentOnceAndEndWhenItSaid() throws Exception {
+    void shouldMoveEachSegmentOnceAndFinishWithinTheEstimate() throws Exception {
         final Random random = new Random(1);
         try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"));
                 FaultClients clients = new FaultClients();
@@ -74,7 +74,7 @@ class BalanceAndDrainIT {
             store.paceCopies(COPY_MS);
             try (CheckedVolume thick = new CheckedVolume(store, "thick", THICK_EXTENTS, random);
                     CheckedVolume thin = new CheckedVolume(store, "thin", THIN_EXTENTS, random)) {
-                store.awaitOrder();
+                store.awaitConsistent();
                 assertThat(newMoves()).isEmpty();
                 final FutureTask<Integer> writer = new FutureTask<>(() -> write(List.of(thick, thin), random));
                 Thread.ofPlatform().daemon().start(writer);
@@ -85,8 +85,8 @@ class BalanceAndDrainIT {
                     end.countDown();
                 }
                 System.out.println(writer.get() + " writes beside the moves");
-                thick.requireAsWritten();
-                thin.requireAsWritten();
+                thick.verifyContents();
+                thin.verifyContents();
             }
             store.requireSameReplicas();
             System.out.println("the data is right to the byte, on all replicas");
@@ -98,7 +98,7 @@ class BalanceAndDrainIT {
     private int write(final List<CheckedVolume> volumes, final Random random) throws IOException, InterruptedException {
         int writes = 0;
         while (!end.await(100, TimeUnit.MILLISECONDS)) {
-            volumes.get(writes++ % volumes.size()).writeSomewhere(random);
+            volumes.get(writes++ % volumes.size()).writeRandomBlock(random);
         }
         return writes;
     }
@@ -126,9 +126,9 @@ class BalanceAndDrainIT {
             fleet.process(leader).kill();
             killedAtMs = forecasts.nowMs();
             // Counted on the disks, because the balance may end before this test has found the new leader.
-            assertThat(received(store))
+            assertThat(segmentsOnNewNodes(store))
                     .as("segments on the new nodes when the leader died")
-                    .isLessThan(DUE * 5 / 6);
+                    .isLessThan(EXPECTED_MOVES * 5 / 6);
         }
         fleet.awaitLeaderOtherThan(leader);
         System.out.println(
@@ -140,17 +140,17 @@ class BalanceAndDrainIT {
             softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
         }
         fleet.start(leader);
-        store.awaitOrder();
+        store.awaitConsistent();
         final List<Move> moves = newMoves();
-        System.out.println("balance moved " + moves.size() + " segments of " + DUE + " that were due; the disks have "
+        System.out.println("balance moved " + moves.size() + " segments of " + EXPECTED_MOVES + " that were due; the disks have "
                 + segments(store));
         // A disk's measurement includes a moved thin segment until its file is deleted. With plans only seconds apart,
         // each disk may therefore give up two segments too many.
         softly.assertThat(moves)
                 .extracting(Move::segment)
                 .doesNotHaveDuplicates()
-                .hasSizeLessThanOrEqualTo(DUE + 2 * BlockStore.DISKS);
-        softly.assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(DUE / 3 - 3, DUE / 3 + 3));
+                .hasSizeLessThanOrEqualTo(EXPECTED_MOVES + 2 * BlockStore.DISKS);
+        softly.assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(EXPECTED_MOVES / 3 - 3, EXPECTED_MOVES / 3 + 3));
     }
 
     /**
@@ -158,32 +158,32 @@ class BalanceAndDrainIT {
      * finished.
      */
     private static long watchBalance(final BlockingOperator operator, final Forecasts forecasts) {
-        final long askedAtMs = forecasts.nowMs();
+        final long queriedAtMs = forecasts.nowMs();
         final BalanceRow row = operator.moves().balance().pools().getFirst();
         if (row.state() == BalanceState.EVEN) {
             return 100;
         }
         final long all = row.movedBytes() + row.underWayBytes() + row.toMoveBytes();
         final long percent = Math.min(99, 100 * row.movedBytes() / Math.max(1, all));
-        forecasts.add(askedAtMs, percent, row.soonestMs(), row.latestMs());
+        forecasts.add(queriedAtMs, percent, row.soonestMs(), row.latestMs());
         return percent;
     }
 
     private void drain(final MemberFleet fleet, final FaultClients clients, final BlockStore store) throws IOException {
         final List<Integer> leaving =
                 store.daemons.stream().limit(3).map(BlockStore.Daemon::chunk).toList();
-        final int due =
+        final int expectedMoves =
                 segments(store).stream().limit(3).mapToInt(Integer::intValue).sum();
         try (BlockingOperator operator = operator(fleet, clients)) {
             assertThat(operator.moves().drain(leaving)).singleElement().matches(DrainRow::feasible);
             final Forecasts forecasts = new Forecasts("drain");
             operator.command(() -> operator.client().removeChunks(leaving)).orThrow();
             store.await(() -> {
-                final long askedAtMs = forecasts.nowMs();
+                final long queriedAtMs = forecasts.nowMs();
                 for (final DrainRow row : operator.moves().drain(List.of())) {
                     if (row.leftBytes() > 0) {
                         forecasts.add(
-                                askedAtMs,
+                                queriedAtMs,
                                 100 - 100 * row.leftBytes() / row.startBytes(),
                                 row.soonestMs(),
                                 row.latestMs());
@@ -200,14 +200,14 @@ class BalanceAndDrainIT {
         for (int i = 0; i < leaving.size(); i++) {
             store.daemons.removeFirst().kill();
         }
-        store.awaitOrder();
+        store.awaitConsistent();
         final List<Move> moves = newMoves();
-        System.out.println("the drain moved " + moves.size() + " segments of " + due + " that were due; the disks have "
+        System.out.println("the drain moved " + moves.size() + " segments of " + expectedMoves + " that were due; the disks have "
                 + segments(store));
         softly.assertThat(moves).noneMatch(move -> leaving.contains(move.to()));
         softly.assertThat(moves)
                 .filteredOn(move -> leaving.contains(move.from()))
-                .hasSize(due);
+                .hasSize(expectedMoves);
         // Balance evens out what the drain leaves, and may pick a segment that the drain has moved.
         softly.assertThat(moves)
                 .filteredOn(move -> !leaving.contains(move.from()))
@@ -221,7 +221,7 @@ class BalanceAndDrainIT {
     }
 
     /** Returns the number of segments on the new nodes. */
-    private static int received(final BlockStore store) {
+    private static int segmentsOnNewNodes(final BlockStore store) {
         return segments(store).stream()
                 .skip(BlockStore.DISKS)
                 .mapToInt(Integer::intValue)

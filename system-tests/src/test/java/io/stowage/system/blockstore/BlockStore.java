@@ -46,7 +46,7 @@ public final class BlockStore implements AutoCloseable {
 
     private static final String PACKAGE = "io.stowage.examples.blockstore.";
     /** The offset of a member's datagram port from its base port. */
-    private static final int DATAGRAM_PORT = 5;
+    private static final int DATAGRAM_PORT_OFFSET = 5;
 
     private static final int REPLICAS = 3;
     private static final long EXTENT_BYTES = 4 << 20;
@@ -82,9 +82,9 @@ public final class BlockStore implements AutoCloseable {
             process.kill();
         }
 
-        public List<File> files(final String... folders) {
-            return Stream.of(folders)
-                    .map(folder -> directory.resolve(folder).toFile().listFiles())
+        public List<File> files(final String... subdirectories) {
+            return Stream.of(subdirectories)
+                    .map(subdirectory -> directory.resolve(subdirectory).toFile().listFiles())
                     .filter(Objects::nonNull)
                     .flatMap(Stream::of)
                     .toList();
@@ -122,9 +122,9 @@ public final class BlockStore implements AutoCloseable {
         this.serverDirectory = serverDirectory;
         this.channel = channel;
         this.datagrams = datagrams;
-        order("config", "set", "EXTENT_BYTES", "4MiB");
+        runCommand("config", "set", "EXTENT_BYTES", "4MiB");
         // Deliberately shorter than a failover may take.
-        order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "5s");
+        runCommand("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "5s");
         for (int i = 0; i < DISKS; i++) {
             addNode();
         }
@@ -137,7 +137,7 @@ public final class BlockStore implements AutoCloseable {
         final String datagrams = Pattern.compile("localhost:(\\d+)")
                 .matcher(fleet.channel())
                 .results()
-                .map(member -> "localhost:" + (Integer.parseInt(member.group(1)) + DATAGRAM_PORT))
+                .map(member -> "localhost:" + (Integer.parseInt(member.group(1)) + DATAGRAM_PORT_OFFSET))
                 .collect(Collectors.joining(",", "datagram:", ""));
         return new BlockStore(root, fleet.root(), fleet.channel(), datagrams, diskSize, List.of());
     }
@@ -237,7 +237,7 @@ public final class BlockStore implements AutoCloseable {
                     List.of(),
                     Stream.concat(Stream.of("-XX:-AutoCreateSharedArchive", "-DcopyMs=" + copyMs), javaOptions.stream())
                             .toList(),
-                    Program.present(),
+                    Program.current(),
                     PACKAGE + main,
                     args);
             try {
@@ -259,7 +259,7 @@ public final class BlockStore implements AutoCloseable {
     // Commands
 
     /** Retries a {@code stowage} command until it succeeds, and returns its JSON output. */
-    public JsonNode order(final String... words) {
+    public JsonNode runCommand(final String... words) {
         final List<String> args = new ArrayList<>(List.of(words));
         args.addAll(List.of("--json", "--timeout", "30", "--dir", serverDirectory.toString()));
         final Cli.Result[] last = new Cli.Result[1];
@@ -271,14 +271,14 @@ public final class BlockStore implements AutoCloseable {
     }
 
     /** Sends an HTTP request to the volume service, asserts status 200, and returns the response body. */
-    public String ask(final String method, final String path) {
-        return ask(method, path, HttpURLConnection.HTTP_OK);
+    public String request(final String method, final String path) {
+        return request(method, path, HttpURLConnection.HTTP_OK);
     }
 
-    public String ask(final String method, final String path, final int status) {
-        final HttpResponse<String> answer = send(method, path);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-        return answer.body();
+    public String request(final String method, final String path, final int status) {
+        final HttpResponse<String> response = send(method, path);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        return response.body();
     }
 
     public HttpResponse<String> send(final String method, final String path) {
@@ -289,7 +289,7 @@ public final class BlockStore implements AutoCloseable {
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
         } catch (final IOException | InterruptedException e) {
-            throw new AssertionError("the volume service does not answer: " + said(), e);
+            throw new AssertionError("the volume service does not answer: " + recentOutput(), e);
         }
     }
 
@@ -299,19 +299,19 @@ public final class BlockStore implements AutoCloseable {
      * Waits until each extent has exactly three segment files, the keeper is idle, and Stowage's space accounting
      * matches the files on the disks.
      */
-    public void awaitOrder() {
-        await(this::filesInDisorder);
-        await(this::countsInDisorder);
+    public void awaitConsistent() {
+        await(this::fileInconsistency);
+        await(this::accountingMismatch);
     }
 
     /**
-     * Waits as {@link #awaitOrder} does, and then until the allocated space is exactly that of the files plus the
+     * Waits as {@link #awaitConsistent} does, and then until the allocated space is exactly that of the files plus the
      * keeper's prefetched placements. No writes may be in progress.
      */
     void awaitExactCounts() {
-        awaitOrder();
+        awaitConsistent();
         await(() -> {
-            final JsonNode rows = order("chunk", "space");
+            final JsonNode rows = runCommand("chunk", "space");
             final long stock = prefetchStatus("bytes");
             return sum(rows, "prefetched") == stock
                             && sum(rows, "allocated") == sum(rows, "thick") + sum(rows, "thinUsed") + stock
@@ -333,7 +333,7 @@ public final class BlockStore implements AutoCloseable {
      */
     long prefetchStatus(final String name) {
         return Long.parseLong(Pattern.compile("PrefetchStatus.*\\b" + name + "=(\\d+)")
-                .matcher(ask("GET", "/"))
+                .matcher(request("GET", "/"))
                 .results()
                 .findFirst()
                 .orElseThrow()
@@ -362,24 +362,24 @@ public final class BlockStore implements AutoCloseable {
         }
     }
 
-    private String filesInDisorder() {
+    private String fileInconsistency() {
         for (final List<File> files : replicas().values()) {
             if (files.size() != REPLICAS) {
-                return "an extent has these files: " + files + "; " + ask("GET", "/");
+                return "an extent has these files: " + files + "; " + request("GET", "/");
             }
         }
-        final String page = ask("GET", "/");
+        final String page = request("GET", "/");
         return page.contains(KeeperStatus.SETTLED.toString()) ? "" : page;
     }
 
-    private String countsInDisorder() {
+    private String accountingMismatch() {
         final Map<String, List<Long>> counted = new TreeMap<>();
-        for (final JsonNode row : order("chunk", "space")) {
-            final boolean isThere = daemons.stream()
+        for (final JsonNode row : runCommand("chunk", "space")) {
+            final boolean isPresent = daemons.stream()
                     .anyMatch(daemon -> daemon.chunk() == row.get("chunk").asInt());
             final List<Long> figures = Stream.of("segments", "thick", "thinUsed", "thickRx", "thinRx")
                     // Stowage keeps the last measurement of an absent disk, so ignore it.
-                    .map(name -> name.equals("thinUsed") && !isThere
+                    .map(name -> name.equals("thinUsed") && !isPresent
                             ? 0
                             : row.get(name).asLong())
                     .toList();
@@ -410,19 +410,19 @@ public final class BlockStore implements AutoCloseable {
      * Polls until the supplier returns an empty string. Any other result describes what is still wrong, and becomes the
      * failure message after the timeout.
      */
-    public void await(final Supplier<String> complaint) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
-        for (String last = complaint.get(); !last.isEmpty(); last = complaint.get()) {
+    public void await(final Supplier<String> problem) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.TIMEOUT_SECONDS);
+        for (String last = problem.get(); !last.isEmpty(); last = problem.get()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError(last + "\n" + said());
+                throw new AssertionError(last + "\n" + recentOutput());
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(700));
         }
     }
 
     /** Returns the last 30 lines of the volume service's output. */
-    String said() {
-        final List<String> lines = volumes == null ? List.of() : volumes.said();
+    String recentOutput() {
+        final List<String> lines = volumes == null ? List.of() : volumes.outputSoFar();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
     }
 

@@ -19,7 +19,7 @@ class BlockStoreClusterIT {
 
     @Test
     @Timeout(4_000)
-    void shouldKeepEveryByte() throws Exception {
+    void shouldLoseNoDataUnderFaults() throws Exception {
         BlockStoreFaults.assumePrograms();
         try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"))) {
             final Runnable killLeader = () -> {

@@ -18,13 +18,13 @@ import java.util.concurrent.ExecutionException;
 import org.agrona.IoUtil;
 
 /**
- * Injects faults into a {@link BlockStore} while {@link DiskUsers} write to it. The store must repair itself after each
+ * Injects faults into a {@link BlockStore} while {@link VolumeWorkloads} write to it. The store must repair itself after each
  * fault, and no workload may see wrong data or an I/O error. The server or the volume service may also be killed during
  * a repair.
  */
 public final class BlockStoreFaults {
     /** The minimum duration of a run. Random faults fill the time that is left after the required ones. */
-    private static final Duration TIME = Duration.ofSeconds(
+    private static final Duration MIN_DURATION = Duration.ofSeconds(
             Long.getLong("tests.faults.block-store-seconds", Boolean.getBoolean("tests.long") ? 1_800 : 0));
 
     /** The kinds of fault. */
@@ -47,7 +47,7 @@ public final class BlockStoreFaults {
     private final BlockStore store;
     private final Runnable killServer;
     private final Random random;
-    private final Map<Kind, Integer> struck = new EnumMap<>(Kind.class);
+    private final Map<Kind, Integer> faultCounts = new EnumMap<>(Kind.class);
 
     private BlockStoreFaults(final BlockStore store, final Runnable killServer, final long seed) {
         this.store = store;
@@ -56,7 +56,7 @@ public final class BlockStoreFaults {
     }
 
     public static void assumePrograms() {
-        final List<String> missing = DiskUsers.missing();
+        final List<String> missing = VolumeWorkloads.missingPrograms();
         if (!missing.isEmpty()) {
             System.err.println("SKIPPED: the block store is not tried without " + missing);
         }
@@ -68,33 +68,33 @@ public final class BlockStoreFaults {
      *
      * @param killServer kills and restarts the server or the leader.
      */
-    public static void run(final Path scratch, final BlockStore store, final Runnable killServer, final Kind... atLeast)
+    public static void run(final Path scratch, final BlockStore store, final Runnable killServer, final Kind... required)
             throws IOException, InterruptedException, ExecutionException {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final BlockStoreFaults faults = new BlockStoreFaults(store, killServer, seed);
-        final List<Kind> deck = new ArrayList<>(List.of(atLeast));
-        Collections.shuffle(deck, faults.random);
-        try (DiskUsers users = new DiskUsers(scratch, store, seed)) {
+        final List<Kind> pending = new ArrayList<>(List.of(required));
+        Collections.shuffle(pending, faults.random);
+        try (VolumeWorkloads users = new VolumeWorkloads(scratch, store, seed)) {
             final long startNs = System.nanoTime();
-            while (!deck.isEmpty() || System.nanoTime() - startNs < TIME.toNanos()) {
+            while (!pending.isEmpty() || System.nanoTime() - startNs < MIN_DURATION.toNanos()) {
                 final Kind kind =
-                        deck.isEmpty() ? Kind.values()[faults.random.nextInt(Kind.values().length)] : deck.removeLast();
+                        pending.isEmpty() ? Kind.values()[faults.random.nextInt(Kind.values().length)] : pending.removeLast();
                 System.out.println(Duration.ofNanos(System.nanoTime() - startNs).toSeconds() + " s: " + kind);
-                faults.strike(kind);
-                store.awaitOrder();
-                users.requireWell();
+                faults.inject(kind);
+                store.awaitConsistent();
+                users.requireNoFailure();
             }
             final List<Integer> rounds = users.finish();
-            store.awaitOrder();
+            store.awaitConsistent();
             store.requireSameReplicas();
-            assertThat(store.replicas()).hasSize(DiskUsers.EXTENTS);
-            System.out.println("faults: " + faults.struck + "; rounds of fio, qemu-io, the file system: " + rounds);
+            assertThat(store.replicas()).hasSize(VolumeWorkloads.EXTENTS);
+            System.out.println("faults: " + faults.faultCounts + "; rounds of fio, qemu-io, the file system: " + rounds);
         }
     }
 
-    private void strike(final Kind kind) {
-        struck.merge(kind, 1, Integer::sum);
+    private void inject(final Kind kind) {
+        faultCounts.merge(kind, 1, Integer::sum);
         final List<Daemon> used = store.daemons.stream()
                 .filter(each -> !each.files("thin", "thick").isEmpty())
                 .toList();
@@ -108,67 +108,67 @@ public final class BlockStoreFaults {
             }
             case DAEMON_KILLED -> {
                 daemon.kill();
-                perhapsMore();
+                maybeInjectAnotherFault();
                 store.restart(daemon);
             }
             case DAEMON_LOST -> {
-                lose(daemon, chunk);
+                killAndDeclareLost(daemon, chunk);
                 store.restart(daemon);
                 store.daemons.add(daemon);
             }
             case DISK_EMPTIED -> {
                 // The daemon keeps running, and nothing reports the loss.
                 daemon.files("thin", "thick").forEach(File::delete);
-                perhapsMore();
+                maybeInjectAnotherFault();
             }
             case DISK_REPLACED -> {
                 daemon.kill();
                 IoUtil.delete(daemon.directory.toFile(), false);
                 store.restart(daemon);
-                perhapsMore();
-                store.awaitOrder();
-                store.order("chunk", "remove", chunk, "--yes");
-                store.order("chunk", "complete-removal", chunk, "--yes");
+                maybeInjectAnotherFault();
+                store.awaitConsistent();
+                store.runCommand("chunk", "remove", chunk, "--yes");
+                store.runCommand("chunk", "complete-removal", chunk, "--yes");
             }
             case NODE_DRAINED -> {
-                store.order("chunk", "remove", chunk, "--yes");
-                perhapsMore();
+                store.runCommand("chunk", "remove", chunk, "--yes");
+                maybeInjectAnotherFault();
                 store.await(() -> daemon.files("thin", "thick").isEmpty() ? "" : "chunk " + chunk + " is not emptied");
-                store.order("chunk", "complete-removal", chunk, "--remove-node", "--yes");
+                store.runCommand("chunk", "complete-removal", chunk, "--remove-node", "--yes");
                 daemon.kill();
                 store.daemons.remove(daemon);
                 store.addNode();
             }
             case NODE_TAKEN_AWAY -> {
-                lose(daemon, chunk);
-                store.order("chunk", "remove", chunk, "--yes");
-                store.order("chunk", "complete-removal", chunk, "--remove-node", "--yes");
+                killAndDeclareLost(daemon, chunk);
+                store.runCommand("chunk", "remove", chunk, "--yes");
+                store.runCommand("chunk", "complete-removal", chunk, "--remove-node", "--yes");
                 IoUtil.delete(daemon.directory.toFile(), false);
                 store.addNode();
             }
             case VOLUME_DELETED -> {
-                store.ask("PUT", "/short-lived/12M/thick");
+                store.request("PUT", "/short-lived/12M/thick");
                 daemon.kill();
-                store.ask("DELETE", "/short-lived");
-                perhapsMore();
+                store.request("DELETE", "/short-lived");
+                maybeInjectAnotherFault();
                 store.restart(daemon);
             }
         }
     }
 
     /** Kills a daemon, declares its chunk lost, and waits until its segments have been rebuilt on other disks. */
-    private void lose(final Daemon daemon, final String chunk) {
+    private void killAndDeclareLost(final Daemon daemon, final String chunk) {
         daemon.kill();
         store.daemons.remove(daemon);
-        store.order("chunk", "declare-lost", chunk, "--yes");
-        perhapsMore();
-        store.awaitOrder();
+        store.runCommand("chunk", "declare-lost", chunk, "--yes");
+        maybeInjectAnotherFault();
+        store.awaitConsistent();
     }
 
-    private void perhapsMore() {
+    private void maybeInjectAnotherFault() {
         switch (random.nextInt(6)) {
-            case 0 -> strike(Kind.SERVER_KILLED);
-            case 1 -> strike(Kind.VOLUME_SERVICE_KILLED);
+            case 0 -> inject(Kind.SERVER_KILLED);
+            case 1 -> inject(Kind.VOLUME_SERVICE_KILLED);
             default -> {}
         }
     }

@@ -25,7 +25,7 @@ class BlockStoreIT {
 
     @Test
     @Timeout(4_000)
-    void shouldKeepEveryByte() throws Exception {
+    void shouldLoseNoDataUnderFaults() throws Exception {
         BlockStoreFaults.assumePrograms();
         final Path directory = scratch.resolve("server");
         final int port = FreePorts.inARow(10) + 1;
@@ -52,7 +52,7 @@ class BlockStoreIT {
     }
 
     static ServerProcess serve(final Path directory, final int port) {
-        final ServerProcess server = SmallServer.start(Program.present(), directory, port);
+        final ServerProcess server = SmallServer.start(Program.current(), directory, port);
         server.await("serving cluster ");
         return server;
     }

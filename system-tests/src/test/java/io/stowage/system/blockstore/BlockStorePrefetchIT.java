@@ -42,7 +42,7 @@ class BlockStorePrefetchIT {
         server = BlockStoreIT.serve(directory, port);
         store = BlockStore.on(directory, port, scratch, "4G");
         // A chunk that reconnects slowly must not count as failed, which would drop its placements.
-        store.order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "60s");
+        store.runCommand("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "60s");
     }
 
     @AfterEach
@@ -56,10 +56,10 @@ class BlockStorePrefetchIT {
         try (NbdPrograms programs = new NbdPrograms(scratch, store)) {
             final String uri = programs.uri("disk");
             store.await(
-                    () -> store.order("status").get("healthy").asInt() == BlockStore.DISKS ? "" : "chunks are down");
-            store.ask("PUT", "/disk/1G");
+                    () -> store.runCommand("status").get("healthy").asInt() == BlockStore.DISKS ? "" : "chunks are down");
+            store.request("PUT", "/disk/1G");
             store.awaitExactCounts();
-            store.await(() -> store.prefetchStatus("extents") >= 2 * EXTENTS ? "" : store.ask("GET", "/"));
+            store.await(() -> store.prefetchStatus("extents") >= 2 * EXTENTS ? "" : store.request("GET", "/"));
 
             server.kill();
             programs.fio(uri, firstWrites(0, EXTENTS));
@@ -75,7 +75,7 @@ class BlockStorePrefetchIT {
 
             store.awaitExactCounts();
             store.await(
-                    () -> store.prefetchStatus("extents") > 2 * EXTENTS ? "" : "no refill: " + store.ask("GET", "/"));
+                    () -> store.prefetchStatus("extents") > 2 * EXTENTS ? "" : "no refill: " + store.request("GET", "/"));
             assertThat(store.replicas()).hasSize(2 * EXTENTS);
             store.requireSameReplicas();
             programs.fio(uri, firstWrites(0, 2 * EXTENTS) + " --verify_only");

@@ -33,7 +33,7 @@ class BlockStoreScriptIT {
 
     @Test
     @Timeout(600)
-    void shouldStartAllPartsAndEndThem() throws IOException, InterruptedException {
+    void shouldStartAndStopAllProcesses() throws IOException, InterruptedException {
         for (int start = 1; start <= 2; start++) {
             final Subprocess command = Subprocess.of("../examples/blockstore", directory.toString());
             command.environment("STOWAGE_BUILD", "off");
@@ -43,37 +43,37 @@ class BlockStoreScriptIT {
                 command.environment("BLOCKSTORE_NODE", "3");
             }
             final Process script = command.start();
-            final List<ProcessHandle> parts = new ArrayList<>();
+            final List<ProcessHandle> children = new ArrayList<>();
             try {
-                final BufferedReader said = script.inputReader(StandardCharsets.UTF_8);
-                assertThat(said.readLine()).startsWith("nbd://127.0.0.1:" + port + "/disk is a thin volume");
-                parts.addAll(script.children().toList());
-                final String orders = "http://127.0.0.1:" + (port + 1);
-                assertThat(curl(start == 1 ? "PUT" : "GET", orders + "/second/8m/Thick"))
+                final BufferedReader output = script.inputReader(StandardCharsets.UTF_8);
+                assertThat(output.readLine()).startsWith("nbd://127.0.0.1:" + port + "/disk is a thin volume");
+                children.addAll(script.children().toList());
+                final String controlUrl = "http://127.0.0.1:" + (port + 1);
+                assertThat(curl(start == 1 ? "PUT" : "GET", controlUrl + "/second/8m/Thick"))
                         .contains("disk 1024M THIN", "second 8M THICK");
-                assertThat(curl("PUT", orders + "/third/lots")).contains("write a size as in 512M");
-                assertThat(curl("PUT", orders + "/fourth/1T/thick")).contains("add space");
-                assertThat(curl("GET", orders)).doesNotContain("fourth");
+                assertThat(curl("PUT", controlUrl + "/third/lots")).contains("write a size as in 512M");
+                assertThat(curl("PUT", controlUrl + "/fourth/1T/thick")).contains("add space");
+                assertThat(curl("GET", controlUrl)).doesNotContain("fourth");
                 if (start == 2) {
-                    assertThat(curl("GET", orders))
+                    assertThat(curl("GET", controlUrl))
                             .contains("tiered 1024M TIERED on node 3", "pinned 16M PINNED on node 3");
                     // The pinned volume was allocated before it was attached.
-                    while (!curl("GET", orders).contains("attached=4, local=4")) {
+                    while (!curl("GET", controlUrl).contains("attached=4, local=4")) {
                         TimeUnit.MILLISECONDS.sleep(500);
                     }
                     assertThat(directory.resolve("disk3/fast/thick").toFile().list())
                             .hasSize(4);
                 }
-                startVolumesAgain(command);
+                restartVolumeService(command);
             } finally {
                 script.toHandle().destroy();
                 script.waitFor();
             }
-            assertThat(parts).hasSizeGreaterThanOrEqualTo(8).noneMatch(ProcessHandle::isAlive);
+            assertThat(children).hasSizeGreaterThanOrEqualTo(8).noneMatch(ProcessHandle::isAlive);
         }
     }
 
-    private void startVolumesAgain(final Subprocess all) throws IOException, InterruptedException {
+    private void restartVolumeService(final Subprocess all) throws IOException, InterruptedException {
         final Path pid = directory.resolve("volumes.pid");
         final Subprocess command = all.arguments("volumes");
         assertThat(command.start().inputReader(StandardCharsets.UTF_8).readLine())
@@ -89,7 +89,7 @@ class BlockStoreScriptIT {
                     .isTrue();
             assertThat(pid).hasContent(String.valueOf(again.pid()));
 
-            askFor32MiB(again);
+            read32MiB(again);
             assertThat(again.exitValue()).as("it is out of memory").isEqualTo(3);
         } finally {
             again.destroy();
@@ -101,7 +101,7 @@ class BlockStoreScriptIT {
      * Requests a 32 MiB read from the NBD export "disk", which exceeds the service's heap, and waits for the service to
      * exit.
      */
-    private void askFor32MiB(final Process service) throws IOException, InterruptedException {
+    private void read32MiB(final Process service) throws IOException, InterruptedException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             final String handshake = "00000001" + "49484156454f5054" + "00000007" + "0000000a" + "000000046469736b0000";
             final String read = "25609513" + "00".repeat(20) + "02000000";

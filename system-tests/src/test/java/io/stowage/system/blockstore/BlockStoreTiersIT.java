@@ -68,7 +68,7 @@ class BlockStoreTiersIT {
      * A tier conversion in progress: it has written a segment to the destination, but is not yet saved in the extent
      * table.
      */
-    private record Running(long extent, Daemon source, Daemon destination) {}
+    private record RunningConversion(long extent, Daemon source, Daemon destination) {}
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Runnable> restarts = new ArrayList<>();
@@ -89,9 +89,9 @@ class BlockStoreTiersIT {
         store = cluster.blockStore(
                 scratch, "2G", "-DfastTier=" + FAST_MIB_PER_DISK + "M", "-DpolicyMs=500", "-DcopyMs=100");
         programs = new NbdPrograms(scratch, store);
-        store.order("config", "set", "MODE_STAY_MS", "1s");
-        store.order("config", "set", "TOPOLOGY_STABLE_MS", "1s");
-        store.order("config", "set", "BALANCE_PERIOD_MS", "1s");
+        store.runCommand("config", "set", "MODE_STAY_MS", "1s");
+        store.runCommand("config", "set", "TOPOLOGY_STABLE_MS", "1s");
+        store.runCommand("config", "set", "BALANCE_PERIOD_MS", "1s");
     }
 
     @AfterEach
@@ -104,15 +104,15 @@ class BlockStoreTiersIT {
     @Timeout(2_000)
     void shouldKeepDataOnTheRightNodeAndTier() throws Exception {
         followAVolumeToAnotherNode();
-        store.ask("PUT", "/pinned/8M/pinned");
+        store.request("PUT", "/pinned/8M/pinned");
         programs.fio(programs.uri("pinned"), PINNED_JOB);
-        store.ask("PUT", "/tiered/4G/tiered");
+        store.request("PUT", "/tiered/4G/tiered");
         tiered = programs.relay("tiered");
 
         writeWhileConversionsAreKilled();
-        awaitOrder();
+        awaitConsistent();
         elevateOnlyAHotRange();
-        awaitOrder();
+        awaitConsistent();
         rebuildALostDisk();
 
         final JsonNode verified =
@@ -125,7 +125,7 @@ class BlockStoreTiersIT {
                 .hasSize(2)
                 .allSatisfy(
                         states -> assertThat(states).extracting(State::layout).containsOnly("PINNED"));
-        awaitOrder();
+        awaitConsistent();
         requireConsistentFiles();
     }
 
@@ -134,8 +134,8 @@ class BlockStoreTiersIT {
         final String job = "--name=local --rw=write:4092k --bs=4k --size=64m --io_size=64k --verify=crc32c";
         final Daemon first = store.daemons.getFirst();
         final Daemon second = store.daemons.getLast();
-        store.ask("PUT", "/local/64M");
-        assertThat(store.ask("PUT", "/local/node/99", HttpURLConnection.HTTP_BAD_REQUEST))
+        store.request("PUT", "/local/64M");
+        assertThat(store.request("PUT", "/local/node/99", HttpURLConnection.HTTP_BAD_REQUEST))
                 .contains("no disk is on node 99");
         attach(first);
         programs.fio(programs.uri("local"), job);
@@ -147,22 +147,22 @@ class BlockStoreTiersIT {
         assertThat(needed).isPositive();
 
         attach(second);
-        store.await(() -> withoutAReplica(TableHistory.of(store, "local"), second) == 0 ? "" : store.ask("GET", "/"));
-        store.awaitOrder();
+        store.await(() -> withoutAReplica(TableHistory.of(store, "local"), second) == 0 ? "" : store.request("GET", "/"));
+        store.awaitConsistent();
 
         final int moves =
                 TableHistory.of(store, "local").changes("THIN", "THIN").size();
         log("the volume followed in " + moves + " moves; the least possible is " + needed);
         assertThat((double) moves).isLessThanOrEqualTo(1.2 * needed);
-        assertThat(store.ask("GET", "/")).contains("attached=" + extents + ", local=" + extents);
+        assertThat(store.request("GET", "/")).contains("attached=" + extents + ", local=" + extents);
         programs.fio(programs.uri("local"), job + " --verify_only");
-        store.ask("DELETE", "/local");
+        store.request("DELETE", "/local");
     }
 
     private void attach(final Daemon daemon) {
-        for (final JsonNode node : store.order("node", "list")) {
+        for (final JsonNode node : store.runCommand("node", "list")) {
             if (node.get("name").asString().equals(daemon.node())) {
-                store.ask("PUT", "/local/node/" + node.get("node").asInt());
+                store.request("PUT", "/local/node/" + node.get("node").asInt());
             }
         }
     }
@@ -183,7 +183,7 @@ class BlockStoreTiersIT {
         long writtenMib = 0;
         for (; !victims.isEmpty(); rounds++) {
             assertThat(rounds)
-                    .as("no sink was caught for %s; %s", victims, store.said())
+                    .as("no sink was caught for %s; %s", victims, store.recentOutput())
                     .isLessThan(MAX_ROUNDS);
             final String jobs = roundJob(rounds) + " --rate=,24m " + overwriteJob(rounds) + " --rate_iops=,32";
             final long first = TableHistory.of(store, "tiered").firstExtent() + roundOffsetMib(rounds) / EXTENT_MIB;
@@ -200,7 +200,7 @@ class BlockStoreTiersIT {
             log("round " + rounds + " is verified");
             restarts.forEach(Runnable::run);
             restarts.clear();
-            store.await(() -> store.ask("GET", "/").contains("stale=0") ? "" : store.ask("GET", "/"));
+            store.await(() -> store.request("GET", "/").contains("stale=0") ? "" : store.request("GET", "/"));
         }
         assertThat(writtenMib).isGreaterThanOrEqualTo(5 * ROUND_MIB);
         final TableHistory table = TableHistory.of(store, "tiered");
@@ -245,7 +245,7 @@ class BlockStoreTiersIT {
         final Future<?> reader = threads.submit(() -> {
             while (!elevatedSince(before).contains(extent)) {
                 assertThat(System.nanoTime() - deadlineNs)
-                        .as("not elevated; %s", store.said())
+                        .as("not elevated; %s", store.recentOutput())
                         .isNegative();
                 programs.fio(tiered, job);
             }
@@ -268,8 +268,8 @@ class BlockStoreTiersIT {
         final int shards = lost.files("thin").size();
         assertThat(shards).isPositive();
         lost.kill();
-        store.order("chunk", "declare-lost", String.valueOf(lost.chunk()), "--yes");
-        store.awaitOrder();
+        store.runCommand("chunk", "declare-lost", String.valueOf(lost.chunk()), "--yes");
+        store.awaitConsistent();
         log(shards + " shards are rebuilt");
     }
 
@@ -284,9 +284,9 @@ class BlockStoreTiersIT {
             throws InterruptedException {
         while (condition.getAsBoolean()) {
             if (findRunning(layout, extents) != null) {
-                store.volumeService().stop();
+                store.volumeService().suspend();
                 try {
-                    final Running running = condition.getAsBoolean() ? findRunning(layout, extents) : null;
+                    final RunningConversion running = condition.getAsBoolean() ? findRunning(layout, extents) : null;
                     if (running != null) {
                         kill(victim, running);
                         log("killed the " + victim + " during the conversion of extent " + running.extent + " from "
@@ -306,7 +306,7 @@ class BlockStoreTiersIT {
      * Returns a conversion in progress from the given layout, or null. Skips extents that were elevated before, because
      * their segments in the other tier may be orphans.
      */
-    private @Nullable Running findRunning(final String layout, final LongPredicate extents) {
+    private @Nullable RunningConversion findRunning(final String layout, final LongPredicate extents) {
         final TableHistory table = TableHistory.of(store, "tiered");
         for (final Daemon destination : store.daemons) {
             for (final File file : destination.files(layout.equals("FAST") ? "thin" : BlockStore.FAST)) {
@@ -316,14 +316,14 @@ class BlockStoreTiersIT {
                         && table.extents().containsKey(id)
                         && table.now(id).layout().equals(layout)
                         && !table.changes("CODED", "FAST").contains(id)) {
-                    return new Running(id, daemon(table.now(id).chunks().getFirst()), destination);
+                    return new RunningConversion(id, daemon(table.now(id).chunks().getFirst()), destination);
                 }
             }
         }
         return null;
     }
 
-    private void kill(final Victim victim, final Running running) {
+    private void kill(final Victim victim, final RunningConversion running) {
         switch (victim) {
             case SOURCE, DESTINATION -> {
                 final Daemon daemon = victim == Victim.SOURCE ? running.source : running.destination;
@@ -343,13 +343,13 @@ class BlockStoreTiersIT {
     }
 
     /** Waits until idle extents have sunk, the accounting matches the files, and no reservation is left. */
-    private void awaitOrder() {
+    private void awaitConsistent() {
         store.await(() -> {
-            final JsonNode tiers = store.order("status").get("tiers");
+            final JsonNode tiers = store.runCommand("status").get("tiers");
             final boolean isOff = tiers.valueStream()
                     .anyMatch(tier -> tier.get("tier").asString().equals("PERFORMANCE")
                             && tier.get("mode").asString().equals("OFF"));
-            return isOff && store.ask("GET", "/").contains("converting=0") ? "" : tiers + store.ask("GET", "/");
+            return isOff && store.request("GET", "/").contains("converting=0") ? "" : tiers + store.request("GET", "/");
         });
         store.awaitExactCounts();
         log("the counts equal the files");

@@ -40,7 +40,7 @@ final class CheckedVolume implements AutoCloseable {
     CheckedVolume(final BlockStore store, final String provision, final int extents, final Random random)
             throws IOException {
         this.extents = extents;
-        store.ask("PUT", "/" + provision + "/" + (extents * (EXTENT_BYTES >> 20)) + "M/" + provision);
+        store.request("PUT", "/" + provision + "/" + (extents * (EXTENT_BYTES >> 20)) + "M/" + provision);
         socket = new Socket(InetAddress.getLoopbackAddress(), store.nbdPort());
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
@@ -68,12 +68,12 @@ final class CheckedVolume implements AutoCloseable {
         }
     }
 
-    void writeSomewhere(final Random random) throws IOException {
+    void writeRandomBlock(final Random random) throws IOException {
         write(random.nextInt(extents * BLOCKS_PER_EXTENT), random.nextLong());
     }
 
     /** Reads the whole volume, and asserts that it contains what was written. */
-    void requireAsWritten() throws IOException {
+    void verifyContents() throws IOException {
         for (int extent = 0; extent < extents; extent++) {
             final byte[] expected = new byte[EXTENT_BYTES];
             for (int i = 0; i < BLOCKS_PER_EXTENT; i++) {

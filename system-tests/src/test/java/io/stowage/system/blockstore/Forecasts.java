@@ -16,13 +16,13 @@ final class Forecasts {
 
     private record Forecast(long atMs, long percent, long soonestMs, long latestMs) {}
 
-    private final String what;
+    private final String operation;
     private final long startNs = System.nanoTime();
     private final List<Forecast> shown = new ArrayList<>();
     private long lastRunningMs;
 
-    Forecasts(final String what) {
-        this.what = what;
+    Forecasts(final String operation) {
+        this.operation = operation;
     }
 
     long nowMs() {
@@ -33,11 +33,11 @@ final class Forecasts {
      * Records the estimate from a reply, just received, that says the operation is still running. A {@code latestInMs}
      * of 0 means that there is no estimate.
      */
-    void add(final long askedAtMs, final long percent, final long soonestInMs, final long latestInMs) {
-        lastRunningMs = askedAtMs;
+    void add(final long queriedAtMs, final long percent, final long soonestInMs, final long latestInMs) {
+        lastRunningMs = queriedAtMs;
         if (percent >= FROM_PERCENT) {
             shown.add(new Forecast(
-                    askedAtMs, percent, askedAtMs + soonestInMs, latestInMs == 0 ? -1 : nowMs() + latestInMs));
+                    queriedAtMs, percent, queriedAtMs + soonestInMs, latestInMs == 0 ? -1 : nowMs() + latestInMs));
         }
     }
 
@@ -49,7 +49,7 @@ final class Forecasts {
         final long endMs = nowMs();
         final List<Forecast> ranges =
                 shown.stream().filter(each -> each.latestMs >= 0).toList();
-        assertThat(ranges).as("ranges shown of the %s", what).hasSizeGreaterThan(10);
+        assertThat(ranges).as("ranges shown of the %s", operation).hasSizeGreaterThan(10);
         long tenth = 0;
         for (final Forecast each : ranges) {
             if (each.percent / 10 > tenth) {
@@ -64,7 +64,7 @@ final class Forecasts {
         System.out.printf(
                 Locale.ROOT,
                 "%s ended at %.1f s: inside %d of %d ranges; %d answers had none%n",
-                what,
+                operation,
                 endMs / 1e3,
                 ranges.size() - wrong.size(),
                 ranges.size(),
@@ -76,7 +76,7 @@ final class Forecasts {
         return String.format(
                 Locale.ROOT,
                 "%s at %.1f s, %d %%: ends between %.1f and %.1f s",
-                what,
+                operation,
                 each.atMs / 1e3,
                 each.percent,
                 each.soonestMs / 1e3,

@@ -88,7 +88,7 @@ final class NbdPrograms implements AutoCloseable {
      */
     static String find(final String program) {
         return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, program))
+                .map(directory -> Path.of(directory, program))
                 .filter(Files::isExecutable)
                 .map(Path::toString)
                 .findFirst()

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a rolling restart of every daemon and member of the example block store with {@code node roll}, while
- * {@link DiskUsers} write and verify. Each of three racks has two nodes and a member. Daemons, volume service and
+ * {@link VolumeWorkloads} write and verify. Each of three racks has two nodes and a member. Daemons, volume service and
  * operators use secrets and TLS.
  */
 @Tag("long")
@@ -53,10 +53,10 @@ class RollIT {
                 "--timeout",
                 "20");
         store = cluster.blockStore(scratch, "1G");
-        store.order("config", "set", "TOPOLOGY_STABLE_MS", "2s");
-        store.order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "15s");
+        store.runCommand("config", "set", "TOPOLOGY_STABLE_MS", "2s");
+        store.runCommand("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "15s");
         for (int i = 2; i < BlockStore.DISKS; i++) {
-            store.order(
+            store.runCommand(
                     "node", "move", store.daemons.get(i).node(), "--zone", "zone-1", "--rack", "rack-" + (1 + i / 2));
         }
     }
@@ -68,7 +68,7 @@ class RollIT {
 
     @Test
     void shouldRestartEverythingUnderLoad() throws Exception {
-        try (DiskUsers users = new DiskUsers(scratch, store, Long.getLong("tests.seed", 1))) {
+        try (VolumeWorkloads users = new VolumeWorkloads(scratch, store, Long.getLong("tests.seed", 1))) {
             requireTheMajorityIsProtected();
             interruptARoll();
             final Map<Integer, Long> before = incarnations();
@@ -83,7 +83,7 @@ class RollIT {
                             .isEqualTo("restart " + rack.getFirst().node() + ' '
                                     + rack.getLast().node());
                     restart(rack, member);
-                    users.requireWell();
+                    users.requireNoFailure();
                     Files.createFile(scratch.resolve("restarted"));
                 }
                 assertThat(roll.awaitExit()).as("%s", roll.output()).isZero();
@@ -94,7 +94,7 @@ class RollIT {
             incarnations().forEach((chunk, now) -> assertThat(now).isNotEqualTo(before.get(chunk)));
             System.out.println("rounds of fio, qemu-io, the file system: " + users.finish());
         }
-        store.awaitOrder();
+        store.awaitConsistent();
         store.requireSameReplicas();
         holdAcrossAFailover();
     }
@@ -111,12 +111,12 @@ class RollIT {
         rack.forEach(Daemon::kill);
         fleet.process(member).kill();
 
-        store.ask("PUT", "/created-without-rack-" + (member + 1) + "/16M/thick");
+        store.request("PUT", "/created-without-rack-" + (member + 1) + "/16M/thick");
         fleet.awaitLeaderOtherThan(member);
-        assertThat(run("node", "roll", "--by", "rack", "--run", "false").complaint(ExitCode.FAILED))
+        assertThat(run("node", "roll", "--by", "rack", "--run", "false").errorLine(ExitCode.FAILED))
                 .contains("the stop lock is held by", "node roll, pid");
         final String other = "node" + TlsCluster.MEMBER_NODES.get((member + 1) % MemberFleet.MEMBERS);
-        assertThat(run("node", "may-stop", other, "--hold", "5m").complaint(ExitCode.FAILED))
+        assertThat(run("node", "may-stop", other, "--hold", "5m").errorLine(ExitCode.FAILED))
                 .contains("would lose the majority", "already down");
 
         fleet.start(member);
@@ -124,18 +124,18 @@ class RollIT {
     }
 
     private void requireTheMajorityIsProtected() {
-        assertThat(run("node", "roll", "--by", "zone", "--run", "false").complaint(ExitCode.FAILED))
+        assertThat(run("node", "roll", "--by", "zone", "--run", "false").errorLine(ExitCode.FAILED))
                 .contains("nothing was done", "would lose the majority of its 3 members");
         assertThat(run("node", "may-stop", "node1", "node3").out())
                 .containsIgnoringWhitespaces("would lose the majority");
 
         // Without TLS the members are queried directly, and all their addresses are localhost.
-        assertThat(store.order("node", "may-stop", "node2").get("cautions").toString())
+        assertThat(store.runCommand("node", "may-stop", "node2").get("cautions").toString())
                 .contains("no node has the address or name of member 0, member 1, member 2");
-        store.order("node", "register", "127.0.0.1", "--name", "all", "--zone", "zone-1", "--rack", "rack-1");
-        assertThat(store.order("node", "may-stop", "all").get("cautions").toString())
+        store.runCommand("node", "register", "127.0.0.1", "--name", "all", "--zone", "zone-1", "--rack", "rack-1");
+        assertThat(store.runCommand("node", "may-stop", "all").get("cautions").toString())
                 .contains("on these nodes: member 0, member 1, member 2");
-        store.order("node", "remove", "all", "--yes");
+        store.runCommand("node", "remove", "all", "--yes");
     }
 
     private void interruptARoll() {
@@ -153,10 +153,10 @@ class RollIT {
      */
     private void holdAcrossAFailover() {
         fleet.awaitCaughtUp();
-        store.volumeService().stop();
+        store.volumeService().suspend();
         try (ServerProcess hold = start("node", "may-stop", "node2", "--hold", "5m")) {
             store.await(() ->
-                    !hold.isAlive() || store.order("status").get("isolated").asInt() == 1 ? "" : "no hold");
+                    !hold.isAlive() || store.runCommand("status").get("isolated").asInt() == 1 ? "" : "no hold");
             fleet.process(fleet.awaitLeader()).kill();
             store.volumeService().resume();
             // The result is NOT_KNOWN if the election and the spread count take more than 30 s.
@@ -166,7 +166,7 @@ class RollIT {
     }
 
     private Map<Integer, Long> incarnations() {
-        return store.order("chunk", "list")
+        return store.runCommand("chunk", "list")
                 .valueStream()
                 .collect(Collectors.toMap(
                         row -> row.get("chunk").asInt(),
@@ -181,7 +181,7 @@ class RollIT {
         return ServerProcess.start(
                 List.of(),
                 List.of("-XX:-AutoCreateSharedArchive"),
-                Program.present(),
+                Program.current(),
                 Stowage.class.getName(),
                 withConnect(args));
     }

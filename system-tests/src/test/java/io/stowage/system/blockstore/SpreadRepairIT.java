@@ -30,21 +30,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests spread repair in the example block store: the topology changes after the data was written, while
- * {@link DiskUsers} write and verify. The files on the disks must end with the best possible spread. The best spread
+ * {@link VolumeWorkloads} write and verify. The files on the disks must end with the best possible spread. The best spread
  * and the fewest moves that reach it are found by trying all sets of three nodes.
  */
 @Timeout(1_800)
 class SpreadRepairIT {
     private static final int NODES = 9;
     private static final int IDLE_EXTENTS = 225;
-    private static final double MOST_MOVES = 1.05;
+    private static final double MAX_MOVES_FACTOR = 1.05;
 
     @TempDir
     private Path scratch;
 
     private ServerProcess server;
     private BlockStore store;
-    private @Nullable DiskUsers users;
+    private @Nullable VolumeWorkloads users;
 
     /** The zone and rack of each chunk, by chunk ID. */
     private final Map<Integer, Place> places = new TreeMap<>();
@@ -61,11 +61,11 @@ class SpreadRepairIT {
         store = BlockStore.on(directory, port, scratch, "512M");
         store.daemons.forEach(daemon -> places.put(daemon.chunk(), new Place("zone-1", "rack-1")));
         // Balance is eager, so that it would show if it ran before spread repair or undid it.
-        store.order("config", "set", "TOPOLOGY_STABLE_MS", "2s");
-        store.order("config", "set", "BALANCE_PERIOD_MS", "1s");
-        store.order("config", "set", "BALANCE_END_PPM", "0.5%");
-        store.order("config", "set", "BALANCE_START_PPM", "1%");
-        store.order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "15s");
+        store.runCommand("config", "set", "TOPOLOGY_STABLE_MS", "2s");
+        store.runCommand("config", "set", "BALANCE_PERIOD_MS", "1s");
+        store.runCommand("config", "set", "BALANCE_END_PPM", "0.5%");
+        store.runCommand("config", "set", "BALANCE_START_PPM", "1%");
+        store.runCommand("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "15s");
     }
 
     @AfterEach
@@ -106,9 +106,9 @@ class SpreadRepairIT {
         final List<Daemon> site = List.copyOf(store.daemons.subList(5, NODES));
         site.forEach(Daemon::kill);
         store.daemons.removeAll(site);
-        site.forEach(daemon -> store.order("chunk", "declare-lost", String.valueOf(daemon.chunk()), "--yes"));
-        assertThat(store.order("health").get("health").asString()).isNotEqualToIgnoringCase("ok");
-        store.awaitOrder();
+        site.forEach(daemon -> store.runCommand("chunk", "declare-lost", String.valueOf(daemon.chunk()), "--yes"));
+        assertThat(store.runCommand("health").get("health").asString()).isNotEqualToIgnoringCase("ok");
+        store.awaitConsistent();
         store.await(this::poorSpreadOnDisks);
 
         repairAfter("site returned", () -> {
@@ -127,22 +127,22 @@ class SpreadRepairIT {
     private void move(final String zone, final String rack, final int... nodes) {
         for (final int node : nodes) {
             final Daemon daemon = store.daemons.get(node - 1);
-            store.order("node", "move", daemon.node(), "--zone", zone, "--rack", rack);
+            store.runCommand("node", "move", daemon.node(), "--zone", zone, "--rack", rack);
             places.put(daemon.chunk(), new Place(zone, rack));
         }
     }
 
     private void writeData() throws IOException, InterruptedException {
         awaitHealthyChunks();
-        users = new DiskUsers(scratch, store, Long.getLong("tests.seed", 1));
-        store.ask("PUT", "/idle/" + 4 * IDLE_EXTENTS + "M");
+        users = new VolumeWorkloads(scratch, store, Long.getLong("tests.seed", 1));
+        store.request("PUT", "/idle/" + 4 * IDLE_EXTENTS + "M");
         users.touchEachExtent("idle", IDLE_EXTENTS, "--do_verify=0");
-        store.await(() -> store.replicas().size() == IDLE_EXTENTS + DiskUsers.EXTENTS ? "" : "extents are missing");
+        store.await(() -> store.replicas().size() == IDLE_EXTENTS + VolumeWorkloads.EXTENTS ? "" : "extents are missing");
     }
 
     private void awaitHealthyChunks() {
         store.await(
-                () -> store.order("status").get("healthy").asInt() == store.daemons.size() ? "" : "chunks are down");
+                () -> store.runCommand("status").get("healthy").asInt() == store.daemons.size() ? "" : "chunks are down");
     }
 
     /**
@@ -150,16 +150,16 @@ class SpreadRepairIT {
      * moves. Moves are paused during the change, so that this lower bound refers to one well-defined placement.
      */
     private void repairAfter(final String name, final Runnable change) throws Exception {
-        store.order("rebalance", "pause");
-        store.awaitOrder();
+        store.runCommand("rebalance", "pause");
+        store.awaitConsistent();
         final List<String> before = Files.readAllLines(store.table());
         final Map<String, Set<Integer>> placement = new HashMap<>();
         before.forEach(line -> apply(line, placement));
 
         change.run();
         awaitHealthyChunks();
-        assertThat(store.order("health").toString()).containsAnyOf("SPREAD_POOR", "SPREAD_UNKNOWN");
-        store.await(() -> store.order("health").toString().contains("SPREAD_POOR") ? "" : "health has no SPREAD_POOR");
+        assertThat(store.runCommand("health").toString()).containsAnyOf("SPREAD_POOR", "SPREAD_UNKNOWN");
+        store.await(() -> store.runCommand("health").toString().contains("SPREAD_POOR") ? "" : "health has no SPREAD_POOR");
 
         final List<Set<Integer>> best = bestSets();
         final long poor =
@@ -168,16 +168,16 @@ class SpreadRepairIT {
                 .mapToInt(set -> fewestMoves(set, best))
                 .sum();
         final long startNs = System.nanoTime();
-        store.order("rebalance", "resume");
+        store.runCommand("rebalance", "resume");
         store.await(this::poorSpreadOnDisks);
         final long seconds = Duration.ofNanos(System.nanoTime() - startNs).toSeconds();
-        store.await(() -> store.order("health").toString().contains("SPREAD_") ? "health still warns of spread" : "");
+        store.await(() -> store.runCommand("health").toString().contains("SPREAD_") ? "health still warns of spread" : "");
 
-        final DiskUsers load = Objects.requireNonNull(users);
+        final VolumeWorkloads load = Objects.requireNonNull(users);
         final List<Integer> rounds = load.finish();
         load.touchEachExtent("idle", IDLE_EXTENTS, "--verify_only");
-        store.order("rebalance", "pause");
-        store.awaitOrder();
+        store.runCommand("rebalance", "pause");
+        store.awaitConsistent();
         store.requireSameReplicas();
         assertThat(poorSpreadOnDisks()).isEmpty();
 
@@ -197,7 +197,7 @@ class SpreadRepairIT {
                         + " rounds of fio, qemu-io, the file system: %s%n",
                 name, poor, placement.size(), bound, spreadMoves, seconds, balanceMoves, rounds);
         assertThat(bound).isGreaterThan(IDLE_EXTENTS / 2);
-        assertThat(spreadMoves).isBetween(bound, (int) (MOST_MOVES * bound));
+        assertThat(spreadMoves).isBetween(bound, (int) (MAX_MOVES_FACTOR * bound));
     }
 
     /** Applies a line of the volume service's table, which has one for each change. Returns how many segments it moves. */

@@ -30,7 +30,7 @@ record TlsCluster(MemberFleet fleet, String channel, Path ca) implements AutoClo
                 """.formatted(MEMBER_NODES.get(member), hosts.get(member), port, issued.certificate(), issued.key()));
         try {
             fleet.awaitCaughtUp();
-            fleet.awaitLevel(true);
+            fleet.awaitFeatureLevel(true);
         } catch (final AssertionError failure) {
             fleet.close();
             throw failure;

@@ -37,13 +37,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class AdoptIT {
-    private static final int ANSWERS = 400;
+    private static final int REPLIES = 400;
     private static final int EMS = 4;
-    private static final int MOST_MEMBERS = 5;
-    private static final int PORTS_APART = 6;
+    private static final int MAX_MEMBERS = 5;
+    private static final int PORT_STRIDE = 6;
 
     private final AcknowledgedSpace space = new AcknowledgedSpace();
-    private final int port = FreePorts.inARow(PORTS_APART * MOST_MEMBERS);
+    private final int port = FreePorts.inARow(PORT_STRIDE * MAX_MEMBERS);
 
     @TempDir
     private Path scratch;
@@ -53,16 +53,16 @@ class AdoptIT {
     @Test
     @Timeout(900)
     @Tag("long")
-    void shouldKeepAllThatWasAcknowledgedFromOneToThreeToFiveAndBack() {
+    void shouldKeepAcknowledgedCommandsWhenResizedToFiveMembersAndBack() {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final Random random = new Random(seed);
         final Path single = scratch.resolve("single");
-        ServerProcess.run(Program.present(), "init", "--dir", single.toString());
+        ServerProcess.run(Program.current(), "init", "--dir", single.toString());
         final Secrets secrets = SecretsFile.read(single.resolve("secrets"));
         try (FaultClients clients = new FaultClients()) {
             clients.secrets(role -> Objects.requireNonNull(secrets.of(role)));
-            serveAlone(clients, random, single, true);
+            serveStandalone(clients, random, single, true);
             adopt(single, "three", 3);
             final ServerProcess old = run("serve", "--dir", single.toString());
             assertThat(old.awaitExit()).isEqualTo(1);
@@ -74,7 +74,7 @@ class AdoptIT {
             adopt(scratch.resolve("five").resolve("member-1"), "fewer", 3);
             serveAsMembers(clients, random, "fewer", 3);
             adopt(scratch.resolve("fewer").resolve("member-0"), "alone", 0);
-            serveAlone(clients, random, scratch.resolve("alone"), false);
+            serveStandalone(clients, random, scratch.resolve("alone"), false);
         }
     }
 
@@ -84,11 +84,11 @@ class AdoptIT {
         final Path members = scratch.resolve("members");
         final String member = members.resolve("member-0").toString();
         final String restored = scratch.resolve("restored").toString();
-        ServerProcess.run(Program.present(), "init", "--dir", members.toString(), "--members", endpoints(1));
+        ServerProcess.run(Program.current(), "init", "--dir", members.toString(), "--members", endpoints(1));
         try (ServerProcess server = run("serve", "--dir", member)) {
             server.await("member 0 of cluster ");
-            ServerProcess.run(Program.present(), "pool", "create", "survivor", "--dir", member, "--timeout", "60");
-            ServerProcess.run(Program.present(), "cluster", "snapshot", "--dir", member, "--timeout", "60");
+            ServerProcess.run(Program.current(), "pool", "create", "survivor", "--dir", member, "--timeout", "60");
+            ServerProcess.run(Program.current(), "cluster", "snapshot", "--dir", member, "--timeout", "60");
         }
         // Recording 0 is the log, and the others are the parts of the snapshot.
         Files.write(Path.of(member, "archive", "1-0.rec"), new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
@@ -98,23 +98,23 @@ class AdoptIT {
         assertThat(restore.awaitExit()).as("%s", restore.output()).isZero();
         try (ServerProcess server = run("serve", "--dir", restored, "--port", "0")) {
             server.await("serving cluster ");
-            assertThat(ServerProcess.run(Program.present(), "pool", "list", "--dir", restored, "--timeout", "60"))
+            assertThat(ServerProcess.run(Program.current(), "pool", "list", "--dir", restored, "--timeout", "60"))
                     .contains("survivor");
         }
     }
 
     @Test
     @Timeout(300)
-    void shouldRestoreABackupThatIsYoungerThanTheFirstSnapshotAndGiveNoIdAgain() {
+    void shouldRestoreABackupWithoutASnapshotAndReuseNoId() {
         final Path members = scratch.resolve("members");
         final Path member = members.resolve("member-0");
         final Path backup = scratch.resolve("backup");
         final Path restored = scratch.resolve("restored");
-        ServerProcess.run(Program.present(), "init", "--dir", members.toString(), "--members", endpoints(1));
+        ServerProcess.run(Program.current(), "init", "--dir", members.toString(), "--members", endpoints(1));
         try (ServerProcess server = run("serve", "--dir", member.toString())) {
             server.await("member 0 of cluster ");
             ServerProcess.run(
-                    Program.present(),
+                    Program.current(),
                     "chunk",
                     "register",
                     "127.0.0.41:9000",
@@ -141,14 +141,14 @@ class AdoptIT {
         try (ServerProcess server = run("serve", "--dir", restored.toString(), "--port", "0")) {
             server.await("serving cluster ");
             assertThat(ServerProcess.run(
-                            Program.present(), "chunk", "list", "--dir", restored.toString(), "--timeout", "60"))
+                            Program.current(), "chunk", "list", "--dir", restored.toString(), "--timeout", "60"))
                     .contains("127.0.0.41");
             requireIdsRaised(restored);
         }
 
         final Path again = scratch.resolve("again");
         ServerProcess.run(
-                Program.present(),
+                Program.current(),
                 "cluster",
                 "adopt",
                 "--from",
@@ -172,7 +172,7 @@ class AdoptIT {
      */
     private static void requireIdsRaised(final Path directory) {
         assertThat(ServerProcess.run(
-                        Program.present(),
+                        Program.current(),
                         "chunk",
                         "register",
                         "127.0.0.42:9000",
@@ -184,7 +184,7 @@ class AdoptIT {
     }
 
     /** Runs the load against a standalone server, and then kills the server. */
-    private void serveAlone(
+    private void serveStandalone(
             final FaultClients clients, final Random random, final Path directory, final boolean isFirst) {
         try (ServerProcess server = run("serve", "--dir", directory.toString(), "--port", "0")) {
             final String channel = SmallServer.channel(server);
@@ -195,17 +195,17 @@ class AdoptIT {
     }
 
     private void serveAsMembers(
-            final FaultClients clients, final Random random, final String folder, final int members) {
+            final FaultClients clients, final Random random, final String clusterDirectory, final int members) {
         final List<ServerProcess> processes = new ArrayList<>();
         try {
             for (int member = 0; member < members; member++) {
                 processes.add(run(
                         "serve",
                         "--dir",
-                        scratch.resolve(folder).resolve("member-" + member).toString()));
+                        scratch.resolve(clusterDirectory).resolve("member-" + member).toString()));
             }
             load(clients, random, "cluster:" + endpoints(members), false);
-            wipeAndRejoin(processes.getLast(), scratch.resolve(folder).resolve("member-" + (members - 1)));
+            wipeAndRejoin(processes.getLast(), scratch.resolve(clusterDirectory).resolve("member-" + (members - 1)));
             processes.forEach(ServerProcess::terminate);
             processes.forEach(ServerProcess::awaitExit);
         } finally {
@@ -249,15 +249,15 @@ class AdoptIT {
         }
         try (ReservationLoad load =
                 new ReservationLoad(clients.session(channel, Role.OPERATOR), random, space, EMS, 1)) {
-            load.run(ANSWERS);
+            load.run(REPLIES);
             stoppedNs = System.nanoTime();
         }
     }
 
     private void adopt(final Path from, final String to, final int members) {
-        final Path folder = scratch.resolve(to);
+        final Path clusterDirectory = scratch.resolve(to);
         final List<String> command =
-                new ArrayList<>(List.of("cluster", "adopt", "--from", from.toString(), "--dir", folder.toString()));
+                new ArrayList<>(List.of("cluster", "adopt", "--from", from.toString(), "--dir", clusterDirectory.toString()));
         if (members > 0) {
             command.addAll(List.of("--members", endpoints(members)));
         }
@@ -269,7 +269,7 @@ class AdoptIT {
 
     private String endpoints(final int members) {
         return IntStream.range(0, members)
-                .mapToObj(member -> member + "=localhost:" + (port + PORTS_APART * member))
+                .mapToObj(member -> member + "=localhost:" + (port + PORT_STRIDE * member))
                 .collect(Collectors.joining(","));
     }
 

@@ -6,7 +6,7 @@ import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.load.AcknowledgedSpace;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.ReservationLoad;
-import io.stowage.system.standalone.Campaign;
+import io.stowage.system.standalone.CrashCampaign;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  * be checked against the cluster's accounting.
  */
 public final class ClusterLoad implements AutoCloseable {
-    private static final int STRIDE = 25;
+    private static final int BATCH_SIZE = 25;
     private static final long PAUSE_MS = 20;
 
     private final MemberFleet fleet;
@@ -34,7 +34,7 @@ public final class ClusterLoad implements AutoCloseable {
         clients.secrets(fleet::secret);
         fleet.awaitLeader();
         try (BlockingOperator operator = operator()) {
-            for (int em = 1; em <= Campaign.EMS; em++) {
+            for (int em = 1; em <= CrashCampaign.EMS; em++) {
                 operator.connectEm(em, 1).outcome().orThrow();
             }
         }
@@ -43,23 +43,23 @@ public final class ClusterLoad implements AutoCloseable {
     }
 
     private ReservationLoad open() {
-        return new ReservationLoad(clients.session(fleet.channel(), Role.OPERATOR), random, space, Campaign.EMS, 1);
+        return new ReservationLoad(clients.session(fleet.channel(), Role.OPERATOR), random, space, CrashCampaign.EMS, 1);
     }
 
     /** Runs the load until {@code more} further replies have arrived. */
-    public void answers(final int more) {
-        final int wanted = load.answers() + more;
+    public void runRequests(final int more) {
+        final int wanted = load.replies() + more;
         try {
             load.run(wanted);
         } catch (final AssertionError e) {
-            throw new AssertionError(e.getMessage() + '\n' + fleet.said(), e);
+            throw new AssertionError(e.getMessage() + '\n' + fleet.outputSoFar(), e);
         }
     }
 
     /** Runs the load for as long as the condition is true. */
-    public void during(final BooleanSupplier isHappening) {
-        while (isHappening.getAsBoolean()) {
-            answers(STRIDE);
+    public void runWhile(final BooleanSupplier condition) {
+        while (condition.getAsBoolean()) {
+            runRequests(BATCH_SIZE);
             try {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             } catch (final InterruptedException e) {
@@ -70,16 +70,16 @@ public final class ClusterLoad implements AutoCloseable {
     }
 
     /** Runs the load until a restarted member has nearly caught up with the leader's log. Fails if the member exits. */
-    void untilCaughtUp(final int member) {
-        during(() -> fleet.process(member).isAlive() && !fleet.isCaughtUp(member));
+    void runUntilCaughtUp(final int member) {
+        runWhile(() -> fleet.process(member).isAlive() && !fleet.isCaughtUp(member));
         if (!fleet.process(member).isAlive()) {
-            throw new AssertionError("member " + member + " has ended:\n" + fleet.said());
+            throw new AssertionError("member " + member + " has ended:\n" + fleet.outputSoFar());
         }
     }
 
     /** Returns the number of requests acknowledged so far, over all sessions. */
     public int acknowledged() {
-        return acknowledgedBefore + load.answers();
+        return acknowledgedBefore + load.replies();
     }
 
     /** Returns the longest time that the current session went without a reply. */
@@ -100,10 +100,10 @@ public final class ClusterLoad implements AutoCloseable {
      * acknowledged requests.
      */
     public void reconcile() {
-        load.awaitAnswers();
+        load.awaitReplies();
         load.close();
         try (BlockingOperator operator = operator()) {
-            space.reconcile(operator, Campaign.EMS);
+            space.reconcile(operator, CrashCampaign.EMS);
         }
     }
 
@@ -111,8 +111,8 @@ public final class ClusterLoad implements AutoCloseable {
      * Calls {@link #reconcile} and continues in a new session. Use it after each failover, to resolve the requests that
      * the failover left unanswered.
      */
-    public void reconcileAndGoOn() {
-        acknowledgedBefore += load.answers();
+    public void reconcileAndReconnect() {
+        acknowledgedBefore += load.replies();
         reconcile();
         load = open();
     }
@@ -120,7 +120,7 @@ public final class ClusterLoad implements AutoCloseable {
     /** Checks the accounting of a restarted cluster against the acknowledged requests. */
     void reconcileAgain() {
         try (BlockingOperator operator = operator()) {
-            space.reconcile(operator, Campaign.EMS);
+            space.reconcile(operator, CrashCampaign.EMS);
         }
     }
 

@@ -23,7 +23,7 @@ class DeadLeaderIT {
     void shouldStopRedirectingBeforeTheElectionStarts(@TempDir final Path scratch) {
         final Path root = scratch.resolve("files");
         try (MemberFleet fleet = MemberFleet.secure(
-                Program.present(),
+                Program.current(),
                 root,
                 "cluster.election-timeout=200s",
                 "cluster.startup-canvass-timeout=400s",
@@ -31,23 +31,23 @@ class DeadLeaderIT {
             fleet.awaitCaughtUp();
             final int leader = fleet.awaitLeader();
             final int follower = fleet.tlsPort((leader + 1) % 3);
-            awaitComplaint(root, follower, "it is a follower of localhost:" + fleet.tlsPort(leader));
+            awaitError(root, follower, "it is a follower of localhost:" + fleet.tlsPort(leader));
 
             fleet.process(leader).kill();
 
-            awaitComplaint(root, follower, "it knows of no leader");
+            awaitError(root, follower, "it knows of no leader");
         }
     }
 
-    private static void awaitComplaint(final Path root, final int port, final String expected) {
+    private static void awaitError(final Path root, final int port, final String expected) {
         final String operator = root.resolve("clients/operator").toString();
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
-        String complaint;
+        String error;
         do {
-            complaint = Cli.run(
+            error = Cli.run(
                             "pool", "list", "--dir", operator, "--connect", "tls:localhost:" + port, "--timeout", "2")
                     .err();
-        } while (!complaint.contains(expected) && System.nanoTime() - deadlineNs < 0);
-        assertThat(complaint).contains(expected);
+        } while (!error.contains(expected) && System.nanoTime() - deadlineNs < 0);
+        assertThat(error).contains(expected);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DnsOutageIT {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma");
-    private static final int SOME = 20;
+    private static final int REQUESTS = 20;
 
     @TempDir
     private Path scratch;
@@ -29,28 +29,28 @@ class DnsOutageIT {
     @Test
     @Timeout(600)
     void shouldFailOverAndRestartWhileNoNameResolves() {
-        final HostsFile ofMembers = new HostsFile(scratch.resolve("hosts"));
-        final HostsFile ofClients = new HostsFile(scratch.resolve("client-hosts"));
+        final HostsFile memberHosts = new HostsFile(scratch.resolve("hosts"));
+        final HostsFile clientHosts = new HostsFile(scratch.resolve("client-hosts"));
         for (int member = 0; member < MemberFleet.MEMBERS; member++) {
-            ofMembers.point(NAMES.get(member), "127.0.0." + (2 + member));
-            ofClients.point(NAMES.get(member), "127.0.0." + (2 + member));
+            memberHosts.put(NAMES.get(member), "127.0.0." + (2 + member));
+            clientHosts.put(NAMES.get(member), "127.0.0." + (2 + member));
         }
         try (MemberFleet fleet = new MemberFleet(
                         scratch.resolve("members"),
                         NAMES,
-                        List.of(ofMembers.machineOption(), "-Dsun.net.inetaddr.ttl=0"));
-                FaultClients clients = new FaultClients(FaultClients.CAPACITY_BYTES, ofClients);
+                        List.of(memberHosts.jvmOption(), "-Dsun.net.inetaddr.ttl=0"));
+                FaultClients clients = new FaultClients(FaultClients.CAPACITY_BYTES, clientHosts);
                 ClusterLoad load = new ClusterLoad(fleet, clients, new Random(1))) {
             // given
             final int leader = fleet.awaitLeader();
-            load.during(() -> !Files.exists(fleet.directory(leader).resolve("cluster/member-addresses")));
-            NAMES.forEach(ofMembers::remove);
+            load.runWhile(() -> !Files.exists(fleet.directory(leader).resolve("cluster/member-addresses")));
+            NAMES.forEach(memberHosts::remove);
 
             // when
             fleet.process(leader).kill();
 
             // then
-            load.answers(SOME);
+            load.runRequests(REQUESTS);
             assertThat(fleet.process(fleet.awaitLeaderOtherThan(leader)).await("DNS"))
                     .contains("last known address");
 
@@ -58,7 +58,7 @@ class DnsOutageIT {
             fleet.start(leader);
 
             // then
-            load.untilCaughtUp(leader);
+            load.runUntilCaughtUp(leader);
             load.reconcile();
         }
     }

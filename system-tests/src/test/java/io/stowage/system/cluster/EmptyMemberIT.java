@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class EmptyMemberIT {
-    private static final int SOME = 500;
-    private static final int MANY = 4_000;
-    private static final int TIMES = 6;
+    private static final int FEW_REQUESTS = 500;
+    private static final int MANY_REQUESTS = 4_000;
+    private static final int ROUNDS = 6;
     private static final Pattern LOG_START = Pattern.compile("the log now begins at position (\\d+)");
     private static final String REMEDY = "start it again, and it fetches the state";
 
@@ -37,18 +37,18 @@ class EmptyMemberIT {
 
     @Test
     @Timeout(600)
-    void shouldGetTheWholeLogFromTheOthersWhileTheyHaveIt() {
+    void shouldCatchUpAnEmptyMemberWhileTheLogIsComplete() {
         try (MemberFleet fleet = new MemberFleet(scratch);
                 FaultClients clients = new FaultClients();
                 ClusterLoad load = new ClusterLoad(fleet, clients, random())) {
             final int emptied = (fleet.awaitLeader() + 1) % MemberFleet.MEMBERS;
-            load.answers(SOME);
+            load.runRequests(FEW_REQUESTS);
             fleet.process(emptied).kill();
-            fleet.empty(emptied);
+            fleet.wipe(emptied);
             fleet.start(emptied);
-            load.untilCaughtUp(emptied);
+            load.runUntilCaughtUp(emptied);
             load.reconcile();
-            fleet.awaitSame();
+            fleet.awaitConverged();
             fleet.stop();
             System.out.println(fleet.compareHistories().strip());
         }
@@ -56,7 +56,7 @@ class EmptyMemberIT {
 
     @Test
     @Timeout(1_200)
-    void shouldKeepTheLogShortAndTellAMemberThatItsPartOfItIsGone() {
+    void shouldTruncateTheLogAndRecoverAMemberThatFellBehindIt() {
         try (MemberFleet fleet = new MemberFleet(
                         scratch,
                         List.of("localhost", "localhost", "localhost"),
@@ -69,45 +69,45 @@ class EmptyMemberIT {
                 FaultClients clients = new FaultClients()) {
             try (ClusterLoad load = new ClusterLoad(fleet, clients, random())) {
                 final int leader = fleet.awaitLeader();
-                final int away = (leader + 1) % MemberFleet.MEMBERS;
-                load.answers(SOME);
-                fleet.process(away).kill();
+                final int absent = (leader + 1) % MemberFleet.MEMBERS;
+                load.runRequests(FEW_REQUESTS);
+                fleet.process(absent).kill();
                 final long end = fleet.logPosition();
-                load.answers(MANY);
+                load.runRequests(MANY_REQUESTS);
                 // Wait for truncation: the leader retains for a while the log that a recently seen member needs.
-                load.during(() -> logStart(fleet.process(leader)) <= end);
+                load.runWhile(() -> logStart(fleet.process(leader)) <= end);
 
-                requireToldWhatToDo(fleet, away, load);
-                fleet.start(away);
-                load.untilCaughtUp(away);
-                fleet.process(away).kill();
-                fleet.empty(away);
-                fleet.start(away);
-                load.untilCaughtUp(away);
-                fleet.process(away).kill();
+                requireExitWithRemedy(fleet, absent, load);
+                fleet.start(absent);
+                load.runUntilCaughtUp(absent);
+                fleet.process(absent).kill();
+                fleet.wipe(absent);
+                fleet.start(absent);
+                load.runUntilCaughtUp(absent);
+                fleet.process(absent).kill();
 
-                fleet.empty(away);
+                fleet.wipe(absent);
                 final ServerProcess replacing = fleet.run(
                         "cluster",
                         "replace-member",
-                        Integer.toString(away),
+                        Integer.toString(absent),
                         "--yes",
                         "--dir",
-                        fleet.directory(away).toString());
-                load.during(replacing::isAlive);
+                        fleet.directory(absent).toString());
+                load.runWhile(replacing::isAlive);
                 assertThat(replacing.awaitExit()).as("%s", replacing.output()).isZero();
-                fleet.start(away);
-                load.untilCaughtUp(away);
-                for (int i = 0; i < TIMES; i++) {
-                    load.answers(MANY);
+                fleet.start(absent);
+                load.runUntilCaughtUp(absent);
+                for (int i = 0; i < ROUNDS; i++) {
+                    load.runRequests(MANY_REQUESTS);
                 }
                 // The archive size at any one moment depends on the members' speed, so require only that it becomes
                 // small eventually.
-                load.during(() -> !areShort(fleet));
+                load.runWhile(() -> !areArchivesSmall(fleet));
                 load.reconcile();
             }
             // Journals are short here, so that of a member that stopped far behind would not overlap with the others.
-            fleet.awaitSame();
+            fleet.awaitConverged();
             fleet.stop();
             System.out.println(fleet.compareHistories().strip());
             for (int member = 0; member < MemberFleet.MEMBERS; member++) {
@@ -118,11 +118,11 @@ class EmptyMemberIT {
         }
     }
 
-    private static void requireToldWhatToDo(final MemberFleet fleet, final int member, final ClusterLoad load) {
+    private static void requireExitWithRemedy(final MemberFleet fleet, final int member, final ClusterLoad load) {
         fleet.start(member);
         final ServerProcess started = fleet.process(member);
-        load.during(() -> started.isAlive() && !fleet.isCaughtUp(member));
-        assertThat(started.isAlive()).as("%s", started.said()).isFalse();
+        load.runWhile(() -> started.isAlive() && !fleet.isCaughtUp(member));
+        assertThat(started.isAlive()).as("%s", started.outputSoFar()).isFalse();
         final int status = started.awaitExit();
         assertThat(String.join("\n", started.output())).contains(REMEDY);
         assertThat(status).isEqualTo(1);
@@ -130,7 +130,7 @@ class EmptyMemberIT {
 
     /** Returns the first log position that a member still has, parsed from its output; 0 before any truncation. */
     private static long logStart(final ServerProcess member) {
-        return member.said().stream()
+        return member.outputSoFar().stream()
                 .map(LOG_START::matcher)
                 .filter(Matcher::find)
                 .mapToLong(matcher -> Long.parseLong(matcher.group(1)))
@@ -138,7 +138,7 @@ class EmptyMemberIT {
                 .orElse(0);
     }
 
-    private static boolean areShort(final MemberFleet fleet) {
+    private static boolean areArchivesSmall(final MemberFleet fleet) {
         final long log = fleet.logPosition();
         for (int member = 0; member < MemberFleet.MEMBERS; member++) {
             if (bytes(fleet.directory(member).resolve("archive")) >= log / 2) {
@@ -148,8 +148,8 @@ class EmptyMemberIT {
         return true;
     }
 
-    private static long bytes(final Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static long bytes(final Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

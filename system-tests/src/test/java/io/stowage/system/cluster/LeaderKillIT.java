@@ -24,7 +24,7 @@ class LeaderKillIT {
 
     @Test
     @Timeout(900)
-    void shouldHoldEveryAcknowledgedReservationOverTheDeathOfLeaders() {
+    void shouldKeepAcknowledgedReservationsWhenLeadersAreKilled() {
         final LeaderFaults.Counts counts = run(LeaderFaults.Fault.KILL, KILLS);
 
         System.out.println("leaders killed: " + counts);
@@ -34,18 +34,18 @@ class LeaderKillIT {
     @Test
     @Timeout(300)
     @Tag("long")
-    void shouldHearNothingMoreFromALeaderThatStoodStill() {
+    void shouldStayConsistentWhenASuspendedLeaderResumes() {
         final LeaderFaults.Counts counts = run(LeaderFaults.Fault.STOP, 1);
 
         System.out.println("leaders stopped: " + counts);
         assertThat(counts.acknowledged()).isPositive();
     }
 
-    private LeaderFaults.Counts run(final LeaderFaults.Fault fault, final int strikes) {
+    private LeaderFaults.Counts run(final LeaderFaults.Fault fault, final int rounds) {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         try (MemberFleet fleet = new MemberFleet(scratch)) {
-            return new LeaderFaults(fleet, fault, strikes, seed, System.out::println).run();
+            return new LeaderFaults(fleet, fault, rounds, seed, System.out::println).run();
         }
     }
 }

@@ -27,7 +27,7 @@ import org.agrona.concurrent.IdleStrategy;
  * acknowledged again.
  */
 public final class ManySessions {
-    private static final int AT_ONCE = 32;
+    private static final int CONCURRENT_HANDSHAKES = 32;
     private static final int CHUNKS_PER_NODE = 64;
     private static final int FIRST_PORT = 10_201;
     private static final long CAPACITY_BYTES = 1L << 40;
@@ -60,9 +60,9 @@ public final class ManySessions {
      * @param openedNs the time that opening all sessions took.
      * @param firstNs the time from the kill to the first acknowledgement.
      * @param allNs the time from the kill until every chunk had an acknowledgement.
-     * @param stayed the number of sessions that survived the failover; the others reconnected.
+     * @param survived the number of sessions that survived the failover; the others reconnected.
      */
-    public record Counts(int sessions, long openedNs, long firstNs, long allNs, int stayed) {
+    public record Counts(int sessions, long openedNs, long firstNs, long allNs, int survived) {
         @Override
         public String toString() {
             return String.format(
@@ -73,7 +73,7 @@ public final class ManySessions {
                     openedNs / NS_PER_SECOND,
                     firstNs / NS_PER_SECOND,
                     allNs / NS_PER_SECOND,
-                    stayed);
+                    survived);
         }
     }
 
@@ -85,7 +85,7 @@ public final class ManySessions {
                         "limits.nodes=" + nodes,
                         "limits.domains=" + 4 * nodes,
                         "cluster.election-timeout=" + heartbeatSeconds + "s");
-                FaultClients clients = FaultClients.patient(TimeUnit.SECONDS.toNanos(heartbeatSeconds))) {
+                FaultClients clients = FaultClients.withLivenessTimeout(TimeUnit.SECONDS.toNanos(heartbeatSeconds))) {
             clients.secrets(members::secret);
             members.awaitLeader();
             try {
@@ -102,16 +102,16 @@ public final class ManySessions {
         final long openedNs = System.nanoTime() - startNs;
 
         members.awaitCaughtUp();
-        chunks.forEach(Chunk::begin);
+        chunks.forEach(Chunk::startTracking);
         members.process(members.awaitLeader()).kill();
         final long killedNs = System.nanoTime();
-        await("nobody was answered again", () -> chunks.stream().anyMatch(Chunk::goesOn));
+        await("nobody was answered again", () -> chunks.stream().anyMatch(Chunk::hasRecovered));
         final long firstNs = System.nanoTime() - killedNs;
-        await("not all were answered again", () -> chunks.stream().allMatch(Chunk::goesOn));
+        await("not all were answered again", () -> chunks.stream().allMatch(Chunk::hasRecovered));
         final long allNs = System.nanoTime() - killedNs;
-        final long stayed =
+        final long survived =
                 chunks.stream().filter(chunk -> !chunk.isInterrupted).count();
-        return new Counts(count, openedNs, firstNs, allNs, Math.toIntExact(stayed));
+        return new Counts(count, openedNs, firstNs, allNs, Math.toIntExact(survived));
     }
 
     /** Opens more sessions, with a limit on concurrent handshakes. Returns true once all chunks are alive. */
@@ -119,13 +119,13 @@ public final class ManySessions {
         final long opening = chunks.stream()
                 .filter(chunk -> chunk.client.state() != ChunkState.ALIVE)
                 .count();
-        for (long i = opening; i < AT_ONCE && next < count; i++) {
+        for (long i = opening; i < CONCURRENT_HANDSHAKES && next < count; i++) {
             chunks.add(new Chunk(clients, channel, next++));
         }
         return next == count && opening == 0 && chunks.size() == count;
     }
 
-    private void await(final String otherwise, final BooleanSupplier condition) {
+    private void await(final String failureMessage, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             int workCount = 0;
@@ -134,13 +134,13 @@ public final class ManySessions {
             }
             idle.idle(workCount);
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError(otherwise + ": " + progress());
+                throw new AssertionError(failureMessage + ": " + progress());
             }
         }
     }
 
     private String progress() {
-        return chunks.stream().filter(Chunk::goesOn).count() + " of " + count + " were answered after the kill; states "
+        return chunks.stream().filter(Chunk::hasRecovered).count() + " of " + count + " were answered after the kill; states "
                 + chunks.stream().collect(Collectors.groupingBy(chunk -> chunk.client.state(), Collectors.counting()))
                 + "; last errors "
                 + chunks.stream().collect(Collectors.groupingBy(chunk -> chunk.lastError, Collectors.counting()));
@@ -150,7 +150,7 @@ public final class ManySessions {
     private static final class Chunk implements ChunkListener, AutoCloseable {
         private final ChunkClient client;
         private String lastError = "none";
-        private boolean isHeard;
+        private boolean isTracking;
         private boolean isInterrupted;
         private int leaderChanges;
         private int acksSince;
@@ -175,15 +175,15 @@ public final class ManySessions {
                     .listener(this));
         }
 
-        void begin() {
-            isHeard = true;
+        void startTracking() {
+            isTracking = true;
             leaderChanges = 0;
             acksSince = 0;
         }
 
         int poll() {
             final int workCount = client.poll();
-            if (isHeard && client.state() != ChunkState.ALIVE) {
+            if (isTracking && client.state() != ChunkState.ALIVE) {
                 isInterrupted = true;
                 acksSince = 0;
             }
@@ -194,14 +194,14 @@ public final class ManySessions {
          * Returns whether the chunk has received an acknowledgement from the new leader or in a new session. Late
          * replies from the killed leader do not count.
          */
-        boolean goesOn() {
+        boolean hasRecovered() {
             return acksSince > 0 && (leaderChanges > 0 || isInterrupted);
         }
 
         @Override
         public void onAck(
                 final long fence, final Health health, final AdminState adminState, final Isolation isolation) {
-            acksSince += isHeard ? 1 : 0;
+            acksSince += isTracking ? 1 : 0;
         }
 
         @Override

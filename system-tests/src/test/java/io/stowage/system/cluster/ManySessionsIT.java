@@ -20,11 +20,11 @@ class ManySessionsIT {
 
     @Test
     @Timeout(1_800)
-    void shouldGoOnWhenTheirLeaderIsKilled() {
+    void shouldKeepSessionsAcrossAFailover() {
         final ManySessions.Counts counts = new ManySessions(scratch, SESSIONS, HEARTBEAT_SECONDS).run();
 
         System.out.println(counts);
         assertThat(counts.sessions()).isEqualTo(SESSIONS);
-        assertThat(counts.stayed()).as("sessions that outlived their leader").isGreaterThan(SESSIONS / 2);
+        assertThat(counts.survived()).as("sessions that outlived their leader").isGreaterThan(SESSIONS / 2);
     }
 }

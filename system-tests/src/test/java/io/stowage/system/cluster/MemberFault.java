@@ -15,15 +15,15 @@ import java.util.stream.IntStream;
 /** A fault that is injected into the members of a cluster under load, and later repaired. */
 public interface MemberFault {
     /** Injects the fault. {@code leader} is the ID of the current leader. */
-    void strike(MemberFleet members, int leader);
+    void inject(MemberFleet members, int leader);
 
     /** Returns whether the fault must cause another member to become leader. */
-    default boolean deposes() {
+    default boolean causesFailover() {
         return false;
     }
 
     /** Returns whether the fault has taken effect. The caller keeps running load until it has. */
-    default boolean isFelt(final MemberFleet members) {
+    default boolean hasTakenEffect(final MemberFleet members) {
         return true;
     }
 
@@ -38,17 +38,17 @@ public interface MemberFault {
     /** Returns a fault that kills a follower with SIGKILL. */
     static MemberFault killFollower() {
         return new MemberFault() {
-            private int struck;
+            private int victim;
 
             @Override
-            public void strike(final MemberFleet members, final int leader) {
-                struck = (leader + 1) % MemberFleet.MEMBERS;
-                members.process(struck).kill();
+            public void inject(final MemberFleet members, final int leader) {
+                victim = (leader + 1) % MemberFleet.MEMBERS;
+                members.process(victim).kill();
             }
 
             @Override
             public void repair(final MemberFleet members, final int leader) {
-                members.start(struck);
+                members.start(victim);
             }
         };
     }
@@ -57,12 +57,12 @@ public interface MemberFault {
     static MemberFault killLeader() {
         return new MemberFault() {
             @Override
-            public void strike(final MemberFleet members, final int leader) {
+            public void inject(final MemberFleet members, final int leader) {
                 members.process(leader).kill();
             }
 
             @Override
-            public boolean deposes() {
+            public boolean causesFailover() {
                 return true;
             }
 
@@ -77,15 +77,15 @@ public interface MemberFault {
      * Returns a fault that suspends the leader with SIGSTOP. The repair sends SIGCONT after the failover, so that the
      * member resumes as a stale leader.
      */
-    static MemberFault stopLeader() {
+    static MemberFault suspendLeader() {
         return new MemberFault() {
             @Override
-            public void strike(final MemberFleet members, final int leader) {
-                members.process(leader).stop();
+            public void inject(final MemberFleet members, final int leader) {
+                members.process(leader).suspend();
             }
 
             @Override
-            public boolean deposes() {
+            public boolean causesFailover() {
                 return true;
             }
 
@@ -101,16 +101,16 @@ public interface MemberFault {
      * Returns a fault that steps the wall clocks of all members at once, forwards or backwards. No member or chunk may
      * time out as a result.
      */
-    static MemberFault setClocks(final SettableClock clock, final Random random) {
+    static MemberFault stepClocks(final SettableClock clock, final Random random) {
         return new MemberFault() {
             @Override
-            public void strike(final MemberFleet members, final int leader) {
+            public void inject(final MemberFleet members, final int leader) {
                 clock.step(random);
             }
 
             @Override
             public void repair(final MemberFleet members, final int leader) {
-                members.requireCalm();
+                members.requireHealthy();
             }
         };
     }
@@ -119,7 +119,7 @@ public interface MemberFault {
     static MemberFault killAll() {
         return new MemberFault() {
             @Override
-            public void strike(final MemberFleet members, final int leader) {
+            public void inject(final MemberFleet members, final int leader) {
                 for (int member = 0; member < MemberFleet.MEMBERS; member++) {
                     members.process(member).kill();
                 }
@@ -142,7 +142,7 @@ public interface MemberFault {
             private final Set<Integer> done = new HashSet<>();
 
             @Override
-            public void strike(final MemberFleet members, final int leader) {
+            public void inject(final MemberFleet members, final int leader) {
                 final int next = IntStream.range(0, MemberFleet.MEMBERS)
                         .filter(member -> member != leader && !done.contains(member))
                         .findFirst()
@@ -175,7 +175,7 @@ public interface MemberFault {
     static MemberFault fillDisk(final int member, final long freeBytes) {
         return new MemberFault() {
             @Override
-            public void strike(final MemberFleet members, final int leader) {
+            public void inject(final MemberFleet members, final int leader) {
                 try {
                     members.disk().fillUpTo(freeBytes);
                 } catch (final IOException e) {
@@ -184,9 +184,9 @@ public interface MemberFault {
             }
 
             @Override
-            public boolean isFelt(final MemberFleet members) {
+            public boolean hasTakenEffect(final MemberFleet members) {
                 return !members.process(member).isAlive()
-                        || members.process(member).said().stream()
+                        || members.process(member).outputSoFar().stream()
                                 .anyMatch(line -> line.contains("this member stops writing its journal"));
             }
 
@@ -209,12 +209,12 @@ public interface MemberFault {
     private static MemberFault cut(final MemberNet net, final IntConsumer cutting) {
         return new MemberFault() {
             @Override
-            public void strike(final MemberFleet members, final int leader) {
+            public void inject(final MemberFleet members, final int leader) {
                 cutting.accept(leader);
             }
 
             @Override
-            public boolean deposes() {
+            public boolean causesFailover() {
                 return true;
             }
 

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Timeout(900)
 class MemberFaultsIT {
-    private static final int STRIKES = Integer.getInteger("tests.faults.member-faults", 1);
+    private static final int ROUNDS = Integer.getInteger("tests.faults.member-faults", 1);
 
-    private static final int FULL = 2;
+    private static final int FAULTY_MEMBER = 2;
     private static final long DISK_BYTES = 256 << 20;
     /** Below the journal's minimum of free disk space. */
     private static final long FREE_BYTES = 256 << 10;
@@ -36,7 +36,7 @@ class MemberFaultsIT {
     private Path scratch;
 
     @Test
-    void shouldServeOnWithoutAFollower() {
+    void shouldKeepServingWhenAFollowerIsKilled() {
         // A long timeout, so that a slow machine does not cause an election.
         try (MemberFleet members = new MemberFleet(scratch, "cluster.election-timeout=10s")) {
             final MemberFaults.Counts counts = run(members, MemberFault.killFollower());
@@ -46,64 +46,64 @@ class MemberFaultsIT {
     }
 
     @Test
-    void shouldGoOnWithoutItsLeader() {
+    void shouldFailOverWhenTheLeaderIsKilled() {
         try (MemberFleet members = new MemberFleet(scratch)) {
             final MemberFaults.Counts counts = run(members, MemberFault.killLeader());
 
-            assertThat(counts.leaderChanges()).isEqualTo(STRIKES);
+            assertThat(counts.leaderChanges()).isEqualTo(ROUNDS);
         }
     }
 
     @Test
-    void shouldHearNothingMoreFromALeaderThatStoodStill() {
+    void shouldStayConsistentWhenASuspendedLeaderResumes() {
         try (MemberFleet members = new MemberFleet(scratch)) {
-            final MemberFaults.Counts counts = run(members, MemberFault.stopLeader());
+            final MemberFaults.Counts counts = run(members, MemberFault.suspendLeader());
 
-            assertThat(counts.leaderChanges()).isEqualTo(STRIKES);
+            assertThat(counts.leaderChanges()).isEqualTo(ROUNDS);
         }
     }
 
     @Test
-    void shouldServeOnWhenTheClocksAreSet() {
+    void shouldKeepServingWhenTheClocksAreStepped() {
         final SettableClock clock = ClockStepIT.clock(scratch);
-        try (MemberFleet members = MemberFleet.behind(clock.prefix(), scratch)) {
-            final MemberFaults.Counts counts = run(members, MemberFault.setClocks(clock, new Random(1)));
+        try (MemberFleet members = MemberFleet.withWrapper(clock.prefix(), scratch)) {
+            final MemberFaults.Counts counts = run(members, MemberFault.stepClocks(clock, new Random(1)));
 
             assertThat(counts.leaderChanges()).isZero();
         }
     }
 
     @Test
-    void shouldForgetNothingWhereAllMembersAreKilledAtOnce() {
+    void shouldLoseNothingWhenAllMembersAreKilled() {
         try (MemberFleet members = new MemberFleet(scratch)) {
             run(members, MemberFault.killAll());
         }
     }
 
     @Test
-    void shouldHearNothingFromALeaderThatIsCutOffFromTheOthers() {
+    void shouldFailOverWhenTheLeaderIsPartitionedFromItsFollowers() {
         try (MemberNet net = net();
-                MemberFleet members = MemberFleet.in(net, scratch)) {
+                MemberFleet members = MemberFleet.inNetwork(net, scratch)) {
             final MemberFaults.Counts counts = run(members, MemberFault.partition(net));
 
-            assertThat(counts.leaderChanges()).isEqualTo(STRIKES);
+            assertThat(counts.leaderChanges()).isEqualTo(ROUNDS);
         }
     }
 
     @Test
-    void shouldGoOnWithoutALeaderWhoseMachineIsCutOff() {
+    void shouldFailOverWhenTheLeaderIsIsolated() {
         try (MemberNet net = net();
-                MemberFleet members = MemberFleet.in(net, scratch)) {
+                MemberFleet members = MemberFleet.inNetwork(net, scratch)) {
             final MemberFaults.Counts counts = run(members, MemberFault.isolation(net));
 
-            assertThat(counts.leaderChanges()).isEqualTo(STRIKES);
+            assertThat(counts.leaderChanges()).isEqualTo(ROUNDS);
         }
     }
 
     @Test
-    void shouldServeOnWhereOneMembersDiskIsFullAndTakeItBack() {
+    void shouldKeepServingAndRecoverWhenAMembersDiskFills() {
         try (MemberFleet members = withDisk()) {
-            run(members, MemberFault.fillDisk(FULL, FREE_BYTES));
+            run(members, MemberFault.fillDisk(FAULTY_MEMBER, FREE_BYTES));
         }
     }
 
@@ -113,10 +113,10 @@ class MemberFaultsIT {
      */
     @ParameterizedTest
     @ValueSource(strings = {"ext4", "xfs"})
-    void shouldTakeAMemberBackThatHasLostItsPower(final String type) throws Exception {
+    void shouldRecoverAMemberAfterAPowerLoss(final String type) throws Exception {
         try (LoopFileSystem disk = disk(type);
-                MemberFleet members = MemberFleet.on(scratch, FULL, disk)) {
-            final MemberPowerLoss loss = new MemberPowerLoss(FULL, disk);
+                MemberFleet members = MemberFleet.withLoopDisk(scratch, FAULTY_MEMBER, disk)) {
+            final MemberPowerLoss loss = new MemberPowerLoss(FAULTY_MEMBER, disk);
             run(members, loss);
         }
     }
@@ -124,33 +124,33 @@ class MemberFaultsIT {
     private LoopFileSystem disk(final String type) throws Exception {
         try {
             return LoopFileSystem.create(scratch, type, MembersPowerLossIT.DISK_BYTES);
-        } catch (final IOException cannot) {
-            return abort("no power loss can be made here: " + cannot.getMessage());
+        } catch (final IOException unsupported) {
+            return abort("no power loss can be made here: " + unsupported.getMessage());
         }
     }
 
     private MemberFleet withDisk() {
         try {
-            return MemberFleet.withDisk(scratch, FULL, DISK_BYTES);
-        } catch (final IOException cannot) {
-            return abort("no full disk can be made here: " + cannot.getMessage());
+            return MemberFleet.withDisk(scratch, FAULTY_MEMBER, DISK_BYTES);
+        } catch (final IOException unsupported) {
+            return abort("no full disk can be made here: " + unsupported.getMessage());
         }
     }
 
     private static MemberNet net() {
         try {
             return MemberNet.create(MemberFleet.MEMBERS);
-        } catch (final IOException cannot) {
-            return abort("no network of namespaces can be made here: " + cannot.getMessage());
+        } catch (final IOException unsupported) {
+            return abort("no network of namespaces can be made here: " + unsupported.getMessage());
         }
     }
 
     private static MemberFaults.Counts run(final MemberFleet members, final MemberFault fault) {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
-        final MemberFaults.Counts counts = new MemberFaults(members, fault, STRIKES, seed, System.out::println).run();
+        final MemberFaults.Counts counts = new MemberFaults(members, fault, ROUNDS, seed, System.out::println).run();
         System.out.println(counts);
-        assertThat(counts.answers()).isPositive();
+        assertThat(counts.replies()).isPositive();
         assertThat(counts.refused()).as("chunks were full").isPositive();
         return counts;
     }

@@ -7,7 +7,7 @@ import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.load.AcknowledgedSpace;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.ReservationLoad;
-import io.stowage.system.standalone.Campaign;
+import io.stowage.system.standalone.CrashCampaign;
 import java.util.Locale;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -18,8 +18,8 @@ import java.util.function.Consumer;
  * every acknowledged reservation, plus a prefix of the unanswered ones.
  */
 public final class MembersPowerLoss {
-    private static final int ANSWERS_MIN = 50;
-    private static final int ANSWERS_MAX = 300;
+    private static final int MIN_REPLIES = 50;
+    private static final int MAX_REPLIES = 300;
     private static final int VERSIONS = 8;
 
     private final LoopFileSystem disk;
@@ -29,7 +29,7 @@ public final class MembersPowerLoss {
     private final AcknowledgedSpace space = new AcknowledgedSpace();
     private long acknowledged;
     private long unanswered;
-    private long done;
+    private long applied;
 
     /** Prepares a single run with the given number of power losses. */
     public MembersPowerLoss(
@@ -45,9 +45,9 @@ public final class MembersPowerLoss {
      *
      * @param acknowledged the number of acknowledged requests, none of which was lost.
      * @param unanswered the number of requests in flight at a power loss.
-     * @param done the number of unanswered requests that had been applied.
+     * @param applied the number of unanswered requests that had been applied.
      */
-    public record Counts(int losses, long acknowledged, long unanswered, long done) {
+    public record Counts(int losses, long acknowledged, long unanswered, long applied) {
         @Override
         public String toString() {
             return String.format(
@@ -57,28 +57,28 @@ public final class MembersPowerLoss {
                     losses,
                     acknowledged,
                     unanswered,
-                    done);
+                    applied);
         }
     }
 
     public Counts run() {
         try (MemberFleet fleet = new MemberFleet(disk.root().resolve("members"), "journal.sync=batch")) {
             for (int round = 1; round <= losses; round++) {
-                lose(fleet, round);
+                runRound(fleet, round);
                 progress.accept(counts(round).toString());
             }
-            fleet.awaitSame();
+            fleet.awaitConverged();
             fleet.stop();
             progress.accept(fleet.compareHistories());
         }
         return counts(losses);
     }
 
-    private Counts counts(final int so) {
-        return new Counts(so, acknowledged, unanswered, done);
+    private Counts counts(final int lossesSoFar) {
+        return new Counts(lossesSoFar, acknowledged, unanswered, applied);
     }
 
-    private void lose(final MemberFleet fleet, final int round) {
+    private void runRound(final MemberFleet fleet, final int round) {
         final long position;
         fleet.awaitLeader();
         try (FaultClients clients = new FaultClients()) {
@@ -91,12 +91,12 @@ public final class MembersPowerLoss {
                     clients.session(fleet.channel(), Role.OPERATOR),
                     random,
                     space,
-                    Campaign.EMS,
+                    CrashCampaign.EMS,
                     1L + round % VERSIONS)) {
-                load.run(random.nextInt(ANSWERS_MIN, ANSWERS_MAX));
+                load.run(random.nextInt(MIN_REPLIES, MAX_REPLIES));
                 cutPower(fleet);
                 position = load.lastPosition();
-                acknowledged += load.answers();
+                acknowledged += load.replies();
                 unanswered += space.inFlight();
             }
         }
@@ -110,16 +110,16 @@ public final class MembersPowerLoss {
                 final long found = operator.status().position();
                 if (found < position) {
                     throw new AssertionError("the log ends at position " + found + ", and " + position
-                            + " was acknowledged\n" + fleet.said());
+                            + " was acknowledged\n" + fleet.outputSoFar());
                 }
-                done += space.reconcile(operator, Campaign.EMS);
+                applied += space.reconcile(operator, CrashCampaign.EMS);
             }
         }
     }
 
     private static void connectEms(final MemberFleet fleet, final FaultClients clients) {
         try (BlockingOperator operator = operator(fleet, clients)) {
-            for (int em = 1; em <= Campaign.EMS; em++) {
+            for (int em = 1; em <= CrashCampaign.EMS; em++) {
                 operator.connectEm(em, 1).outcome().orThrow();
             }
         }

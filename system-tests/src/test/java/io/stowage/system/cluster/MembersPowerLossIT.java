@@ -28,7 +28,7 @@ public class MembersPowerLossIT {
     @ParameterizedTest
     @ValueSource(strings = {"ext4", "xfs"})
     @Timeout(900)
-    void shouldHoldEveryAcknowledgedReservationAfterAllMembersLostTheirPower(final String type) throws Exception {
+    void shouldKeepAcknowledgedReservationsWhenAllMembersLosePower(final String type) throws Exception {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         try (LoopFileSystem disk = create(type)) {
@@ -41,8 +41,8 @@ public class MembersPowerLossIT {
     private LoopFileSystem create(final String type) throws Exception {
         try {
             return LoopFileSystem.create(scratch, type, DISK_BYTES);
-        } catch (final IOException cannot) {
-            return abort("no power loss can be made here: " + cannot.getMessage());
+        } catch (final IOException unsupported) {
+            return abort("no power loss can be made here: " + unsupported.getMessage());
         }
     }
 }

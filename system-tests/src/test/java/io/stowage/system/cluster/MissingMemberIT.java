@@ -23,26 +23,26 @@ class MissingMemberIT {
 
     @Test
     @Tag("long")
-    void shouldNotCallADeadMemberAlive() {
+    void shouldReportAKilledMemberAsUnresponsive() {
         try (MemberFleet fleet = new MemberFleet(scratch)) {
             // given
             fleet.awaitCaughtUp();
             final int leader = fleet.awaitLeader();
             final int follower = (leader + 1) % MemberFleet.MEMBERS;
             final int dead = (leader + 2) % MemberFleet.MEMBERS;
-            final String beside = fleet.directory(follower).toString();
+            final String followerDirectory = fleet.directory(follower).toString();
 
             // when
             fleet.process(dead).kill();
 
             // then
-            for (final String[] way : new String[][] {{"--dir", beside}, {"--connect", fleet.channel()}}) {
-                final Cli.Result status = Cli.run("cluster", "status", "--json", way[0], way[1]);
+            for (final String[] connectOption : new String[][] {{"--dir", followerDirectory}, {"--connect", fleet.channel()}}) {
+                final Cli.Result status = Cli.run("cluster", "status", "--json", connectOption[0], connectOption[1]);
                 assertThat(role(status, dead)).as("%s", status).isEqualTo("SILENT");
                 assertThat(role(status, leader)).as("%s", status).isEqualTo("LEADER");
                 assertThat(status.status()).isEqualTo(ExitCode.DEGRADED);
             }
-            final JsonNode finding = Cli.run("status", "--json", "--dir", beside)
+            final JsonNode finding = Cli.run("status", "--json", "--dir", followerDirectory)
                     .json()
                     .get("findings")
                     .get(0);
@@ -53,9 +53,9 @@ class MissingMemberIT {
             fleet.process(leader).kill();
 
             // then: the last member reaches no other, and reports that once the leader has timed out
-            Cli.Result status = Cli.run("cluster", "status", "--json", "--dir", beside);
+            Cli.Result status = Cli.run("cluster", "status", "--json", "--dir", followerDirectory);
             while (status.status() != ExitCode.FAILED) {
-                status = Cli.run("cluster", "status", "--json", "--dir", beside);
+                status = Cli.run("cluster", "status", "--json", "--dir", followerDirectory);
             }
             assertThat(role(status, leader)).as("%s", status).isNotEqualTo("LEADER");
         }

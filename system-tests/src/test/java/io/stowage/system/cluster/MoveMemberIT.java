@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MoveMemberIT {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma");
     private static final String NEW_ADDRESS = "127.0.0.9";
-    private static final int SOME = 600;
+    private static final int REQUESTS = 600;
 
     @TempDir
     private Path scratch;
@@ -37,21 +37,21 @@ class MoveMemberIT {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final HostsFile members = names("members-hosts");
-        final HostsFile others = names("clients-hosts");
-        try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"), NAMES, List.of(members.machineOption()));
-                FaultClients clients = new FaultClients(FaultClients.CAPACITY_BYTES, others)) {
+        final HostsFile clientHosts = names("clients-hosts");
+        try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"), NAMES, List.of(members.jvmOption()));
+                FaultClients clients = new FaultClients(FaultClients.CAPACITY_BYTES, clientHosts)) {
             try (ClusterLoad load = new ClusterLoad(fleet, clients, new Random(seed))) {
                 final int moved = fleet.awaitLeader();
-                load.answers(SOME);
+                load.runRequests(REQUESTS);
                 moveAway(fleet, load, moved);
-                load.reconcileAndGoOn();
-                others.point(NAMES.get(moved), NEW_ADDRESS);
+                load.reconcileAndReconnect();
+                clientHosts.put(NAMES.get(moved), NEW_ADDRESS);
                 seedAndStart(fleet, load, moved);
-                load.reconcileAndGoOn();
-                needTheNewOne(fleet, load, moved);
+                load.reconcileAndReconnect();
+                serveWithMovedMemberInMajority(fleet, load, moved);
                 load.reconcile();
             }
-            fleet.awaitSame();
+            fleet.awaitConverged();
             fleet.stop();
             System.out.println(fleet.compareHistories().strip());
         }
@@ -60,27 +60,27 @@ class MoveMemberIT {
     private static void moveAway(final MemberFleet fleet, final ClusterLoad load, final int moved) {
         final int other = (moved + 1) % MemberFleet.MEMBERS;
         final int before = load.acknowledged();
-        final ServerProcess telling = members(fleet, other, moved + "=" + NEW_ADDRESS);
-        load.during(telling::isAlive);
-        assertThat(telling.awaitExit()).as("%s", telling.output()).isZero();
-        assertThat(telling.output()).anyMatch(line -> line.contains(NAMES.get(moved)) && line.contains(NEW_ADDRESS));
+        final ServerProcess setCommand = setMembers(fleet, other, moved + "=" + NEW_ADDRESS);
+        load.runWhile(setCommand::isAlive);
+        assertThat(setCommand.awaitExit()).as("%s", setCommand.output()).isZero();
+        assertThat(setCommand.output()).anyMatch(line -> line.contains(NAMES.get(moved)) && line.contains(NEW_ADDRESS));
 
-        load.during(fleet.process(moved)::isAlive);
-        assertThat(fleet.process(moved).awaitExit()).as(fleet.said()).isZero();
+        load.runWhile(fleet.process(moved)::isAlive);
+        assertThat(fleet.process(moved).awaitExit()).as(fleet.outputSoFar()).isZero();
         assertThat(fleet.process(moved).output())
                 .anyMatch(line -> line.contains("moved member " + moved + " to " + NEW_ADDRESS));
         assertThat(fleet.awaitLeader()).isNotEqualTo(moved);
         System.out.println((load.acknowledged() - before) + " requests acknowledged until member " + moved
                 + ", which led, had stopped by itself");
 
-        final ServerProcess late = members(fleet, other, moved + "=127.0.0.8", "--generation", "1");
-        load.during(late::isAlive);
+        final ServerProcess late = setMembers(fleet, other, moved + "=127.0.0.8", "--generation", "1");
+        load.runWhile(late::isAlive);
         assertThat(late.awaitExit()).isNotZero();
         assertThat(late.output()).anyMatch(line -> line.contains("the current member list has generation 1"));
     }
 
-    private static ServerProcess members(
-            final MemberFleet fleet, final int asked, final String move, final String... more) {
+    private static ServerProcess setMembers(
+            final MemberFleet fleet, final int viaMember, final String move, final String... more) {
         final List<String> args = new ArrayList<>(List.of(
                 "cluster",
                 "members",
@@ -89,13 +89,13 @@ class MoveMemberIT {
                 "--timeout",
                 "60",
                 "--dir",
-                fleet.directory(asked).toString()));
+                fleet.directory(viaMember).toString()));
         args.addAll(List.of(more));
         return fleet.run(args.toArray(String[]::new));
     }
 
     private static void seedAndStart(final MemberFleet fleet, final ClusterLoad load, final int moved) {
-        fleet.empty(moved);
+        fleet.wipe(moved);
         final ServerProcess replacing = fleet.run(
                 "cluster",
                 "replace-member",
@@ -104,31 +104,31 @@ class MoveMemberIT {
                 address(moved),
                 "--dir",
                 fleet.directory(moved).toString());
-        load.during(replacing::isAlive);
+        load.runWhile(replacing::isAlive);
         assertThat(replacing.awaitExit()).as("%s", replacing.output()).isZero();
         System.out.println(String.join("\n", replacing.output()));
 
         fleet.start(moved);
-        load.untilCaughtUp(moved);
+        load.runUntilCaughtUp(moved);
     }
 
     /**
      * Kills another member, so that the majority depends on the moved one. Then restarts the killed member, which must
      * find the moved one again.
      */
-    private static void needTheNewOne(final MemberFleet fleet, final ClusterLoad load, final int moved) {
+    private static void serveWithMovedMemberInMajority(final MemberFleet fleet, final ClusterLoad load, final int moved) {
         final int other = (moved + 1) % MemberFleet.MEMBERS;
         fleet.process(other).kill();
-        load.answers(SOME);
+        load.runRequests(REQUESTS);
         fleet.start(other);
-        load.untilCaughtUp(other);
-        load.answers(SOME);
+        load.runUntilCaughtUp(other);
+        load.runRequests(REQUESTS);
     }
 
     private HostsFile names(final String file) {
         final HostsFile names = new HostsFile(scratch.resolve(file));
         for (int member = 0; member < MemberFleet.MEMBERS; member++) {
-            names.point(NAMES.get(member), address(member));
+            names.put(NAMES.get(member), address(member));
         }
         return names;
     }

@@ -6,7 +6,7 @@ import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.server.session.SecretsFile;
-import io.stowage.system.load.LivingChunks;
+import io.stowage.system.load.BackgroundChunks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -26,7 +26,7 @@ final class Rack {
     private static final int FIRST_PORT = 10_201;
 
     /** How long the process runs unless it is killed: longer than any test. */
-    private static final Duration LIFE = Duration.ofMinutes(15);
+    private static final Duration LIFETIME = Duration.ofMinutes(15);
 
     private Rack() {}
 
@@ -38,18 +38,18 @@ final class Rack {
     public static void main(final String[] args) throws InterruptedException {
         final byte[] secret =
                 Objects.requireNonNull(SecretsFile.read(Path.of(args[2])).of(Role.CHUNK));
-        try (LivingChunks rack = start(args[0], secret, Integer.parseInt(args[1]), 1)) {
+        try (BackgroundChunks rack = start(args[0], secret, Integer.parseInt(args[1]), 1)) {
             rack.awaitAlive();
             System.out.println(ALIVE);
-            Thread.sleep(LIFE);
+            Thread.sleep(LIFETIME);
         }
     }
 
     /**
      * Starts the chunks of {@code racks} consecutive racks in this process, beginning with rack number {@code first}.
      */
-    static LivingChunks start(final String channel, final byte[] secret, final int first, final int racks) {
-        return new LivingChunks(IntStream.range(first * CHUNKS, (first + racks) * CHUNKS)
+    static BackgroundChunks start(final String channel, final byte[] secret, final int first, final int racks) {
+        return new BackgroundChunks(IntStream.range(first * CHUNKS, (first + racks) * CHUNKS)
                 .mapToObj(index -> chunk(channel, secret, index))
                 .toList());
     }

@@ -11,7 +11,7 @@ import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.FleetProcess;
-import io.stowage.system.load.LivingChunks;
+import io.stowage.system.load.BackgroundChunks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,23 +32,23 @@ import org.agrona.concurrent.IdleStrategy;
  * the extent managers' tables.
  */
 final class RackLoss {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int RACKS = 10;
     private static final int EMS = 16;
     private static final int EXTENTS = 250;
     static final int SLOTS = 2;
     private static final long COPY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LOOK_INTERVAL_MS = 250;
+    private static final long SAMPLE_INTERVAL_MS = 250;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(4);
     private static final double NS_PER_SECOND = 1e9;
 
     private final MemberFleet members;
     private final FaultClients clients;
-    private final List<RebuildingEm> ems = new ArrayList<>();
+    private final List<RebuildingExtentManager> ems = new ArrayList<>();
     private final IdleStrategy idle = new BackoffIdleStrategy();
     private boolean isUnderLoad;
     private volatile boolean isOver;
-    private volatile int mostSlots;
+    private volatile int maxSlots;
 
     private RackLoss(final MemberFleet members, final FaultClients clients) {
         this.members = members;
@@ -58,21 +58,21 @@ final class RackLoss {
     /**
      * The results of a run.
      *
-     * @param tookNs the time from the first lost-chunk event to the end of the last copy.
+     * @param elapsedNs the time from the first lost-chunk event to the end of the last copy.
      * @param boundNs the time that the copies would take if no slot were ever idle.
-     * @param mostSlots the highest number of slots in use on one chunk, over all samples.
+     * @param maxSlots the highest number of slots in use on one chunk, over all samples.
      */
-    record Counts(long rebuilt, long tookNs, long boundNs, int mostSlots) {
+    record Counts(long rebuilt, long elapsedNs, long boundNs, int maxSlots) {
         @Override
         public String toString() {
             return String.format(
                     Locale.ROOT,
                     "%,d segments rebuilt in %.1f s, %.2f times the bound of %.1f s; at most %d slots of a chunk taken",
                     rebuilt,
-                    tookNs / NS_PER_SECOND,
-                    (double) tookNs / boundNs,
+                    elapsedNs / NS_PER_SECOND,
+                    (double) elapsedNs / boundNs,
                     boundNs / NS_PER_SECOND,
-                    mostSlots);
+                    maxSlots);
         }
     }
 
@@ -85,31 +85,31 @@ final class RackLoss {
                         "limits.extent-managers=32",
                         "limits.space-rows=65536",
                         "cluster.election-timeout=2s");
-                FaultClients clients = FaultClients.patient(PATIENCE_NS)) {
+                FaultClients clients = FaultClients.withLivenessTimeout(LEADER_TIMEOUT_NS)) {
             clients.secrets(members::secret);
             members.awaitLeader();
             final RackLoss loss = new RackLoss(members, clients);
             loss.configure();
-            try (LivingChunks others = Rack.start(members.datagramChannel(), members.secret(Role.CHUNK), 1, RACKS - 1);
-                    ServerProcess doomed = ServerProcess.start(
-                            FleetProcess.present(),
+            try (BackgroundChunks others = Rack.start(members.datagramChannel(), members.secret(Role.CHUNK), 1, RACKS - 1);
+                    ServerProcess victimRack = ServerProcess.start(
+                            FleetProcess.current(),
                             Rack.class,
                             members.datagramChannel(),
                             "0",
                             members.directory(0).resolve("secrets").toString())) {
                 others.awaitAlive();
-                doomed.await(Rack.ALIVE);
-                return loss.run(doomed, killsLeader);
+                victimRack.await(Rack.ALIVE);
+                return loss.run(victimRack, killsLeader);
             } finally {
                 CloseHelper.closeAll(loss.ems);
             }
         }
     }
 
-    private Counts run(final ServerProcess doomed, final boolean killsLeader) {
+    private Counts run(final ServerProcess victimRack, final boolean killsLeader) {
         final Set<Integer> rack = chunksOfTheRack();
         for (int em = 1; em <= EMS; em++) {
-            ems.add(new RebuildingEm(
+            ems.add(new RebuildingExtentManager(
                     clients.session(members.channel(), Role.EXTENT_MANAGER)
                             .senderId(em)
                             .incarnation(1),
@@ -118,39 +118,39 @@ final class RackLoss {
         }
         await("not every extent was placed", () -> {
             boolean isFull = true;
-            for (final RebuildingEm em : ems) {
+            for (final RebuildingExtentManager em : ems) {
                 isFull &= em.fill(EXTENTS);
             }
             return isFull;
         });
         isUnderLoad = true;
-        final Thread watch = Thread.ofPlatform().name("slots").start(this::watch);
+        final Thread sampler = Thread.ofPlatform().name("slots").start(this::sampleSlots);
         try {
-            return lose(rack, doomed, killsLeader);
+            return killAndRebuild(rack, victimRack, killsLeader);
         } finally {
             isOver = true;
-            watch.interrupt();
+            sampler.interrupt();
         }
     }
 
-    private Counts lose(final Set<Integer> rack, final ServerProcess doomed, final boolean killsLeader) {
-        doomed.kill();
+    private Counts killAndRebuild(final Set<Integer> rack, final ServerProcess victimRack, final boolean killsLeader) {
+        victimRack.kill();
         await("the rack is not taken for lost", () -> ems.stream().allMatch(em -> em.lostChunks() > 0));
         final long lostNs = System.nanoTime();
-        final long segments = ems.stream().mapToLong(em -> em.on(rack)).sum();
+        final long segments = ems.stream().mapToLong(em -> em.replicasOn(rack)).sum();
         if (killsLeader) {
             await(
                     "half of it is not rebuilt",
-                    () -> ems.stream().mapToLong(RebuildingEm::rebuilt).sum() > segments / 2);
+                    () -> ems.stream().mapToLong(RebuildingExtentManager::rebuilt).sum() > segments / 2);
             members.process(members.awaitLeader()).kill();
         }
         await(
                 "not everything is rebuilt",
                 () -> ems.stream().allMatch(em -> em.lostChunks() >= rack.size() && em.missing() == 0));
-        final long tookNs = System.nanoTime() - lostNs;
-        final long rebuilt = ems.stream().mapToLong(RebuildingEm::rebuilt).sum();
+        final long elapsedNs = System.nanoTime() - lostNs;
+        final long rebuilt = ems.stream().mapToLong(RebuildingExtentManager::rebuilt).sum();
         settle(rack);
-        return new Counts(rebuilt, tookNs, 2 * rebuilt * COPY_NS / ((RACKS - 1) * Rack.CHUNKS * SLOTS), mostSlots);
+        return new Counts(rebuilt, elapsedNs, 2 * rebuilt * COPY_NS / ((RACKS - 1) * Rack.CHUNKS * SLOTS), maxSlots);
     }
 
     private BlockingOperator operator() {
@@ -186,9 +186,9 @@ final class RackLoss {
      */
     private void settle(final Set<Integer> rack) {
         isUnderLoad = false;
-        await("not every request was answered", () -> ems.stream().allMatch(RebuildingEm::isSettled));
-        ems.forEach(RebuildingEm::report);
-        await("not every report took effect", () -> ems.stream().allMatch(RebuildingEm::isSettled));
+        await("not every request was answered", () -> ems.stream().allMatch(RebuildingExtentManager::isSettled));
+        ems.forEach(RebuildingExtentManager::report);
+        await("not every report took effect", () -> ems.stream().allMatch(RebuildingExtentManager::isSettled));
         final Map<Integer, Long> held = new HashMap<>();
         ems.forEach(em -> em.forEachReplica(chunk -> held.merge(chunk, 1L, Long::sum)));
         try (BlockingOperator operator = operator()) {
@@ -210,17 +210,17 @@ final class RackLoss {
         }
     }
 
-    private static void require(final boolean holds, final String otherwise) {
+    private static void require(final boolean holds, final String failureMessage) {
         if (!holds) {
-            throw new AssertionError(otherwise);
+            throw new AssertionError(failureMessage);
         }
     }
 
-    private void await(final String otherwise, final BooleanSupplier condition) {
+    private void await(final String failureMessage, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             int work = 0;
-            for (final RebuildingEm em : ems) {
+            for (final RebuildingExtentManager em : ems) {
                 work += em.poll();
                 if (isUnderLoad) {
                     em.load();
@@ -230,9 +230,9 @@ final class RackLoss {
             final long nowNs = System.nanoTime();
             require(
                     nowNs - deadlineNs < 0,
-                    otherwise + ": "
-                            + ems.stream().mapToLong(RebuildingEm::missing).sum() + " segments are missing, "
-                            + ems.stream().mapToLong(RebuildingEm::rebuilt).sum() + " are rebuilt");
+                    failureMessage + ": "
+                            + ems.stream().mapToLong(RebuildingExtentManager::missing).sum() + " segments are missing, "
+                            + ems.stream().mapToLong(RebuildingExtentManager::rebuilt).sum() + " are rebuilt");
         }
     }
 
@@ -240,12 +240,12 @@ final class RackLoss {
      * Samples the slots in use on all chunks until the run ends. Runs on its own thread, because a query blocks during
      * a failover.
      */
-    private void watch() {
+    private void sampleSlots() {
         while (!isOver) {
             try (BlockingOperator operator = operator()) {
                 while (!isOver) {
-                    operator.slots().values().forEach(held -> mostSlots = Math.max(mostSlots, held));
-                    TimeUnit.MILLISECONDS.sleep(LOOK_INTERVAL_MS);
+                    operator.slots().values().forEach(held -> maxSlots = Math.max(maxSlots, held));
+                    TimeUnit.MILLISECONDS.sleep(SAMPLE_INTERVAL_MS);
                 }
             } catch (final StowageException leaderDied) {
                 // Reconnect to the next leader.

@@ -21,11 +21,11 @@ class RackLossIT {
     @ParameterizedTest(name = "leader killed: {0}")
     @ValueSource(booleans = {false, true})
     @Timeout(600)
-    void shouldRebuildWhatARackHad(final boolean killsLeader) {
+    void shouldRebuildTheSegmentsOfALostRack(final boolean killsLeader) {
         final RackLoss.Counts counts = RackLoss.run(scratch, killsLeader);
 
         System.out.println((killsLeader ? "with a change of leader: " : "a rack killed: ") + counts);
         assertThat(counts.rebuilt()).isGreaterThan(500);
-        assertThat(counts.mostSlots()).isBetween(1, RackLoss.SLOTS);
+        assertThat(counts.maxSlots()).isBetween(1, RackLoss.SLOTS);
     }
 }

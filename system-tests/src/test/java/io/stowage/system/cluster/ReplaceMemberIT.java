@@ -22,27 +22,27 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplaceMemberIT {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma");
     private static final String NEW_ADDRESS = "127.0.0.9";
-    private static final int SOME = 600;
+    private static final int REQUESTS = 600;
 
     @TempDir
     private Path scratch;
 
     @Test
     @Timeout(900)
-    void shouldPutAnotherMachineInThePlaceOfALostOneUnderLoad() {
+    void shouldReplaceALostMemberUnderLoad() {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final HostsFile hosts = new HostsFile(scratch.resolve("hosts"));
         for (int member = 0; member < MemberFleet.MEMBERS; member++) {
-            hosts.point(NAMES.get(member), address(member));
+            hosts.put(NAMES.get(member), address(member));
         }
-        try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"), NAMES, List.of(hosts.machineOption()));
+        try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"), NAMES, List.of(hosts.jvmOption()));
                 FaultClients clients = new FaultClients(FaultClients.CAPACITY_BYTES, hosts)) {
             try (ClusterLoad load = new ClusterLoad(fleet, clients, new Random(seed))) {
                 replaceUnderLoad(fleet, hosts, load);
                 load.reconcile();
             }
-            fleet.awaitSame();
+            fleet.awaitConverged();
             fleet.stop();
             System.out.println(fleet.compareHistories().strip());
         }
@@ -52,11 +52,11 @@ class ReplaceMemberIT {
         final int leader = fleet.awaitLeader();
         final int lost = (leader + 1) % MemberFleet.MEMBERS;
         final int other = (leader + 2) % MemberFleet.MEMBERS;
-        load.answers(SOME);
+        load.runRequests(REQUESTS);
 
         fleet.process(lost).kill();
-        fleet.empty(lost);
-        hosts.point(NAMES.get(lost), NEW_ADDRESS);
+        fleet.wipe(lost);
+        hosts.put(NAMES.get(lost), NEW_ADDRESS);
         final ServerProcess replacing = fleet.run(
                 "cluster",
                 "replace-member",
@@ -65,23 +65,23 @@ class ReplaceMemberIT {
                 address(lost),
                 "--dir",
                 fleet.directory(lost).toString());
-        load.during(replacing::isAlive);
+        load.runWhile(replacing::isAlive);
         assertThat(replacing.awaitExit()).as("%s", replacing.output()).isZero();
         System.out.println(String.join("\n", replacing.output()));
         final int meanwhile = load.acknowledged();
 
         fleet.start(lost);
-        load.untilCaughtUp(lost);
+        load.runUntilCaughtUp(lost);
         System.out.println(meanwhile + " requests acknowledged until member " + lost + " was seeded, "
                 + (load.acknowledged() - meanwhile) + " more until it had caught up");
 
         fleet.process(other).kill();
-        load.answers(SOME);
+        load.runRequests(REQUESTS);
         assertThat(fleet.awaitLeader())
                 .as("leader of the old and the new member")
                 .isEqualTo(leader);
         fleet.start(other);
-        load.answers(SOME);
+        load.runRequests(REQUESTS);
     }
 
     private static String address(final int member) {

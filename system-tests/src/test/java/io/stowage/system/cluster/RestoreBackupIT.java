@@ -21,26 +21,26 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class RestoreBackupIT {
-    private static final int SOME = 600;
+    private static final int REQUESTS = 600;
 
     @TempDir
     private Path scratch;
 
     @Test
     @Timeout(600)
-    void shouldStartAllMembersFromOneBackupAndFromTheFolderOfOne() throws IOException {
+    void shouldRestoreAllMembersFromABackupOrAMembersDirectory() throws IOException {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final Path backup = scratch.resolve("backup");
         try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"));
                 FaultClients clients = new FaultClients();
                 ClusterLoad load = new ClusterLoad(fleet, clients, new Random(seed))) {
-            load.answers(SOME);
+            load.runRequests(REQUESTS);
             requireRefusedWithoutItsSecret(fleet, load);
             final ServerProcess early = backup(fleet, backup);
-            load.during(early::isAlive);
+            load.runWhile(early::isAlive);
             assertThat(early.awaitExit()).as("%s", early.output()).isZero();
-            load.answers(SOME);
+            load.runRequests(REQUESTS);
             load.reconcile();
 
             // The second backup updates the first. Nothing is acknowledged after it starts, so it is complete.
@@ -64,8 +64,8 @@ class RestoreBackupIT {
     }
 
     private void requireRefusedWithoutItsSecret(final MemberFleet fleet, final ClusterLoad load) {
-        final Path stranger = scratch.resolve("stranger");
-        fleet.command("init", "--dir", stranger.toString());
+        final Path otherCluster = scratch.resolve("stranger");
+        fleet.command("init", "--dir", otherCluster.toString());
         final ServerProcess refused = fleet.run(
                 "cluster",
                 "backup",
@@ -73,10 +73,10 @@ class RestoreBackupIT {
                 "--dir",
                 fleet.directory(0).toString(),
                 "--secrets",
-                stranger.resolve("secrets").toString(),
+                otherCluster.resolve("secrets").toString(),
                 "--to",
                 scratch.resolve("refused").toString());
-        load.during(refused::isAlive);
+        load.runWhile(refused::isAlive);
         assertThat(refused.awaitExit()).isEqualTo(1);
         assertThat(String.join("\n", refused.output()))
                 .contains("the members refused the copy", "it needs this cluster's operator secret");
@@ -97,7 +97,7 @@ class RestoreBackupIT {
     private static void startAllFrom(final MemberFleet fleet, final Path state) throws IOException {
         for (int member = 0; member < MemberFleet.MEMBERS; member++) {
             fleet.process(member).kill();
-            fleet.empty(member);
+            fleet.wipe(member);
             copyState(state, fleet.directory(member));
         }
         for (int member = 0; member < MemberFleet.MEMBERS; member++) {

@@ -37,21 +37,21 @@ class SecureClusterIT {
     @Test
     void shouldAnswerOverTlsAsOverAeronAndRestoreItsBackups() throws IOException {
         root = scratch.resolve("files");
-        try (MemberFleet fleet = MemberFleet.secure(Program.present(), root, "cluster.election-timeout=5s")) {
+        try (MemberFleet fleet = MemberFleet.secure(Program.current(), root, "cluster.election-timeout=5s")) {
             fleet.awaitCaughtUp();
-            fleet.awaitLevel(true);
+            fleet.awaitFeatureLevel(true);
             overTls("pool", "create", "before").text();
-            final Path ofLog = scratch.resolve("log backup");
-            succeed(fleet, "cluster", "backup", "--once", "--dir", root.toString(), "--to", ofLog.toString());
+            final Path logBackup = scratch.resolve("log backup");
+            succeed(fleet, "cluster", "backup", "--once", "--dir", root.toString(), "--to", logBackup.toString());
 
             assertThat(overTls("cluster", "snapshot").text()).contains("completed on the leader");
             overTls("cluster", "transfer-leader").text();
             fleet.awaitCaughtUp();
-            assertThat(same(fleet, "cluster", "status").out())
+            assertThat(runOverBothTransports(fleet, "cluster", "status").out())
                     .contains("LEADER")
                     .doesNotContain("SILENT");
-            same(fleet, "cluster", "leader");
-            same(fleet, "cluster", "members");
+            runOverBothTransports(fleet, "cluster", "leader");
+            runOverBothTransports(fleet, "cluster", "members");
 
             // The second backup replaces the first, and has the change between them.
             final Path backup = scratch.resolve("backup");
@@ -61,7 +61,7 @@ class SecureClusterIT {
                             .text())
                     .contains("holds the state at position");
             assertThat(backup.resolve("snapshots").toFile().list()).hasSize(1);
-            assertThat(overTls("cluster", "backup", "--to", ofLog.toString()).complaint(ExitCode.FAILED))
+            assertThat(overTls("cluster", "backup", "--to", logBackup.toString()).errorLine(ExitCode.FAILED))
                     .contains("not made over TLS");
             assertThat(Cli.run(
                                     "cluster",
@@ -70,7 +70,7 @@ class SecureClusterIT {
                                     scratch.resolve("stolen").toString(),
                                     "--dir",
                                     client("extent-manager"))
-                            .complaint(ExitCode.FAILED))
+                            .errorLine(ExitCode.FAILED))
                     .contains("may not");
 
             loseMembers(fleet);
@@ -78,10 +78,10 @@ class SecureClusterIT {
             final Path old = Files.move(root, scratch.resolve("old"));
             final String secrets = old.resolve("member-0/secrets").toString();
             try (ServerSocket taken = new ServerSocket(fleet.tlsPort(0), 1, InetAddress.getLoopbackAddress())) {
-                assertThat(restore(fleet, ofLog, scratch.resolve("of log"), "--members", fleet.list(3)))
+                assertThat(restore(fleet, logBackup, scratch.resolve("of log"), "--members", fleet.memberList(3)))
                         .as("no certificate is near this backup, and port %s is taken", taken.getLocalPort())
                         .contains("still needed   " + scratch.toRealPath().resolve("of log/member-2/tls.key"));
-                assertThat(restore(fleet, backup, root, "--secrets", secrets, "--members", fleet.list(3)))
+                assertThat(restore(fleet, backup, root, "--secrets", secrets, "--members", fleet.memberList(3)))
                         .doesNotContain("still needed", "not copied");
             }
             fleet.startAll(3);
@@ -112,8 +112,8 @@ class SecureClusterIT {
     private void loseMembers(final MemberFleet fleet) {
         final int leader = fleet.awaitLeader();
         fleet.process((leader + 1) % 3).kill();
-        assertThat(same(fleet, "health").out()).contains("MEMBER_SILENT", "the cluster stops if it loses one more");
-        assertThat(same(fleet, "cluster", "status").status()).isEqualTo(ExitCode.DEGRADED);
+        assertThat(runOverBothTransports(fleet, "health").out()).contains("MEMBER_SILENT", "the cluster stops if it loses one more");
+        assertThat(runOverBothTransports(fleet, "cluster", "status").status()).isEqualTo(ExitCode.DEGRADED);
 
         fleet.process(leader).kill();
         await(() -> Cli.run("health", "--dir", client("operator")).out().contains("no majority is left"));
@@ -141,7 +141,7 @@ class SecureClusterIT {
      * Runs a command over TLS and over Aeron, asserts that the results agree, and returns the TLS result. Retries,
      * because a member on a busy machine may miss a status query.
      */
-    private Cli.Result same(final MemberFleet fleet, final String... words) {
+    private Cli.Result runOverBothTransports(final MemberFleet fleet, final String... words) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
         while (true) {
             final Cli.Result tls = overTls(words);

@@ -37,7 +37,7 @@ class SlowClusterClientIT {
 
     @Test
     @Timeout(600)
-    void shouldLoseItsSessionWhileTheOthersAreServed() {
+    void shouldCloseASlowClientsSessionAndServeTheOthers() {
         try (MemberFleet members = new MemberFleet(scratch, "session.reply-queue-bytes=64KiB");
                 FaultClients clients = new FaultClients()) {
             clients.secrets(members::secret);
@@ -49,11 +49,11 @@ class SlowClusterClientIT {
                 await(slow, slow::isConnected);
 
                 // when
-                for (int asked = 0; asked < QUERIES; asked++) {
+                for (int sent = 0; sent < QUERIES; sent++) {
                     if (slow.queryConfig() == OfferCode.NOT_CONNECTED) {
                         break;
                     }
-                    if (asked % QUERIES_BETWEEN == 0) {
+                    if (sent % QUERIES_BETWEEN == 0) {
                         assertThat(other.status().chunks()).isZero();
                     }
                 }

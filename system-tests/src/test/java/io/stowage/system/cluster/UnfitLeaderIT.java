@@ -56,7 +56,7 @@ class UnfitLeaderIT {
 
             final int hung = hangFollower(fleet);
             while (fleet.process(hung).isAlive() && flushMicros(fleet, hung) < BEYOND_LIVENESS_MICROS) {
-                assertThat(Thread.interrupted()).as(fleet::said).isFalse();
+                assertThat(Thread.interrupted()).as(fleet::outputSoFar).isFalse();
             }
             Files.delete(fleet.directory(hung).resolve("hung"));
             assertThat(fleet.process(hung).awaitExit()).isNotZero();
@@ -79,7 +79,7 @@ class UnfitLeaderIT {
 
     private static int hangFollower(final MemberFleet fleet) throws IOException {
         // Once the feature level has risen, ticks keep the archive writing.
-        fleet.awaitLevel(true);
+        fleet.awaitFeatureLevel(true);
         final int follower = (fleet.awaitLeader() + 1) % MemberFleet.MEMBERS;
         Files.createFile(fleet.directory(follower).resolve("hung"));
         return follower;
@@ -90,7 +90,7 @@ class UnfitLeaderIT {
     }
 
     private MemberFleet startFleet(final String livenessTimeout) throws IOException {
-        return MemberFleet.behind(
+        return MemberFleet.withWrapper(
                 List.of("env", "LD_PRELOAD=" + compileFaults()),
                 scratch.resolve("files"),
                 "journal.sync=batch",
@@ -124,7 +124,7 @@ class UnfitLeaderIT {
         Files.createFile(fleet.directory(leader).resolve(fault));
 
         final int successor = fleet.awaitLeaderOtherThan(leader);
-        assertThat(fleet.process(leader).said())
+        assertThat(fleet.process(leader).outputSoFar())
                 .anyMatch(line -> line.contains("hands over the leadership: " + reason));
         // The member's report is missing while it rejoins.
         final Pattern finding = Pattern.compile(code + ".*\n    member " + leader + ": ");
@@ -139,7 +139,7 @@ class UnfitLeaderIT {
                             fleet.directory(successor).toString())
                     .out();
         } while (!finding.matcher(health).find() && System.nanoTime() - deadlineNs < 0);
-        assertThat(health).as(fleet::said).containsPattern(finding);
+        assertThat(health).as(fleet::outputSoFar).containsPattern(finding);
         return leader;
     }
 

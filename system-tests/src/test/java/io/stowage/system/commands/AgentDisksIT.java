@@ -38,7 +38,7 @@ class AgentDisksIT {
     private Path directory = Path.of("");
 
     @Test
-    void shouldTakeNoOtherDiskForOneThatIsGone() throws IOException, InterruptedException {
+    void shouldNotMistakeAReplacementForTheMissingDisk() throws IOException, InterruptedException {
         final int port = FreePorts.inARow(4);
         final Path first = Files.createDirectories(directory.resolve("disk-1"));
         Files.createDirectories(directory.resolve("disk-2"));
@@ -98,7 +98,7 @@ class AgentDisksIT {
 
     /** The agent runs as a separate process, so that it can be sent SIGHUP. */
     @Test
-    void shouldTakeUpNewDisksWithoutARestart() throws IOException, InterruptedException {
+    void shouldAddNewDisksWithoutARestart() throws IOException, InterruptedException {
         final int port = FreePorts.inARow(4);
         final Path home = Files.createDirectories(directory.resolve("agent"));
         final Path first = directory.resolve("disk-1");

@@ -28,20 +28,20 @@ class AgentIT {
 
     @Test
     @Tag("long")
-    void shouldBeTakenOnceTheServerHasTheRightSecrets() throws IOException, InterruptedException {
-        final Path there = scratch.resolve("server");
-        final Path here = scratch.resolve("agent");
-        Cli.run("init", "--dir", there.toString()).text();
-        Cli.run("init", "--dir", here.toString()).text();
+    void shouldBeAcceptedOnceTheServerHasTheRightSecrets() throws IOException, InterruptedException {
+        final Path serverDirectory = scratch.resolve("server");
+        final Path agentDirectory = scratch.resolve("agent");
+        Cli.run("init", "--dir", serverDirectory.toString()).text();
+        Cli.run("init", "--dir", agentDirectory.toString()).text();
         final String port = Integer.toString(FreePorts.inARow(2));
         final String server = "localhost:" + port;
-        final String secrets = here.resolve("secrets").toString();
+        final String secrets = agentDirectory.resolve("secrets").toString();
 
-        try (ServerProcess wrong = serve(there, port);
+        try (ServerProcess wrong = serve(serverDirectory, port);
                 ServerProcess agent = ServerProcess.start(
                         "agent",
                         "--dir",
-                        here.toString(),
+                        agentDirectory.toString(),
                         "--connect",
                         server,
                         "--secrets",
@@ -51,9 +51,9 @@ class AgentIT {
             agent.await("trying again");
             wrong.kill();
             wrong.awaitExit();
-            Files.copy(here.resolve("secrets"), there.resolve("secrets"), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(agentDirectory.resolve("secrets"), serverDirectory.resolve("secrets"), StandardCopyOption.REPLACE_EXISTING);
 
-            try (ServerProcess right = serve(there, port)) {
+            try (ServerProcess right = serve(serverDirectory, port)) {
                 assertThat(right.isAlive()).isTrue();
                 while (!Cli.run("chunk", "list", "--timeout", "60", "--connect", server, "--secrets", secrets)
                         .out()
@@ -66,18 +66,18 @@ class AgentIT {
 
     /** Rotating secrets must not require restarting the agents on thousands of nodes. */
     @Test
-    void shouldTakeNewSecretsWithoutARestart() throws IOException {
-        final Path there = scratch.resolve("server");
-        final Path here = scratch.resolve("agent");
-        Cli.run("init", "--dir", there.toString()).text();
-        Cli.run("init", "--dir", here.toString()).text();
+    void shouldReloadSecretsWithoutARestart() throws IOException {
+        final Path serverDirectory = scratch.resolve("server");
+        final Path agentDirectory = scratch.resolve("agent");
+        Cli.run("init", "--dir", serverDirectory.toString()).text();
+        Cli.run("init", "--dir", agentDirectory.toString()).text();
         final String port = Integer.toString(FreePorts.inARow(2));
 
-        try (ServerProcess server = serve(there, port);
+        try (ServerProcess server = serve(serverDirectory, port);
                 ServerProcess agent =
-                        ServerProcess.start("agent", "--dir", here.toString(), "--connect", "localhost:" + port)) {
+                        ServerProcess.start("agent", "--dir", agentDirectory.toString(), "--connect", "localhost:" + port)) {
             agent.await("trying again");
-            Files.copy(there.resolve("secrets.agent"), here.resolve("secrets"), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(serverDirectory.resolve("secrets.agent"), agentDirectory.resolve("secrets"), StandardCopyOption.REPLACE_EXISTING);
 
             agent.await("is HEALTHY");
             assertThat(server.isAlive()).isTrue();
@@ -85,10 +85,10 @@ class AgentIT {
     }
 
     @Test
-    void shouldTellWhenTheServerIsLostAndWhenItIsBack() {
-        final Path there = scratch.resolve("server");
+    void shouldLogDisconnectionAndReconnection() {
+        final Path serverDirectory = scratch.resolve("server");
         final String port = Integer.toString(FreePorts.inARow(2));
-        try (ServerProcess first = serve(there, port);
+        try (ServerProcess first = serve(serverDirectory, port);
                 ServerProcess agent = ServerProcess.start(
                         "agent", "--dir", scratch.resolve("agent").toString(), "--connect", "localhost:" + port)) {
             agent.await("is HEALTHY");
@@ -96,7 +96,7 @@ class AgentIT {
             first.awaitExit();
             agent.await("is lost; reconnecting");
 
-            try (ServerProcess second = serve(there, port)) {
+            try (ServerProcess second = serve(serverDirectory, port)) {
                 assertThat(second.isAlive()).isTrue();
                 agent.await("connected to localhost:" + port + " again");
             }
@@ -104,7 +104,7 @@ class AgentIT {
     }
 
     @Test
-    void shouldNotTakeLoopbackForItsIdentityWhileTheNetworkIsDown() {
+    void shouldNotUseLoopbackAsItsIdentityWhileTheNetworkIsDown() {
         try (ServerProcess agent = ServerProcess.startThrough(
                 List.of("unshare", "--map-root-user", "--net"),
                 "agent",
@@ -113,11 +113,11 @@ class AgentIT {
                 "--connect",
                 "192.0.2.9:5707")) {
             final int status = agent.awaitExit();
-            final String said = String.join("\n", agent.output());
-            assumeFalse(said.contains("unshare"), () -> "no network namespaces here: " + said);
+            final String output = String.join("\n", agent.output());
+            assumeFalse(output.contains("unshare"), () -> "no network namespaces here: " + output);
 
             assertThat(status).isEqualTo(ExitCode.FAILED);
-            assertThat(said).contains("this machine has no externally reachable address yet");
+            assertThat(output).contains("this machine has no externally reachable address yet");
             assertThat(scratch.resolve("agent").resolve("agent.json")).doesNotExist();
         }
     }

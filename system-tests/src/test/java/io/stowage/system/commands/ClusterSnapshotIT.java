@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.faults.FreePorts;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
-import io.stowage.tools.released.OneMember;
+import io.stowage.tools.released.SingleMemberCluster;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.UUID;
@@ -23,21 +23,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("slow")
 class ClusterSnapshotIT {
-    private static final int AT_ONCE = 3;
+    private static final int CONCURRENCY = 3;
     private static final int COMMANDS = 9;
 
     @TempDir
     private Path root;
 
     @Test
-    void shouldWaitForASnapshotThatIsUnderWay() throws InterruptedException, ExecutionException {
+    void shouldWaitForASnapshotInProgress() throws InterruptedException, ExecutionException {
         final Callable<String> command = () -> snapshot(root.toString());
-        try (OneMember member = OneMember.launch(root);
-                ExecutorService operators = Executors.newFixedThreadPool(AT_ONCE)) {
-            member.fill();
+        try (SingleMemberCluster member = SingleMemberCluster.launch(root);
+                ExecutorService operators = Executors.newFixedThreadPool(CONCURRENCY)) {
+            member.registerThreeNodes();
 
-            for (final Future<String> told : operators.invokeAll(Collections.nCopies(COMMANDS, command))) {
-                assertThat(told.get()).contains("completed on the leader");
+            for (final Future<String> output : operators.invokeAll(Collections.nCopies(COMMANDS, command))) {
+                assertThat(output.get()).contains("completed on the leader");
             }
         }
     }

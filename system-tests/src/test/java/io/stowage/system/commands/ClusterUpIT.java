@@ -23,24 +23,24 @@ import tools.jackson.databind.JsonNode;
 class ClusterUpIT {
     private static final int MEMBERS = 3;
     private static final int PORTS = MEMBERS * 10;
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     @TempDir
     private Path scratch;
 
     @Test
     @Tag("long")
-    void shouldRunAWholeClusterAndStartAgainWhatDies() {
+    void shouldRunAClusterAndRestartAKilledMember() {
         final String root = scratch.resolve("cluster").toString();
         try (ServerProcess cluster = up(root, FreePorts.inARow(PORTS))) {
             // given
-            final String leads = cluster.await(" leads");
+            final String leaderLine = cluster.await(" leads");
             cluster.await("clients    cluster:0=localhost:");
 
             // then
             final JsonNode leader =
                     Cli.run("cluster", "leader", "--json", "--dir", root).json();
-            assertThat(leads).startsWith("member " + leader.get("member").intValue() + " (process ");
+            assertThat(leaderLine).startsWith("member " + leader.get("member").intValue() + " (process ");
             assertThat(Cli.run("cluster", "leader", "--dir", root).text())
                     .startsWith("member " + leader.get("member").intValue() + " at localhost:");
             final JsonNode status =
@@ -55,11 +55,11 @@ class ClusterUpIT {
             assertThat(Cli.run("status", "--dir", root).status())
                     .as("the folder that the members share leads to them")
                     .isZero();
-            assertThat(Cli.run("cluster", "up", "--dir", root).complaint(ExitCode.FAILED))
+            assertThat(Cli.run("cluster", "up", "--dir", root).errorLine(ExitCode.FAILED))
                     .startsWith("stowage: members of " + root + " run already");
 
             // when
-            final long pid = Long.parseLong(leads.replaceAll(".*process (\\d+).*", "$1"));
+            final long pid = Long.parseLong(leaderLine.replaceAll(".*process (\\d+).*", "$1"));
             ProcessHandle.of(pid).orElseThrow().destroyForcibly();
 
             // then
@@ -71,12 +71,12 @@ class ClusterUpIT {
     }
 
     private static void awaitLeader(final String root) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
-        Cli.Result told = Cli.run("cluster", "leader", "--dir", root);
-        while (told.status() != 0) {
-            assertThat(System.nanoTime()).as(told.err()).isLessThan(deadlineNs);
-            LockSupport.parkNanos(LOOK_INTERVAL_NS);
-            told = Cli.run("cluster", "leader", "--dir", root);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.TIMEOUT_SECONDS);
+        Cli.Result result = Cli.run("cluster", "leader", "--dir", root);
+        while (result.status() != 0) {
+            assertThat(System.nanoTime()).as(result.err()).isLessThan(deadlineNs);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
+            result = Cli.run("cluster", "leader", "--dir", root);
         }
     }
 

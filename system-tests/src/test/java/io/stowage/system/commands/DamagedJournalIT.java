@@ -58,7 +58,7 @@ class DamagedJournalIT {
     }
 
     @Test
-    void shouldNotStartOverADamagedByte() throws IOException {
+    void shouldRefuseToStartFromACorruptJournal() throws IOException {
         // given
         final Path cycle = cycle();
         final byte[] before = head(cycle);
@@ -66,14 +66,14 @@ class DamagedJournalIT {
         flip(cycle, at);
 
         // when
-        final List<String> said;
+        final List<String> output;
         try (ServerProcess server = serve()) {
             assertThat(server.awaitExit()).isEqualTo(ExitCode.FAILED);
-            said = server.output();
+            output = server.output();
         }
 
         // then: one error line, and the journal is unchanged
-        assertThat(said.stream().filter(line -> line.startsWith("stowage: ")))
+        assertThat(output.stream().filter(line -> line.startsWith("stowage: ")))
                 .singleElement()
                 .asString()
                 .matches("stowage: journal is damaged at position \\d+ in \\Q" + cycle + "\\E: .*"
@@ -82,17 +82,17 @@ class DamagedJournalIT {
         assertThat(head(cycle)).isEqualTo(before);
 
         // and: journal verify passes with the byte restored, and reports the same damage with it flipped
-        assertThat(verified(0).get("ok").booleanValue()).isTrue();
+        assertThat(verifyJournal(0).get("ok").booleanValue()).isTrue();
         flip(cycle, at);
-        final JsonNode damaged = verified(ExitCode.FAILED);
+        final JsonNode damaged = verifyJournal(ExitCode.FAILED);
         assertThat(damaged.get("ok").booleanValue()).isFalse();
         assertThat(damaged.get("message").stringValue()).startsWith("journal is damaged at position ");
     }
 
     @Test
-    void shouldCutATornTailAndSaySo() throws IOException {
+    void shouldTruncateAndReportATornTail() throws IOException {
         // given: the last batch is damaged, as by a torn write
-        final long position = verified(0).get("lastPosition").longValue();
+        final long position = verifyJournal(0).get("lastPosition").longValue();
         final Path cycle = cycle();
         final byte[] bytes = head(cycle);
         int last = bytes.length - 1;
@@ -103,11 +103,11 @@ class DamagedJournalIT {
 
         // when
         try (ServerProcess server = serve()) {
-            final String said = server.await("journal had a torn tail (");
+            final String output = server.await("journal had a torn tail (");
             server.await("serving cluster ");
 
             // then
-            assertThat(said)
+            assertThat(output)
                     .matches(".*journal had a torn tail \\(.+\\): cut \\d+ bytes after position \\d+, kept in \\S+;"
                             + " everything up to that position is intact.*");
             final JsonNode nodes = Cli.run("node", "list", "--json", "--dir", directory.toString(), "--timeout", "60")
@@ -115,7 +115,7 @@ class DamagedJournalIT {
             assertThat(nodes.get(0).get("name").stringValue()).isEqualTo("node-1");
             server.kill();
         }
-        final JsonNode after = verified(0);
+        final JsonNode after = verifyJournal(0);
         assertThat(after.get("ok").booleanValue()).isTrue();
         assertThat(position).isPositive();
     }
@@ -124,7 +124,7 @@ class DamagedJournalIT {
         return ServerProcess.start("serve", "--dir", directory.toString(), "--port", "0");
     }
 
-    private JsonNode verified(final int status) {
+    private JsonNode verifyJournal(final int status) {
         final Cli.Result result = Cli.run("journal", "verify", directory.toString(), "--json");
         assertThat(result.status()).as(result.err()).isEqualTo(status);
         return Cli.parse(result.out());

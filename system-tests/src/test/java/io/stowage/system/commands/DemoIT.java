@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 class DemoIT {
     @Test
     @Timeout(value = 4, unit = TimeUnit.MINUTES)
-    void shouldNeverPromiseTooMuchOrCountTooLittle(@TempDir final Path directory) {
+    void shouldNeitherOvercommitNorUndercount(@TempDir final Path directory) {
         // given
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();

@@ -21,24 +21,24 @@ import org.junit.jupiter.api.io.TempDir;
 class JoiningMemberIT {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void shouldSayThatAMemberIsStillJoining() throws InterruptedException {
+    void shouldReportThatAMemberIsStillJoining() throws InterruptedException {
         // given
         final int port = FreePorts.inARow(30);
         final String members = "0=localhost:" + port + ",1=localhost:" + (port + 10) + ",2=localhost:" + (port + 20);
-        Cli.run("init", "--dir", folder.toString(), "--members", members).text();
+        Cli.run("init", "--dir", directory.toString(), "--members", members).text();
 
         // when
         try (ServerProcess alone =
-                ServerProcess.start("serve", "--dir", folder.resolve("member-0").toString())) {
+                ServerProcess.start("serve", "--dir", directory.resolve("member-0").toString())) {
             // then
-            Cli.Result status = Cli.run("cluster", "status", "--json", "--dir", folder.toString());
+            Cli.Result status = Cli.run("cluster", "status", "--json", "--dir", directory.toString());
             while (status.out().isEmpty()) {
                 assertThat(alone.isAlive()).isTrue();
                 TimeUnit.MILLISECONDS.sleep(200);
-                status = Cli.run("cluster", "status", "--json", "--dir", folder.toString());
+                status = Cli.run("cluster", "status", "--json", "--dir", directory.toString());
             }
             assertThat(status.status()).as("nobody leads").isEqualTo(1);
             assertThat(Cli.parse(status.out()))

@@ -46,11 +46,11 @@ class LauncherIT {
     void shouldRunFromAnyDirectory() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
 
-        final Result ended = run(scratch, Map.of(), ROOT.resolve("stowage").toString(), "--version");
+        final Result result = run(scratch, Map.of(), ROOT.resolve("stowage").toString(), "--version");
 
-        assertThat(ended.err()).isEmpty();
-        assertThat(ended.status()).isZero();
-        assertThat(ended.out()).startsWith("stowage ");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).startsWith("stowage ");
     }
 
     @Test
@@ -65,39 +65,39 @@ class LauncherIT {
     }
 
     @Test
-    void shouldRunThroughALinkAndPassTheStatusOn() throws Exception {
+    void shouldRunThroughASymlinkAndReturnTheExitStatus() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
         final Path link = Files.createSymbolicLink(scratch.resolve("stw"), ROOT.resolve("stowage"));
 
-        final Result ended = run(scratch, Map.of(), link.toString(), "nonsense");
+        final Result result = run(scratch, Map.of(), link.toString(), "nonsense");
 
-        assertThat(ended.status()).isEqualTo(ExitCode.USAGE);
-        assertThat(ended.err()).isEqualTo("stowage: 'nonsense' is not known here (try 'stowage --help')\n");
+        assertThat(result.status()).isEqualTo(ExitCode.USAGE);
+        assertThat(result.err()).isEqualTo("stowage: 'nonsense' is not known here (try 'stowage --help')\n");
     }
 
     @Test
     void shouldCheckEachMemoryAccessInTheSimulator() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
 
-        final Result ended =
+        final Result result =
                 run(scratch, Map.of("STOWAGE_OPTS", "-XshowSettings:properties"), ROOT + "/stowage", "sim", "--help");
 
-        assertThat(ended.err()).contains("io.stowage.bounds.unchecked = false");
+        assertThat(result.err()).contains("io.stowage.bounds.unchecked = false");
     }
 
     @Test
-    void shouldReadNamesInUtf8WhereNoLocaleIsSet() throws Exception {
+    void shouldReadNamesAsUtf8WithoutALocale() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
 
         // The shell produces the non-ASCII name, because this JVM's locale may be unable to encode it.
-        final Result ended = run(
+        final Result result = run(
                 scratch,
                 Map.of("LC_ALL", "C", "STOWAGE", ROOT.resolve("stowage").toString()),
                 "sh",
                 "-c",
                 "\"$STOWAGE\" config show --effective --dir . -D \"agent.zone=$(printf 'Z\\303\\274rich')\"");
 
-        assertThat(ended.out()).contains(" Z\u00FCrich ");
+        assertThat(result.out()).contains(" Z\u00FCrich ");
     }
 
     /** Lays out the launcher and its libraries as an installation does, and returns the launcher's path. */
@@ -116,7 +116,7 @@ class LauncherIT {
 
     @Test
     @Tag("long")
-    void shouldStartFromACacheOnceAServerWasAsked() throws Exception {
+    void shouldUseAClassCacheAfterTheFirstClientCommand() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
         final String installed = install().toString();
         final Path lib = scratch.resolve("installed/lib");
@@ -211,8 +211,8 @@ class LauncherIT {
             final Map<String, String> variables,
             final String... command)
             throws Exception {
-        final Result ended = run(scratch, variables, command);
-        softly.assertThat(ended.status()).as(when).isZero();
+        final Result result = run(scratch, variables, command);
+        softly.assertThat(result.status()).as(when).isZero();
     }
 
     private static Map<String, String> with(
@@ -269,8 +269,8 @@ class LauncherIT {
                 .doesNotContain("AOT code entries");
     }
 
-    private static List<Path> caches(final Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> caches(final Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().matches("(startup|server)-.*\\.aot"))
                     .toList();
         }
@@ -286,31 +286,31 @@ class LauncherIT {
     }
 
     @Test
-    void shouldNameWhatItSawWhereNoJavaFits() throws Exception {
-        final Path old = home("old", "17.0.2");
+    void shouldListTheJdksFoundWhenNoneIsSuitable() throws Exception {
+        final Path old = fakeJdk("old", "17.0.2");
 
-        final Result ended = run(
+        final Result result = run(
                 scratch,
                 Map.of("JAVA_HOME", old.toString()),
                 "sh",
                 "-c",
                 ". '" + FIND + "'; stowage_find_java 99 javac; echo \"$?$stowage_java_seen\"");
 
-        assertThat(ended.out()).startsWith("1 " + old + " (release 17)");
+        assertThat(result.out()).startsWith("1 " + old + " (release 17)");
     }
 
     @Test
-    void shouldPreferTheToldJava() throws Exception {
-        final Path told = home("told", "99.0.1");
+    void shouldPreferJavaHome() throws Exception {
+        final Path javaHome = fakeJdk("told", "99.0.1");
 
-        final Result ended = run(
+        final Result result = run(
                 scratch,
-                Map.of("JAVA_HOME", told.toString()),
+                Map.of("JAVA_HOME", javaHome.toString()),
                 "sh",
                 "-c",
                 ". '" + FIND + "'; stowage_find_java 99 javac && echo \"$stowage_java_home\"");
 
-        assertThat(ended.out()).isEqualTo(told + "\n");
+        assertThat(result.out()).isEqualTo(javaHome + "\n");
     }
 
     /** Simulates a machine without a suitable JDK by replacing the launcher's {@code find-jdk.sh} with a stub. */
@@ -325,16 +325,16 @@ class LauncherIT {
                 }
                 """);
 
-        final Result ended = run(scratch, Map.of(), "sh", copy.toString(), "up");
+        final Result result = run(scratch, Map.of(), "sh", copy.toString(), "up");
 
-        assertThat(ended.status()).isEqualTo(1);
-        assertThat(ended.out()).isEmpty();
-        assertThat(ended.err())
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err())
                 .isEqualTo("stowage: needs a JDK of release 25 or newer; seen: /opt/java-17 (release 17). Install one"
                         + " (for example Eclipse Temurin 25) or set JAVA_HOME to it.\n");
     }
 
-    private Path home(final String name, final String release) throws IOException {
+    private Path fakeJdk(final String name, final String release) throws IOException {
         final Path home = scratch.resolve(name);
         Files.createDirectories(home.resolve("bin"));
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + release + "\"\n");

@@ -22,7 +22,7 @@ class UpIT {
     private Path scratch;
 
     @Test
-    void shouldMakeChunksOfThisMachinesDisksAndTakeThemUpAgain() {
+    void shouldRegisterLocalDisksAndKeepTheirChunksAcrossARestart() {
         final String directory = scratch.resolve("data").toString();
         final JsonNode before;
         try (ServerProcess server = up(directory)) {
@@ -64,8 +64,8 @@ class UpIT {
             final JsonNode after = chunks(directory);
             assertThat(after).hasSameSizeAs(before);
             for (int i = 0; i < before.size(); i++) {
-                for (final String member : new String[] {"chunk", "ip", "port", "capacityAllocated"}) {
-                    assertThat(after.get(i).get(member)).isEqualTo(before.get(i).get(member));
+                for (final String field : new String[] {"chunk", "ip", "port", "capacityAllocated"}) {
+                    assertThat(after.get(i).get(field)).isEqualTo(before.get(i).get(field));
                 }
             }
             server.terminate();

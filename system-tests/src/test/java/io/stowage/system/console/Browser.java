@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Headless Chromium with an empty profile, driven by WebDriver. */
 final class Browser implements AutoCloseable {
-    static final String ABSENT = "the console is not tried in a browser: chromium and chromedriver are not on the PATH";
+    static final String SKIP_REASON = "the console is not tried in a browser: chromium and chromedriver are not on the PATH";
     static final String TAB = "\uE004";
     static final String ENTER = "\uE007";
     static final String ESCAPE = "\uE00C";
@@ -47,7 +47,7 @@ final class Browser implements AutoCloseable {
         final Optional<Path> chromium = Subprocess.find("chromium");
         final Optional<Path> driver = Subprocess.find("chromedriver");
         if (chromium.isEmpty() || driver.isEmpty()) {
-            System.err.println("SKIPPED: " + ABSENT);
+            System.err.println("SKIPPED: " + SKIP_REASON);
             return null;
         }
         return new Browser(chromium.orElseThrow(), driver.orElseThrow(), directory);
@@ -72,20 +72,20 @@ final class Browser implements AutoCloseable {
             flags.add("--no-sandbox");
         }
         try {
-            Stage.await(() -> STARTED.matcher(read(log)).find() || !driver.isAlive(), () -> read(log));
+            ConsoleFixture.await(() -> STARTED.matcher(read(log)).find() || !driver.isAlive(), () -> read(log));
             final Matcher started = STARTED.matcher(read(log));
             assertThat(started.find()).as(read(log)).isTrue();
             url = "http://127.0.0.1:" + started.group(1) + "/session";
-            final Object wishes = Map.of(
+            final Object capabilities = Map.of(
                     "goog:chromeOptions", Map.of("binary", chromium.toString(), "args", flags),
                     "goog:loggingPrefs", Map.of("browser", "SEVERE", "performance", "ALL"),
                     "timeouts", Map.of("script", 120_000));
             url += '/'
-                    + post("", Map.of("capabilities", Map.of("alwaysMatch", wishes)))
+                    + post("", Map.of("capabilities", Map.of("alwaysMatch", capabilities)))
                             .get("sessionId")
                             .asString();
         } catch (final RuntimeException | AssertionError e) {
-            end();
+            killDriver();
             throw e;
         }
     }
@@ -104,7 +104,7 @@ final class Browser implements AutoCloseable {
         post("/url", Map.of("url", address));
     }
 
-    void screen(final int width, final int height, final boolean isDark) {
+    void setViewport(final int width, final int height, final boolean isDark) {
         devTools(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
@@ -128,7 +128,7 @@ final class Browser implements AutoCloseable {
     }
 
     void awaitText(final String selector, final String part) {
-        Stage.await(() -> text(selector).contains(part), () -> selector + " lacks '" + part + "' in: " + text("body"));
+        ConsoleFixture.await(() -> text(selector).contains(part), () -> selector + " lacks '" + part + "' in: " + text("body"));
     }
 
     /** Clicks the centre of the first matching element. */
@@ -171,7 +171,7 @@ final class Browser implements AutoCloseable {
      * Returns the errors that pages have logged since the last call, such as script errors and Content Security Policy
      * violations.
      */
-    List<String> complaints() {
+    List<String> errors() {
         return log("browser").toList();
     }
 
@@ -182,7 +182,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns a PNG screenshot of the viewport. */
-    byte[] picture() {
+    byte[] screenshot() {
         return Base64.getDecoder()
                 .decode(devTools("Page.captureScreenshot", Map.of()).get("data").asString());
     }
@@ -197,11 +197,11 @@ final class Browser implements AutoCloseable {
     }
 
     private JsonNode send(final HttpRequest.Builder request) {
-        final HttpResponse<String> answer = http.sendAsync(
+        final HttpResponse<String> response = http.sendAsync(
                         request.timeout(Duration.ofMinutes(3)).build(), HttpResponse.BodyHandlers.ofString())
                 .join();
-        assertThat(answer.statusCode()).as(answer::body).isEqualTo(200);
-        return Cli.parse(answer.body()).get("value");
+        assertThat(response.statusCode()).as(response::body).isEqualTo(200);
+        return Cli.parse(response.body()).get("value");
     }
 
     @Override
@@ -209,11 +209,11 @@ final class Browser implements AutoCloseable {
         try {
             send(HttpRequest.newBuilder(URI.create(url)).DELETE());
         } finally {
-            end();
+            killDriver();
         }
     }
 
-    private void end() {
+    private void killDriver() {
         driver.descendants().forEach(ProcessHandle::destroyForcibly);
         driver.destroyForcibly().onExit().join();
         http.close();

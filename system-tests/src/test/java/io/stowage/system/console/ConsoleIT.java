@@ -43,21 +43,21 @@ import tools.jackson.databind.JsonNode;
 class ConsoleIT {
     private static final String RACK = "<img src=x onerror=alert(1)>&amp;\"";
     private static final String NODE = "<b>n'; touch x; '</b>";
-    private static final String OWN_PAGE = "X-Stowage-Console: 1";
+    private static final String CONSOLE_HEADER = "X-Stowage-Console: 1";
 
-    private Stage stage;
+    private ConsoleFixture fixture;
     private @Nullable Browser browser;
 
     @BeforeAll
     void start(@TempDir final Path directory) throws IOException {
-        stage = new Stage(directory.resolve("a server"), 64);
-        stage.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
-        stage.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
+        fixture = new ConsoleFixture(directory.resolve("a server"), 64);
+        fixture.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
+        fixture.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
         for (int n = 1; n <= 10; n++) {
-            stage.addNode(n == 3 ? NODE : "n" + n, "z", n > 8 ? RACK : "r" + (n + 1) / 2, 2, 1_000 * Stage.GIB);
+            fixture.addNode(n == 3 ? NODE : "n" + n, "z", n > 8 ? RACK : "r" + (n + 1) / 2, 2, 1_000 * ConsoleFixture.GIB);
         }
-        stage.tell("connectEm", "em", 7, "incarnation", 1);
-        stage.tell(
+        fixture.sendChecked("connectEm", "em", 7, "incarnation", 1);
+        fixture.sendChecked(
                 "reportSpace",
                 "em",
                 7,
@@ -66,10 +66,10 @@ class ConsoleIT {
                 "rows",
                 IntStream.rangeClosed(1, 20).mapToObj(chunk -> row(chunk, 300)).toList());
         IntStream.range(0, 4)
-                .forEach(i -> stage.tell(
-                        "diskGone", "incarnation", 1, "ip", Stage.ip(9 + i / 2), "port", Stage.FIRST_PORT + i % 2));
-        stage.tell("maintenance", "node", 3, "on", true);
-        stage.ask(
+                .forEach(i -> fixture.sendChecked(
+                        "diskGone", "incarnation", 1, "ip", ConsoleFixture.ip(9 + i / 2), "port", ConsoleFixture.FIRST_PORT + i % 2));
+        fixture.sendChecked("maintenance", "node", 3, "on", true);
+        fixture.send(
                 "reserveForAllocation",
                 "em",
                 7,
@@ -94,16 +94,16 @@ class ConsoleIT {
                 "segments",
                 segments,
                 "bytes",
-                segments * Stage.GIB);
+                segments * ConsoleFixture.GIB);
     }
 
     @AfterAll
     void stop() {
-        CloseHelper.closeAll(browser, stage);
+        CloseHelper.closeAll(browser, fixture);
     }
 
     @Test
-    void shouldHaveTheVerdictInTheFirstHtmlWithNamesAsText() {
+    void shouldRenderTheVerdictInTheInitialHtmlWithEscapedNames() {
         assertThat(get("/", "Host: localhost", "Accept: text/html"))
                 .contains(
                         "Content-Security-Policy: default-src 'none'; script-src 'self';",
@@ -118,24 +118,24 @@ class ConsoleIT {
     }
 
     @Test
-    void shouldGiveTheJsonOfTheCommands() {
+    void shouldServeTheSameJsonAsTheCommands() {
         assertThat(json("/console/health.json"))
-                .isEqualTo(stage.run("health", "--json").json());
-        final JsonNode status = stage.run("status", "--json").json();
+                .isEqualTo(fixture.run("health", "--json").json());
+        final JsonNode status = fixture.run("status", "--json").json();
         final JsonNode served = json("/console/status.json");
         assertThat(served.propertyNames()).containsExactlyElementsOf(status.propertyNames());
         assertThat(List.of("headroom", "capacityFill", "findings", "lost"))
                 .allSatisfy(field -> assertThat(served.get(field)).isEqualTo(status.get(field)));
         assertThat(json("/console/question?ask=plan&add=1+disk+to+each+node&drain=n1")
                         .get("whatIf"))
-                .isEqualTo(stage.run("plan", "--add", "1 disk to each node", "--drain", "n1", "--json")
+                .isEqualTo(fixture.run("plan", "--add", "1 disk to each node", "--drain", "n1", "--json")
                         .json()
                         .get("whatIf"));
     }
 
     @Test
     void shouldExplainARefusalAsTheCommandDoesAndChangeNothing() {
-        final JsonNode chunks = stage.run("chunk", "list", "--json").json();
+        final JsonNode chunks = fixture.run("chunk", "list", "--json").json();
         final JsonNode found = json("/console/question?ask=refusals").get("refusals");
         assertThat(found).hasSize(1);
         final String position = found.at("/0/position").asString();
@@ -147,20 +147,20 @@ class ConsoleIT {
                         .asString())
                 .contains("to move");
 
-        final JsonNode told =
-                stage.run("explain", "--position", position, "--json").json().at("/items/0");
-        assertThat(item.get("waysOut")).isNotEmpty().isEqualTo(told.get("waysOut"));
-        assertThat(item.get("missing")).isNotEmpty().isEqualTo(told.get("missing"));
-        assertThat(stage.run("chunk", "list", "--json").json()).isEqualTo(chunks);
+        final JsonNode fromCommand =
+                fixture.run("explain", "--position", position, "--json").json().at("/items/0");
+        assertThat(item.get("waysOut")).isNotEmpty().isEqualTo(fromCommand.get("waysOut"));
+        assertThat(item.get("missing")).isNotEmpty().isEqualTo(fromCommand.get("missing"));
+        assertThat(fixture.run("chunk", "list", "--json").json()).isEqualTo(chunks);
 
-        stage.run("snapshot").text();
+        fixture.run("snapshot").text();
         assertThat(json("/console/question?ask=refusals").get("refusals"))
                 .as("from before the snapshot")
                 .isEqualTo(found);
     }
 
     @Test
-    void shouldAnswerOnlyToItsOwnNamesAndTheSupervisorToAny() {
+    void shouldCheckTheHostHeaderForTheConsoleButNotForMonitoring() {
         assertThat(List.of(
                         "localhost:1",
                         "127.0.0.1",
@@ -175,7 +175,7 @@ class ConsoleIT {
                         "other.example.org", "localhost.example.org", "127.0.0.1.example.org", "localhost,other", ""))
                 .allSatisfy(host -> assertThat(Stream.of(
                                 "/", "/console/overview.json", "/console/main.js", "/console/question?ask=refusals"))
-                        .allSatisfy(path -> assertThat(get(path, "Host: " + host, "Accept: text/html", OWN_PAGE))
+                        .allSatisfy(path -> assertThat(get(path, "Host: " + host, "Accept: text/html", CONSOLE_HEADER))
                                 .startsWith("HTTP/1.1 403")
                                 .contains("admin.host-names")));
         assertThat(List.of(
@@ -190,9 +190,9 @@ class ConsoleIT {
     }
 
     @Test
-    void shouldTakeQuestionsOnlyFromItsOwnPageAndNoNameOfAFile() {
+    void shouldRejectCrossOriginQueriesAndFilePaths() {
         assertThat(get("/console/question?ask=plan", "Host: localhost")).startsWith("HTTP/1.1 403");
-        assertThat(get("/console/question?ask=plan", "Host: localhost", OWN_PAGE, "Sec-Fetch-Site: same-site"))
+        assertThat(get("/console/question?ask=plan", "Host: localhost", CONSOLE_HEADER, "Sec-Fetch-Site: same-site"))
                 .startsWith("HTTP/1.1 403")
                 .doesNotContainIgnoringCase("Access-Control");
         assertThat(List.of(
@@ -204,7 +204,7 @@ class ConsoleIT {
                         "ask=plan&add=@stowage.conf",
                         "ask=explain&position=1",
                         "ask=explain&position=../journal"))
-                .allSatisfy(query -> assertThat(get("/console/question?" + query, "Host: localhost", OWN_PAGE))
+                .allSatisfy(query -> assertThat(get("/console/question?" + query, "Host: localhost", CONSOLE_HEADER))
                         .as(query)
                         .startsWith("HTTP/1.1 400")
                         .contains("{\"error\":"));
@@ -223,7 +223,7 @@ class ConsoleIT {
         final String live = page.text(".verdict");
         page.devTools("Emulation.setScriptExecutionDisabled", Map.of("value", true));
         try {
-            page.open(stage.url());
+            page.open(fixture.url());
             assertThat(page.text(".map")).isEmpty();
             assertThat(page.text(".verdict"))
                     .contains("2 problems need attention", "SEGMENT_MISSING")
@@ -234,7 +234,7 @@ class ConsoleIT {
     }
 
     @Test
-    void shouldLeadTheKeyboardEverywhereAndKeepNamesText() {
+    void shouldSupportKeyboardNavigationAndEscapeNames() {
         final Browser page = page(1_280, false);
         page.devTools(
                 "Browser.grantPermissions",
@@ -275,14 +275,14 @@ class ConsoleIT {
         assertThat(page.run("return document.querySelectorAll('img, b').length").intValue())
                 .isZero();
         assertThat(page.violations()).isEmpty();
-        assertThat(page.complaints()).isEmpty();
+        assertThat(page.errors()).isEmpty();
         assertThat(page.requests())
-                .contains(stage.url() + "console/lit-html.js")
-                .allMatch(url -> url.startsWith(stage.url()) || url.startsWith("data:"));
+                .contains(fixture.url() + "console/lit-html.js")
+                .allMatch(url -> url.startsWith(fixture.url()) || url.startsWith("data:"));
     }
 
     @Test
-    void shouldFitAPhoneInTheDarkAndOpenWhatIsClickedOrSought() {
+    void shouldSupportClicksAndSearchOnAPhoneInDarkMode() {
         final Browser page = page(360, true);
         assertThat(page.run("return getComputedStyle(document.body).backgroundColor")
                         .asString())
@@ -333,11 +333,11 @@ class ConsoleIT {
     void shouldShowTiersAndLocality(@TempDir final Path directory) {
         final Browser page = page(1_280, false);
         assertThat(page.text(".tiles")).doesNotContain("Tiers", "local replica");
-        try (Stage tiered = new Stage(directory, 8)) {
+        try (ConsoleFixture tiered = new ConsoleFixture(directory, 8)) {
             tiered.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
             tiered.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
-            tiered.addNode("n1", "z", "r1", 1, 1_000 * Stage.GIB);
-            tiered.tell(
+            tiered.addNode("n1", "z", "r1", 1, 1_000 * ConsoleFixture.GIB);
+            tiered.sendChecked(
                     "keepAlive",
                     "chunk",
                     1,
@@ -346,19 +346,19 @@ class ConsoleIT {
                     "tiers",
                     Map.of(
                             "CAPACITY",
-                            Map.of("total", 1_000 * Stage.GIB),
+                            Map.of("total", 1_000 * ConsoleFixture.GIB),
                             "PERFORMANCE",
-                            Map.of("total", 100 * Stage.GIB, "thinUsed", Map.of("NORMAL", 65 * Stage.GIB))));
-            tiered.tell("connectEm", "em", 7, "incarnation", 1);
+                            Map.of("total", 100 * ConsoleFixture.GIB, "thinUsed", Map.of("NORMAL", 65 * ConsoleFixture.GIB))));
+            tiered.sendChecked("connectEm", "em", 7, "incarnation", 1);
             final Map<String, Object> row =
-                    new HashMap<>(Map.of("tier", "PERFORMANCE", "local", 3, "remote", 1, "sinkBytes", 2 * Stage.GIB));
+                    new HashMap<>(Map.of("tier", "PERFORMANCE", "local", 3, "remote", 1, "sinkBytes", 2 * ConsoleFixture.GIB));
             Stream.of("chunks", "nodes", "bricks", "racks", "zones").forEach(level -> row.put(level, Map.of("two", 4)));
-            tiered.tell(
+            tiered.sendChecked(
                     "reportSpread",
                     "em",
                     7,
                     "safetyVersion",
-                    tiered.tell("chunks").get("safetyVersion").longValue(),
+                    tiered.sendChecked("chunks").get("safetyVersion").longValue(),
                     "rows",
                     List.of(row));
 
@@ -373,12 +373,12 @@ class ConsoleIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void shouldFollowTheClusterAndSayWhenTheServerDoesNotAnswer() {
+    void shouldUpdateLiveAndReportAnUnresponsiveServer() {
         final Browser page = page(1_280, false);
 
-        stage.tell("removeChunk", "chunk", 1);
+        fixture.sendChecked("removeChunk", "chunk", 1);
         page.awaitText(".tiles", "1 chunk on n1");
-        stage.set("EM_SESSION_TIMEOUT_MS", 1_000);
+        fixture.set("EM_SESSION_TIMEOUT_MS", 1_000);
         page.awaitText(".tiles", "The data of an unresponsive extent manager is not rebuilt");
         assertThat(page.text(".finding:has(.grave)")).contains("EM_SILENT", "SEGMENT_MISSING", "REMOVAL_STUCK");
         assertThat(page.text(".grave")).contains("stowage em remove 7", "gives up data");
@@ -386,7 +386,7 @@ class ConsoleIT {
                         .asInt())
                 .isZero();
         assertThat(page.violations()).isEmpty();
-        stage.close();
+        fixture.close();
 
         page.awaitText("h1", "No answer from the server");
         assertThat(page.text("main"))
@@ -397,13 +397,13 @@ class ConsoleIT {
 
     private Browser page(final int width, final boolean isDark) {
         final Browser page = browser;
-        assumeTrue(page != null, Browser.ABSENT);
-        Objects.requireNonNull(page).screen(width, 800, isDark);
+        assumeTrue(page != null, Browser.SKIP_REASON);
+        Objects.requireNonNull(page).setViewport(width, 800, isDark);
         // The tests share the browser, and the page of another server may still be polling.
         page.open("about:blank");
         page.requests();
-        page.complaints();
-        page.open(stage.url());
+        page.errors();
+        page.open(fixture.url());
         page.awaitText(".map", "4 lost");
         return page;
     }
@@ -424,9 +424,9 @@ class ConsoleIT {
     }
 
     private JsonNode json(final String path) {
-        final String answer = get(path, "Host: localhost", OWN_PAGE);
-        assertThat(answer).startsWith("HTTP/1.1 200");
-        return Cli.parse(answer.substring(answer.indexOf("\r\n\r\n")));
+        final String response = get(path, "Host: localhost", CONSOLE_HEADER);
+        assertThat(response).startsWith("HTTP/1.1 200");
+        return Cli.parse(response.substring(response.indexOf("\r\n\r\n")));
     }
 
     /**
@@ -434,7 +434,7 @@ class ConsoleIT {
      * does not allow setting the Host header.
      */
     private String get(final String path, final String... headers) {
-        final URI server = URI.create(stage.url());
+        final URI server = URI.create(fixture.url());
         try (Socket socket = new Socket(server.getHost(), server.getPort())) {
             socket.getOutputStream()
                     .write(("GET " + path + " HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\n\r\n")

@@ -35,7 +35,7 @@ class ConsolePicturesIT {
     private static final int RACKS = 6;
     private static final int NODES_PER_RACK = 5;
     private static final int CHUNKS_PER_NODE = 4;
-    private static final long CHUNK_BYTES = 4_096 * Stage.GIB;
+    private static final long CHUNK_BYTES = 4_096 * ConsoleFixture.GIB;
 
     @TempDir
     private Path directory;
@@ -46,7 +46,7 @@ class ConsolePicturesIT {
     @BeforeEach
     void start() throws IOException {
         browser = Browser.start(directory.resolve("browser"));
-        assumeTrue(browser != null, Browser.ABSENT);
+        assumeTrue(browser != null, Browser.SKIP_REASON);
         opened.add(browser());
     }
 
@@ -56,9 +56,9 @@ class ConsolePicturesIT {
     }
 
     @Test
-    void shouldPictureForTheManual() throws IOException {
-        final Stage stage = site();
-        work(stage, 55);
+    void shouldSaveScreenshotsForTheManual() throws IOException {
+        final ConsoleFixture fixture = startSite();
+        fillAndOpen(fixture, 55);
         browser().awaitText("h1", "Healthy");
         browser().awaitText(".tiles", "Nothing");
         browser().awaitText(".tiles", "Any 2 nodes or");
@@ -67,30 +67,30 @@ class ConsolePicturesIT {
                         "document.querySelector('[name=add]').value = 'rack of 5 nodes'; document.querySelector('[name=grow]').value = '200 GiB a day'");
         browser().click("#plan [type=submit]");
         browser().awaitText("#outcome", "full in");
-        Pictures.save(browser(), WIDE, false, ".questions .card", MANUAL.resolve("console-healthy.png"));
+        Screenshots.save(browser(), WIDE, false, ".questions .card", MANUAL.resolve("console-healthy.png"));
 
-        IntStream.rangeClosed(45, 52).forEach(chunk -> stage.tell("removeChunk", "chunk", chunk));
+        IntStream.rangeClosed(45, 52).forEach(chunk -> fixture.sendChecked("removeChunk", "chunk", chunk));
         browser().awaitText("h1", "Planned work");
         browser().awaitText(".tile:last-child .big", "left");
-        Pictures.save(browser(), WIDE, true, ".map", MANUAL.resolve("console-drain.png"));
+        Screenshots.save(browser(), WIDE, true, ".map", MANUAL.resolve("console-drain.png"));
 
         loseRack();
-        Pictures.save(browser(), WIDE, false, ".map", MANUAL.resolve("console-rebuild.png"));
+        Screenshots.save(browser(), WIDE, false, ".map", MANUAL.resolve("console-rebuild.png"));
     }
 
     /**
      * The file names are neutral on purpose, so that a viewer must recognise each problem from the screenshot alone.
      */
     @Test
-    void shouldPictureTroubledClusters() throws IOException {
+    void shouldSaveScreenshotsOfUnhealthyClusters() throws IOException {
         loseRack();
-        saveTroubled("a");
+        saveUnhealthy("a");
 
-        final Stage full = site();
-        work(full, 91);
+        final ConsoleFixture full = startSite();
+        fillAndOpen(full, 91);
         browser().awaitText(".verdict", "POOL_FULL");
-        full.tell("connectEm", "em", 8, "incarnation", 1);
-        full.ask(
+        full.sendChecked("connectEm", "em", 8, "incarnation", 1);
+        full.send(
                 "reserveForAllocation",
                 "em",
                 8,
@@ -100,11 +100,11 @@ class ConsolePicturesIT {
                 List.of(Map.of("tier", "CAPACITY", "provision", "THICK", "replicas", 3, "extents", 400)));
         browser().click("#search");
         browser().awaitText("#refusals", "Reason");
-        saveTroubled("b");
+        saveUnhealthy("b");
 
-        final Stage stuck = site();
-        final Workload stopped = work(stuck, 40);
-        Stage.await(
+        final ConsoleFixture stuck = startSite();
+        final Workload stopped = fillAndOpen(stuck, 40);
+        ConsoleFixture.await(
                 () -> stuck.run("em", "list", "--json")
                                 .json()
                                 .at("/0/pendingBytes")
@@ -112,54 +112,54 @@ class ConsolePicturesIT {
                         == 0,
                 () -> "not all is reported");
         stopped.stopExtentManager();
-        IntStream.rangeClosed(69, 72).forEach(chunk -> stuck.tell("removeChunk", "chunk", chunk));
+        IntStream.rangeClosed(69, 72).forEach(chunk -> stuck.sendChecked("removeChunk", "chunk", chunk));
         browser().awaitText(".verdict", "EM_SILENT");
         browser().awaitText(".verdict", "REMOVAL_STUCK");
-        saveTroubled("c");
+        saveUnhealthy("c");
 
-        final Stage broken = site();
-        work(broken, 50);
-        broken.silence(27);
-        broken.tell(
+        final ConsoleFixture broken = startSite();
+        fillAndOpen(broken, 50);
+        broken.stopKeepAlives(27);
+        broken.sendChecked(
                 "diskGone",
                 "incarnation",
                 1,
                 "ip",
-                Stage.ip(7),
+                ConsoleFixture.ip(7),
                 "port",
-                Stage.FIRST_PORT + 2,
+                ConsoleFixture.FIRST_PORT + 2,
                 "text",
                 "/srv/disk3 is not mounted");
-        IntStream.rangeClosed(101, 104).forEach(broken::silence);
+        IntStream.rangeClosed(101, 104).forEach(broken::stopKeepAlives);
         browser().awaitText(".map", "4 unresponsive");
         browser().awaitText(".verdict", "DISK_GONE");
-        saveTroubled("d");
+        saveUnhealthy("d");
         browser().click(".rack.lost .name");
-        Pictures.save(browser(), WIDE, false, ".tiles", SAVED.resolve("cluster-d-rack.png"));
+        Screenshots.save(browser(), WIDE, false, ".tiles", SAVED.resolve("cluster-d-rack.png"));
 
         browser().press(Browser.ESCAPE);
-        endSite();
+        closeSite();
         browser().awaitText("h1", "No answer");
-        saveTroubled("e");
+        saveUnhealthy("e");
     }
 
     @Test
-    void shouldPrintHowFastItIsWithTenThousandChunks() throws IOException {
-        final Stage stage = keep(new Stage(directory.resolve("large"), 16_384));
-        stage.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
-        stage.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
+    void shouldMeasureRenderingWithTenThousandChunks() throws IOException {
+        final ConsoleFixture fixture = keep(new ConsoleFixture(directory.resolve("large"), 16_384));
+        fixture.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
+        fixture.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
         IntStream.range(0, 1_000)
                 .forEach(n ->
-                        stage.addNode("host-" + (n + 1), "z" + (n / 250 + 1), "r" + (n / 10 + 1), 10, CHUNK_BYTES));
-        stage.tell("connectEm", "em", 7, "incarnation", 1);
+                        fixture.addNode("host-" + (n + 1), "z" + (n / 250 + 1), "r" + (n / 10 + 1), 10, CHUNK_BYTES));
+        fixture.sendChecked("connectEm", "em", 7, "incarnation", 1);
         final List<Map<String, Object>> rows = IntStream.rangeClosed(1, 10_000)
                 .mapToObj(chunk -> ConsoleIT.row(chunk, chunk > 9_900 ? 200 : 2_400 + chunk * 7_919 % 400))
                 .toList();
-        stage.tell("reportSpace", "em", 7, "version", 1, "rows", rows);
+        fixture.sendChecked("reportSpace", "em", 7, "version", 1, "rows", rows);
         IntStream.range(0, 100)
-                .forEach(i -> stage.tell(
-                        "diskGone", "incarnation", 1, "ip", Stage.ip(411 + i / 10), "port", Stage.FIRST_PORT + i % 10));
-        browser().screen(WIDE, 900, false);
+                .forEach(i -> fixture.sendChecked(
+                        "diskGone", "incarnation", 1, "ip", ConsoleFixture.ip(411 + i / 10), "port", ConsoleFixture.FIRST_PORT + i % 10));
+        browser().setViewport(WIDE, 900, false);
 
         final String frames = """
                 const gaps = [];
@@ -172,10 +172,10 @@ class ConsolePicturesIT {
                 })).then(() => `median ${gaps[450].toFixed(1)} ms, 99 % ${gaps[891].toFixed(1)} ms, longest ${gaps[899].toFixed(1)} ms`)""";
         System.out.println("load of the machine: "
                 + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
-        browser().open(stage.url() + "livez");
+        browser().open(fixture.url() + "livez");
         System.out.println("frames of an empty page: " + browser().run(frames).asString());
         for (int visit = 1; visit <= 5; visit++) {
-            browser().open(stage.url());
+            browser().open(fixture.url());
             browser().awaitText(".map", "100 lost");
             System.out.println("visit " + visit + ": " + browser().run("""
                     return `verdict painted after ${Math.round(performance.getEntriesByName('first-contentful-paint')[0].startTime)} ms, `
@@ -184,7 +184,7 @@ class ConsolePicturesIT {
             browser().open("about:blank");
             browser().run("return new Promise(later => setTimeout(later, 12000))");
         }
-        browser().open(stage.url());
+        browser().open(fixture.url());
         browser().awaitText(".map", "100 lost");
         System.out.println("frames while the map is scrolled and updated: "
                 + browser().run(frames).asString());
@@ -193,56 +193,56 @@ class ConsolePicturesIT {
                         .run("return [...document.querySelectorAll('canvas')].flatMap(canvas => canvas.cells).length")
                         .intValue())
                 .isEqualTo(10_000);
-        Pictures.save(browser(), WIDE, false, ".map", SAVED.resolve("large.png"));
+        Screenshots.save(browser(), WIDE, false, ".map", SAVED.resolve("large.png"));
 
-        final long askedNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         browser().click("#plan .quiet:nth-of-type(3)");
         browser().awaitText("#outcome", "to move");
-        System.out.println("a what-if: " + (System.nanoTime() - askedNs) / 1_000_000 + " ms");
+        System.out.println("a what-if: " + (System.nanoTime() - startNs) / 1_000_000 + " ms");
     }
 
     private void loseRack() {
-        final Stage stage = site();
-        work(stage, 55);
-        IntStream.rangeClosed(61, 80).forEach(stage::silence);
+        final ConsoleFixture fixture = startSite();
+        fillAndOpen(fixture, 55);
+        IntStream.rangeClosed(61, 80).forEach(fixture::stopKeepAlives);
         browser().awaitText(".map", "20 unresponsive");
-        IntStream.rangeClosed(61, 80).forEach(chunk -> stage.tell("declareLost", "chunk", chunk));
+        IntStream.rangeClosed(61, 80).forEach(chunk -> fixture.sendChecked("declareLost", "chunk", chunk));
         browser().awaitText(".tile:last-child .big", "left");
     }
 
-    private void saveTroubled(final String name) throws IOException {
+    private void saveUnhealthy(final String name) throws IOException {
         assertThat(browser().violations()).isEmpty();
-        Pictures.save(browser(), PHONE, true, "footer", SAVED.resolve("cluster-" + name + "-phone.png"));
-        Pictures.save(browser(), WIDE, false, "footer", SAVED.resolve("cluster-" + name + ".png"));
+        Screenshots.save(browser(), PHONE, true, "footer", SAVED.resolve("cluster-" + name + "-phone.png"));
+        Screenshots.save(browser(), WIDE, false, "footer", SAVED.resolve("cluster-" + name + ".png"));
     }
 
-    private void endSite() {
+    private void closeSite() {
         while (opened.size() > 1) {
             CloseHelper.close(opened.removeLast());
         }
     }
 
     /** Closes the previous server, and starts a new one with six racks of five nodes. */
-    private Stage site() {
-        endSite();
-        final Stage stage = keep(new Stage(directory.resolve("site-" + System.nanoTime()), 1_024));
-        stage.set("EXTENT_BYTES", Workload.EXTENT_BYTES);
-        stage.set("REPOSITION_LIMIT_PER_CHUNK", 2);
-        stage.set("EM_SESSION_TIMEOUT_MS", 10_000);
+    private ConsoleFixture startSite() {
+        closeSite();
+        final ConsoleFixture fixture = keep(new ConsoleFixture(directory.resolve("site-" + System.nanoTime()), 1_024));
+        fixture.set("EXTENT_BYTES", Workload.EXTENT_BYTES);
+        fixture.set("REPOSITION_LIMIT_PER_CHUNK", 2);
+        fixture.set("EM_SESSION_TIMEOUT_MS", 10_000);
         for (int n = 0; n < RACKS * NODES_PER_RACK; n++) {
-            stage.addNode(
+            fixture.addNode(
                     "host-%02d".formatted(n + 1), "main", "r" + (n / NODES_PER_RACK + 1), CHUNKS_PER_NODE, CHUNK_BYTES);
         }
-        return stage;
+        return fixture;
     }
 
     /** Starts a workload, fills the cluster to the given percentage, and opens the console. */
-    private Workload work(final Stage stage, final int percent) {
-        final Workload workload = keep(new Workload(stage));
+    private Workload fillAndOpen(final ConsoleFixture fixture, final int percent) {
+        final Workload workload = keep(new Workload(fixture));
         workload.allocate(
                 (int) (RACKS * NODES_PER_RACK * CHUNKS_PER_NODE * CHUNK_BYTES / Workload.EXTENT_BYTES * percent / 300));
-        browser().screen(WIDE, 900, false);
-        browser().open(stage.url());
+        browser().setViewport(WIDE, 900, false);
+        browser().open(fixture.url());
         return workload;
     }
 

@@ -25,11 +25,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Background activity for a {@link Stage}: a thread that sends the chunks' keepalives and polls a keeper with
+ * Background activity for a {@link ConsoleFixture}: a thread that sends the chunks' keepalives and polls a keeper with
  * three-replica extents. Copies take a fixed time and move no data.
  */
 final class Workload implements ExtentTable, Disks, AutoCloseable {
-    static final long EXTENT_BYTES = 32 * Stage.GIB;
+    static final long EXTENT_BYTES = 32 * ConsoleFixture.GIB;
 
     private static final ExtentKind KIND =
             ExtentKind.replicas(SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL), EXTENT_BYTES, 3);
@@ -42,19 +42,19 @@ final class Workload implements ExtentTable, Disks, AutoCloseable {
     private volatile boolean isClosed;
     private long nextId = 1;
 
-    Workload(final Stage stage) {
+    Workload(final ConsoleFixture fixture) {
         keeper = ExtentKeeper.connect(new ExtentKeeper.Context(
-                        stage.session(Role.EXTENT_MANAGER).senderId(7).incarnation(1), this, this)
+                        fixture.session(Role.EXTENT_MANAGER).senderId(7).incarnation(1), this, this)
                 .settings(new ExtentSettings().reportIntervalNs(TimeUnit.SECONDS.toNanos(2)))
                 .maxCopies(256));
         running = CompletableFuture.runAsync(
-                () -> run(stage), task -> Thread.ofPlatform().daemon().start(task));
+                () -> run(fixture), task -> Thread.ofPlatform().daemon().start(task));
     }
 
-    private void run(final Stage stage) {
+    private void run(final ConsoleFixture fixture) {
         for (long dueNs = System.nanoTime(); !isClosed; LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2))) {
             if (System.nanoTime() - dueNs >= 0) {
-                stage.keepAlive();
+                fixture.keepAlive();
                 dueNs = System.nanoTime() + KEEP_ALIVE_NS;
             }
             synchronized (this) {
@@ -64,14 +64,14 @@ final class Workload implements ExtentTable, Disks, AutoCloseable {
     }
 
     void allocate(final int count) {
-        final List<CompletableFuture<Extent>> asked = new ArrayList<>();
+        final List<CompletableFuture<Extent>> pending = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             synchronized (this) {
-                asked.add(keeper.allocate(nextId++, KIND));
+                pending.add(keeper.allocate(nextId++, KIND));
             }
-            if (asked.size() == 100 || i == count - 1) {
-                asked.forEach(CompletableFuture::join);
-                asked.clear();
+            if (pending.size() == 100 || i == count - 1) {
+                pending.forEach(CompletableFuture::join);
+                pending.clear();
             }
         }
     }

@@ -71,8 +71,8 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
         start(daemon);
         for (int step = 0; step < steps; step++) {
             isCongested = random.nextInt(10) == 0;
-            disturb(daemon);
-            pass(daemon, random.nextInt(1_500));
+            injectRandomEvent(daemon);
+            advance(daemon, random.nextInt(1_500));
         }
         server.engine().verify();
         return transcript;
@@ -83,7 +83,7 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
         for (int other = 1; other <= OTHERS; other++) {
             final IpAddresses.Words ip = IpAddresses.parse(other == 1 ? "fd00:1:2:3:4:5:6:7" : "10.0.0." + other);
             fresh.require(fresh.registerNode(Operator.SENDER, ip, "n" + other, "z", "r", ""));
-            fresh.require(fresh.registerChunk(Operator.SENDER, ip, 10_000, "", History.MIB, 5));
+            fresh.require(fresh.registerChunk(Operator.SENDER, ip, 10_000, "", ExtentManagerHistory.MIB, 5));
         }
         return fresh.observe(this);
     }
@@ -97,7 +97,7 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
         daemon.call("start", Numbers.join(settings, hasDirectory ? identity : NO_IDENTITY));
     }
 
-    private void disturb(final Puppet daemon) {
+    private void injectRandomEvent(final Puppet daemon) {
         final int dice = random.nextInt(1_000);
         if (dice < 25) {
             // Restart the daemon, sometimes with another disk or at another address.
@@ -125,13 +125,13 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
         }
     }
 
-    private void pass(final Puppet daemon, final long ms) {
+    private void advance(final Puppet daemon, final long ms) {
         nowMs += ms;
         server.tick(ms);
         for (int other = 1; other <= OTHERS; other++) {
             final Sender sender = new Sender(Role.CHUNK, other, 1, 10L + other);
             final KeepAliveWriter keepAlive = server.keepAlive(sender, -1);
-            keepAlive.tier(Tier.CAPACITY, History.MIB);
+            keepAlive.tier(Tier.CAPACITY, ExtentManagerHistory.MIB);
             server.submit(keepAlive.encodedLength());
             server.submit(
                     server.begin(new FindPeersEncoder(), sender).chunk(other).encodedLength());
@@ -163,8 +163,8 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
 
     /** Handles and records a callback from the chunk client. */
     @Override
-    public long[] call(final String word, final long... numbers) {
-        if (word.equals("offer")) {
+    public long[] call(final String name, final long... numbers) {
+        if (name.equals("offer")) {
             if (!isCongested) {
                 final byte[] frame = new Numbers(numbers).restAsBytes();
                 toServer.add(frame);
@@ -172,14 +172,14 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
             }
             return Numbers.of(flag(!isCongested));
         }
-        transcript.add("on " + word + " " + Arrays.toString(numbers));
-        if (word.equals("refused") || word.equals("stopped")) {
-            transcript.add("on " + word + Reason.get((int) numbers[1]));
-        } else if (word.equals("peers") && numbers.length > 0 && numbers[2] != 0) {
+        transcript.add("on " + name + " " + Arrays.toString(numbers));
+        if (name.equals("refused") || name.equals("stopped")) {
+            transcript.add("on " + name + Reason.get((int) numbers[1]));
+        } else if (name.equals("peers") && numbers.length > 0 && numbers[2] != 0) {
             transcript.add("on complaintHeard");
-        } else if (word.equals("measure")) {
+        } else if (name.equals("measure")) {
             return Numbers.join(
-                    Numbers.of(64 * History.MIB, random.nextInt(3)),
+                    Numbers.of(64 * ExtentManagerHistory.MIB, random.nextInt(3)),
                     random.nextBoolean() ? Numbers.of() : Numbers.of(1 + random.nextInt(OTHERS), 900, 1_000));
         }
         return Numbers.of();

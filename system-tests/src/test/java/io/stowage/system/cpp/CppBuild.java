@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Builds the C++ libraries with CMake, and the example extent manager against an installed copy of them. Skips the test
  * if a build tool is missing.
  */
-record CppBuild(Path folder) {
+record CppBuild(Path directory) {
     private static final Path SOURCES = Path.of("..", "cpp").toAbsolutePath();
 
     /**
@@ -23,15 +23,15 @@ record CppBuild(Path folder) {
     CppBuild make(final String... targets) throws IOException {
         Subprocess.assumeInstalled("cmake", "make", "c++");
         // Each library is one translation unit, so that the large headers are read once.
-        final String said = run(
+        final String output = run(
                 "cmake",
                 "-S" + SOURCES,
-                "-B" + folder.resolve("build"),
+                "-B" + directory.resolve("build"),
                 "-DCMAKE_UNITY_BUILD=ON",
                 "-DCMAKE_UNITY_BUILD_BATCH_SIZE=0",
                 "-DCMAKE_DISABLE_FIND_PACKAGE_GTest=ON");
         assumeTrue(
-                !said.contains("No OpenSSL") || !List.of(targets).contains("puppet"),
+                !output.contains("No OpenSSL") || !List.of(targets).contains("puppet"),
                 "there are no headers of OpenSSL: the extent manager in C++ was not tested");
         assertThat(run(Stream.concat(Stream.of("cmake", "--build", "build", "--target"), Stream.of(targets))
                         .toArray(String[]::new)))
@@ -40,13 +40,13 @@ record CppBuild(Path folder) {
     }
 
     Path program(final String name) {
-        return folder.resolve("build").resolve(name);
+        return directory.resolve("build").resolve(name);
     }
 
     Path volumeService() throws IOException {
-        final Path program = folder.resolve("example").resolve("volumes");
+        final Path program = directory.resolve("example").resolve("volumes");
         if (!Files.exists(program)) {
-            final Path installed = folder.resolve("installed");
+            final Path installed = directory.resolve("installed");
             run("cmake", "--install", "build", "--prefix", installed.toString());
             run("cmake", "-S" + SOURCES.resolve("examples/volumes"), "-Bexample", "-DCMAKE_PREFIX_PATH=" + installed);
             run("cmake", "--build", "example");
@@ -56,6 +56,6 @@ record CppBuild(Path folder) {
 
     /** Runs a command that must succeed. */
     String run(final String... command) throws IOException {
-        return Subprocess.of(command).in(folder).runChecked();
+        return Subprocess.of(command).in(directory).runChecked();
     }
 }

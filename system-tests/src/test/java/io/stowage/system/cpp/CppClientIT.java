@@ -8,7 +8,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.codecs.Tier;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.faults.FreePorts;
 import io.stowage.faults.Subprocess;
 import io.stowage.probe.EchoResponder;
@@ -55,8 +55,8 @@ class CppClientIT {
     private static final String IP = "127.0.0.1";
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int MEMBERS = 3;
-    private static final int PORTS_APART = 10;
-    private static final int DATAGRAM_PORT = 5;
+    private static final int PORT_STRIDE = 10;
+    private static final int DATAGRAM_PORT_OFFSET = 5;
     private static final long LIMIT_SECONDS = 120;
 
     /** The programs are built once for all tests. */
@@ -68,12 +68,12 @@ class CppClientIT {
     private final List<AutoCloseable> started = new ArrayList<>();
 
     @BeforeAll
-    static void make(@TempDir final Path folder) throws Exception {
-        build = new CppBuild(folder).make("daemon", "chunk_puppet", "stowage_test");
+    static void make(@TempDir final Path directory) throws Exception {
+        build = new CppBuild(directory).make("daemon", "chunk_puppet", "stowage_test");
     }
 
     @AfterEach
-    void endAll() {
+    void closeAll() {
         CloseHelper.closeAll(started.reversed());
     }
 
@@ -85,7 +85,7 @@ class CppClientIT {
 
     @Test
     @Tag("sized")
-    void shouldSendAndReportTheSameAsTheJavaSdkInTheSameHistories() throws IOException {
+    void shouldMatchTheFramesAndCallbacksOfTheJavaSdk() throws IOException {
         final Set<String> wanted = Set.of(
                 "registered",
                 "complaintHeard",
@@ -94,15 +94,15 @@ class CppClientIT {
                 "stoppedCHUNK_ELSEWHERE",
                 "stoppedCHUNK_REMOVED");
         final Set<String> seen = new TreeSet<>();
-        final int least = Boolean.getBoolean("tests.long") ? 200 : 8;
-        for (long seed = 1; seed <= least || (seed <= 60 && !seen.containsAll(wanted)); seed++) {
+        final int minSeeds = Boolean.getBoolean("tests.long") ? 200 : 8;
+        for (long seed = 1; seed <= minSeeds || (seed <= 60 && !seen.containsAll(wanted)); seed++) {
             // given: up to feature level 2, a server identifies chunks only by their addresses
-            final int level = seed % 4 == 0 ? 2 : RulesLevel.NEWEST;
-            try (ChunkHistory ofJava = new ChunkHistory(seed, level);
-                    ChunkHistory ofCpp = new ChunkHistory(seed, level);
-                    CppPuppet cpp = new CppPuppet(build.program("chunk_puppet"), ofCpp)) {
+            final int level = seed % 4 == 0 ? 2 : FeatureLevel.NEWEST;
+            try (ChunkHistory javaHistory = new ChunkHistory(seed, level);
+                    ChunkHistory cppHistory = new ChunkHistory(seed, level);
+                    CppPuppet cpp = new CppPuppet(build.program("chunk_puppet"), cppHistory)) {
                 // when, then
-                Transcripts.compare(seed, ofJava.run(new JavaChunkPuppet(ofJava), 800), ofCpp.run(cpp, 800), seen);
+                Transcripts.compare(seed, javaHistory.run(new JavaChunkPuppet(javaHistory), 800), cppHistory.run(cpp, 800), seen);
             }
         }
         assertThat(seen).as("what has happened in the histories").containsAll(wanted);
@@ -115,12 +115,12 @@ class CppClientIT {
         final int port = FreePorts.inARow(4);
         final String server = startServer(data, port);
         final String[] list = {"chunk", "list", "--json", "--dir", data.toString(), "--timeout", "60"};
-        final Path said = scratch.resolve("daemon.log");
+        final Path log = scratch.resolve("daemon.log");
         final Path disk = Files.createDirectory(scratch.resolve("disk"));
 
         // when
-        final Process first = keep(daemon(said, server, data, disk, port + 2));
-        awaitRow(said, isChunk(1, port + 2, "HEALTHY"), list);
+        final Process first = keep(daemon(log, server, data, disk, port + 2));
+        awaitRow(log, isChunk(1, port + 2, "HEALTHY"), list);
 
         // then: Java can read the identity file that C++ wrote
         final ChunkIdentity written = requireNonNull(ChunkIdentity.read(disk));
@@ -130,29 +130,29 @@ class CppClientIT {
         Files.delete(disk.resolve(ChunkIdentity.FILE));
 
         // then: the chunk is LOST without the usual delay
-        awaitRow(said, isChunk(1, port + 2, "LOST"), list);
+        awaitRow(log, isChunk(1, port + 2, "LOST"), list);
 
         // when: an empty disk takes its place, and the old disk returns in another bay with an identity file that Java
         // wrote
         first.destroyForcibly().waitFor();
         written.write(disk);
-        keep(daemon(said, server, data, Files.createDirectory(scratch.resolve("new")), port + 2));
-        awaitRow(said, isChunk(2, port + 2, "HEALTHY"), list);
-        keep(daemon(said, server, data, disk, port + 3));
+        keep(daemon(log, server, data, Files.createDirectory(scratch.resolve("new")), port + 2));
+        awaitRow(log, isChunk(2, port + 2, "HEALTHY"), list);
+        keep(daemon(log, server, data, disk, port + 3));
 
         // then
-        awaitRow(said, isChunk(1, port + 3, "HEALTHY"), list);
+        awaitRow(log, isChunk(1, port + 3, "HEALTHY"), list);
         assertThat(ChunkIdentity.read(disk)).isEqualTo(new ChunkIdentity(written.clusterId(), 1, IP, port + 3));
 
         // and: a disk of another cluster is refused
         final Path foreign = Files.createDirectory(scratch.resolve("foreign"));
         new ChunkIdentity(new UUID(1, 2), 1, IP, port).write(foreign);
-        assertThat(keep(daemon(said, server, data, foreign, port)).waitFor()).isOne();
-        assertThat(text(said)).contains("stopped: ");
+        assertThat(keep(daemon(log, server, data, foreign, port)).waitFor()).isOne();
+        assertThat(text(log)).contains("stopped: ");
     }
 
     @Test
-    void shouldHaveItsConnectivityReportsHeardAndAnswerTheProbesOfAgents() throws Exception {
+    void shouldReportConnectivityAndAnswerAgentProbes() throws Exception {
         // given: two other nodes that have asked for peers, of which only the first answers probes
         final Path data = scratch.resolve("data");
         final int port = FreePorts.inARow(3);
@@ -182,12 +182,12 @@ class CppClientIT {
             isOver.set(true);
             agent.join();
         });
-        final Path said = scratch.resolve("daemon.log");
+        final Path log = scratch.resolve("daemon.log");
 
         // when
-        keep(daemon(said, server, data, scratch, port + 2));
+        keep(daemon(log, server, data, scratch, port + 2));
         awaitRow(
-                said,
+                log,
                 isChunk(3, port + 2, "HEALTHY"),
                 "chunk",
                 "list",
@@ -200,11 +200,11 @@ class CppClientIT {
         // then
         final String[] peers = {"chunk", "peers", "3", "--json", "--dir", data.toString(), "--timeout", "60"};
         awaitRow(
-                said,
+                log,
                 row -> row.get("chunk").intValue() == 2 && row.get("complained").booleanValue(),
                 peers);
         awaitRow(
-                said,
+                log,
                 row -> row.get("chunk").intValue() == 1
                         && !row.get("complained").booleanValue()
                         && isAnswered.get(),
@@ -238,18 +238,18 @@ class CppClientIT {
     }
 
     @Test
-    void shouldKeepTheChunkOfADaemonHealthyAlsoWhenTheServerWasStartedAgain() throws Exception {
+    void shouldKeepItsChunkHealthyAcrossAServerRestart() throws Exception {
         // given
         final String data = scratch.resolve("data").toString();
         final int port = FreePorts.inARow(2);
         Cli.run("init", "--dir", data).text();
-        final Path said = scratch.resolve("daemon.log");
-        final Process daemon = daemon(said, "localhost:" + (port + 1), Path.of(data));
+        final Path log = scratch.resolve("daemon.log");
+        final Process daemon = daemon(log, "localhost:" + (port + 1), Path.of(data));
         try {
             final JsonNode before;
             try (ServerProcess server = serve(data, port)) {
                 // then
-                before = await(data, said, chunk -> true);
+                before = await(data, log, chunk -> true);
                 assertThat(before.get("ip").stringValue()).isEqualTo(IP);
                 assertThat(before.get("port").intValue()).isEqualTo(10_207);
                 assertThat(before.get("capacityBytes").longValue()).isPositive();
@@ -259,11 +259,11 @@ class CppClientIT {
             // when: the server restarts
             try (ServerProcess server = serve(data, port)) {
                 // then: it receives keepalives from the same chunk
-                final long heard = before.get("lastKeepAlive").longValue();
+                final long lastKeepAlive = before.get("lastKeepAlive").longValue();
                 final JsonNode after =
-                        await(data, said, chunk -> chunk.get("lastKeepAlive").longValue() > heard);
+                        await(data, log, chunk -> chunk.get("lastKeepAlive").longValue() > lastKeepAlive);
                 assertThat(after.get("chunk")).isEqualTo(before.get("chunk"));
-                assertThat(Files.readString(said)).contains("session lost: ");
+                assertThat(Files.readString(log)).contains("session lost: ");
                 assertThat(server.isAlive()).isTrue();
             }
 
@@ -278,15 +278,15 @@ class CppClientIT {
 
     @Test
     @Tag("long")
-    void shouldKeepTheChunkOfADaemonHealthyAlsoWhenTheLeaderOfAClusterHasEnded() throws Exception {
+    void shouldKeepItsChunkHealthyAcrossAFailover() throws Exception {
         // given
         final Path data = scratch.resolve("data");
-        final int port = FreePorts.inARow(MEMBERS * PORTS_APART);
+        final int port = FreePorts.inARow(MEMBERS * PORT_STRIDE);
         Cli.run("init", "--dir", data.toString(), "--members", endpoints(member -> member + "=", port))
                 .text();
         final List<ServerProcess> members = new ArrayList<>();
-        final Path said = scratch.resolve("daemon.log");
-        final Process daemon = daemon(said, endpoints(member -> "", port + DATAGRAM_PORT), data.resolve("member-0"));
+        final Path log = scratch.resolve("daemon.log");
+        final Process daemon = daemon(log, endpoints(member -> "", port + DATAGRAM_PORT_OFFSET), data.resolve("member-0"));
         try {
             for (int member = 0; member < MEMBERS; member++) {
                 members.add(ServerProcess.start(
@@ -299,7 +299,7 @@ class CppClientIT {
                         "-D",
                         "cluster.election-timeout=10s"));
             }
-            final JsonNode before = await(data.toString(), said, chunk -> true);
+            final JsonNode before = await(data.toString(), log, chunk -> true);
 
             // when
             final int leader = Cli.run("cluster", "leader", "--json", "--dir", data.toString())
@@ -309,14 +309,14 @@ class CppClientIT {
             members.get(leader).kill();
 
             // then: the new leader receives keepalives from the same chunk
-            final long heard = before.get("lastKeepAlive").longValue();
+            final long lastKeepAlive = before.get("lastKeepAlive").longValue();
             final JsonNode after = await(
                     data.toString(),
-                    said,
-                    chunk -> chunk.get("lastKeepAlive").longValue() > heard
-                            && text(said).contains("session lost: "));
+                    log,
+                    chunk -> chunk.get("lastKeepAlive").longValue() > lastKeepAlive
+                            && text(log).contains("session lost: "));
             assertThat(after.get("chunk")).isEqualTo(before.get("chunk"));
-            assertThat(text(said)).containsOnlyOnce("registered as chunk ");
+            assertThat(text(log)).containsOnlyOnce("registered as chunk ");
             assertThat(daemon.isAlive()).isTrue();
         } finally {
             daemon.destroyForcibly().waitFor();
@@ -333,16 +333,16 @@ class CppClientIT {
     /** Returns one endpoint for each member, such as {@code localhost:32505,localhost:32515}. */
     private static String endpoints(final IntFunction<String> prefix, final int port) {
         return IntStream.range(0, MEMBERS)
-                .mapToObj(member -> prefix.apply(member) + "localhost:" + (port + PORTS_APART * member))
+                .mapToObj(member -> prefix.apply(member) + "localhost:" + (port + PORT_STRIDE * member))
                 .collect(Collectors.joining(","));
     }
 
-    private Process daemon(final Path said, final String server, final Path data) throws IOException {
-        return daemon(said, server, data, scratch, 10_207);
+    private Process daemon(final Path log, final String server, final Path data) throws IOException {
+        return daemon(log, server, data, scratch, 10_207);
     }
 
     private static Process daemon(
-            final Path said, final String server, final Path data, final Path disk, final int port) throws IOException {
+            final Path log, final String server, final Path data, final Path disk, final int port) throws IOException {
         return Subprocess.of(
                         build.program("daemon").toString(),
                         "--server",
@@ -355,18 +355,18 @@ class CppClientIT {
                         IP,
                         "--port",
                         Integer.toString(port))
-                .appendOutputTo(said)
+                .appendOutputTo(log)
                 .start();
     }
 
     /** Repeats a {@code stowage} command until its JSON output has a matching row. */
-    private static void awaitRow(final Path said, final Predicate<JsonNode> condition, final String... command) {
+    private static void awaitRow(final Path log, final Predicate<JsonNode> condition, final String... command) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
         for (JsonNode rows = Cli.run(command).json();
                 rows.valueStream().noneMatch(condition);
                 rows = Cli.run(command).json()) {
             assertThat(System.nanoTime() - deadlineNs)
-                    .as("%s%n%s", rows, text(said))
+                    .as("%s%n%s", rows, text(log))
                     .isNegative();
             LockSupport.parkNanos(PAUSE_NS);
         }
@@ -385,7 +385,7 @@ class CppClientIT {
     }
 
     /** Polls {@code chunk list} until the only chunk is healthy and satisfies the condition, and returns its row. */
-    private static JsonNode await(final String data, final Path daemonSaid, final Predicate<JsonNode> condition) {
+    private static JsonNode await(final String data, final Path daemonLog, final Predicate<JsonNode> condition) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
         while (true) {
             final JsonNode chunks = Cli.run("chunk", "list", "--json", "--dir", data, "--timeout", "60")
@@ -396,7 +396,7 @@ class CppClientIT {
                 return chunks.get(0);
             }
             assertThat(System.nanoTime() - deadlineNs)
-                    .as(() -> chunks + "\n" + text(daemonSaid))
+                    .as(() -> chunks + "\n" + text(daemonLog))
                     .isNegative();
         }
     }

@@ -7,7 +7,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.faults.Subprocess;
@@ -56,9 +56,9 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class CppExtentManagerIT {
     private static final int MEMBERS = 3;
-    private static final int PORTS_APART = 10;
-    private static final int DATAGRAM_PORT = 5;
-    private static final int TLS_PORT = 6;
+    private static final int PORT_STRIDE = 10;
+    private static final int DATAGRAM_PORT_OFFSET = 5;
+    private static final int TLS_PORT_OFFSET = 6;
     private static final int CHUNKS = 5;
     private static final int REPLICAS = 3;
     private static final long LIMIT_SECONDS = 180;
@@ -73,12 +73,12 @@ class CppExtentManagerIT {
     private final List<AutoCloseable> started = new ArrayList<>();
 
     @BeforeAll
-    static void make(@TempDir final Path folder) throws Exception {
-        build = new CppBuild(folder).make("puppet", "extent_manager_test");
+    static void make(@TempDir final Path directory) throws Exception {
+        build = new CppBuild(directory).make("puppet", "extent_manager_test");
     }
 
     @AfterEach
-    void endAll() {
+    void closeAll() {
         CloseHelper.closeAll(started.reversed());
     }
 
@@ -89,7 +89,7 @@ class CppExtentManagerIT {
 
     @Test
     @Tag("sized")
-    void shouldSendAndTellTheSameAsTheJavaSdkInTheSameHistories() throws IOException {
+    void shouldMatchTheFramesAndCallbacksOfTheJavaSdk() throws IOException {
         final Set<String> wanted = Set.of(
                 "reserved",
                 "refused",
@@ -115,22 +115,22 @@ class CppExtentManagerIT {
                 "capabilities",
                 "chunkCapabilities");
         final Set<String> seen = new TreeSet<>();
-        final int least = Boolean.getBoolean("tests.long") ? 200 : 6;
+        final int minSeeds = Boolean.getBoolean("tests.long") ? 200 : 6;
         // Try more seeds until every event has occurred, because the seeds that produce rare events change with the
         // engine's rules.
-        for (long seed = 1; seed <= least || (seed <= 60 && !seen.containsAll(wanted)); seed++) {
+        for (long seed = 1; seed <= minSeeds || (seed <= 60 && !seen.containsAll(wanted)); seed++) {
             // given
-            final int level = seed % 6 == 0 ? 1 + (int) (seed / 6 + 1) % 2 : RulesLevel.NEWEST;
-            try (History ofJava = new History(seed, level);
-                    History ofCpp = new History(seed, level);
-                    CppPuppet cpp = new CppPuppet(build.program("puppet"), ofCpp)) {
+            final int level = seed % 6 == 0 ? 1 + (int) (seed / 6 + 1) % 2 : FeatureLevel.NEWEST;
+            try (ExtentManagerHistory javaHistory = new ExtentManagerHistory(seed, level);
+                    ExtentManagerHistory cppHistory = new ExtentManagerHistory(seed, level);
+                    CppPuppet cpp = new CppPuppet(build.program("puppet"), cppHistory)) {
                 // when
-                final List<String> expected = ofJava.run(new JavaPuppet(ofJava), 600);
-                final List<String> found = ofCpp.run(cpp, 600);
+                final List<String> expected = javaHistory.run(new JavaPuppet(javaHistory), 600);
+                final List<String> found = cppHistory.run(cpp, 600);
 
                 // then: every frame, report and callback is equal, and so are the engine's space totals along the way
                 Transcripts.compare(seed, expected, found, seen);
-                ofCpp.verify();
+                cppHistory.verify();
             }
         }
         assertThat(seen).as("what has happened in the histories").containsAll(wanted);
@@ -150,42 +150,42 @@ class CppExtentManagerIT {
         final Service service = new Service("localhost:" + relay.port(), authority.ca(), own.certificate(), own.key());
 
         // when
-        service.ask("create first 20", "created first");
-        service.ask("create second 5", "created second");
-        service.ask("delete second", "deleted second");
-        service.ask("create huge 20000", "refused: ");
+        service.sendAndAwait("create first 20", "created first");
+        service.sendAndAwait("create second 5", "created second");
+        service.sendAndAwait("delete second", "deleted second");
+        service.sendAndAwait("create huge 20000", "refused: ");
 
         // then
-        awaitSums(service, 20);
+        awaitMatchingTotals(service, 20);
 
         // when: the server has reserved space, and the connection is cut in the middle of the reply
-        relay.cutAnswerOf(200 * REPLICAS * Integer.BYTES);
-        service.ask("create third 200", "created third");
+        relay.truncateNextResponse(200 * REPLICAS * Integer.BYTES);
+        service.sendAndAwait("create third 200", "created third");
 
         // then
-        assertThat(service.said()).contains("session lost: ");
-        awaitSums(service, 220);
+        assertThat(service.output()).contains("session lost: ");
+        awaitMatchingTotals(service, 220);
 
         // when
         final int lost = disks.loseOne();
 
         // then
-        await(() -> !service.bytesByChunk().containsKey(lost), service::said);
-        awaitSums(service, 220);
+        await(() -> !service.bytesByChunk().containsKey(lost), service::output);
+        awaitMatchingTotals(service, 220);
 
         // when: the service restarts with a secret instead of its certificate, and connects by IP address
         service.close();
         final Service next = new Service("127.0.0.1:" + (port + 2), authority.ca(), Path.of(data(), "secrets"));
-        next.ask("delete first", "deleted first");
+        next.sendAndAwait("delete first", "deleted first");
 
         // then
-        awaitSums(next, 200);
+        awaitMatchingTotals(next, 200);
 
         // and: its error messages say which certificate is not trusted
         next.close();
-        final Authority stranger = new Authority(scratch.resolve("stranger"));
-        final Authority.Issued foreign = stranger.client("extent-manager");
-        new Service("localhost:" + (port + 2), stranger.ca(), own.certificate(), own.key())
+        final Authority untrustedCa = new Authority(scratch.resolve("stranger"));
+        final Authority.Issued foreign = untrustedCa.client("extent-manager");
+        new Service("localhost:" + (port + 2), untrustedCa.ca(), own.certificate(), own.key())
                 .await("the server's certificate is not trusted");
         new Service("localhost:" + (port + 2), authority.ca(), foreign.certificate(), foreign.key())
                 .await("the server does not take this client's certificate");
@@ -223,18 +223,18 @@ class CppExtentManagerIT {
         // then
         trial.await(
                 "every extent has a local replica",
-                () -> trial.ask(Role.OPERATOR, "{'command':'spread'}")
+                () -> trial.post(Role.OPERATOR, "{'command':'spread'}")
                                 .at("/rows/0/local")
                                 .asInt(0)
                         == ExtentManagerTrial.EXTENTS);
 
         // and: the service answers stop checks for node sets whose safety can only be decided by counting extents
-        final List<String> ofFirstExtent = text(scratch.resolve("table"))
+        final List<String> firstExtentNodes = text(scratch.resolve("table"))
                 .lines()
                 .limit(REPLICAS)
                 .map(line -> line.split(" ", -1)[2])
                 .toList();
-        awaitStopAnswer(trial, 1, ofFirstExtent, "NO");
+        awaitStopAnswer(trial, 1, firstExtentNodes, "NO");
         awaitStopAnswer(
                 trial,
                 2,
@@ -248,7 +248,7 @@ class CppExtentManagerIT {
                 .formatted(owner, nodes);
         trial.await(
                 "the answer " + answer + " to " + request,
-                () -> trial.ask(Role.OPERATOR, request)
+                () -> trial.post(Role.OPERATOR, request)
                         .path("answer")
                         .asString("")
                         .equals(answer));
@@ -256,26 +256,26 @@ class CppExtentManagerIT {
 
     @Test
     @Tag("long")
-    void shouldGoOnWhenTheLeaderOfAClusterHasDied() throws Exception {
+    void shouldContinueAfterAFailover() throws Exception {
         // given
         final Authority authority = new Authority(scratch.resolve("authority"));
-        final Authority.Issued ofMembers = authority.server();
-        final int port = FreePorts.inARow(MEMBERS * PORTS_APART);
+        final Authority.Issued memberCertificate = authority.server();
+        final int port = FreePorts.inARow(MEMBERS * PORT_STRIDE);
         Cli.run("init", "--dir", data(), "--members", endpoints(member -> member + "=", port))
                 .text();
         final List<ServerProcess> members = IntStream.range(0, MEMBERS)
                 .mapToObj(member -> serve(
                         Path.of(data(), "member-" + member).toString(),
-                        ofMembers,
+                        memberCertificate,
                         authority,
-                        port + PORTS_APART * member + TLS_PORT,
+                        port + PORT_STRIDE * member + TLS_PORT_OFFSET,
                         // A long timeout, so that a slow machine does not cause an election.
                         "-Dcluster.election-timeout=10s"))
                 .toList();
         final Path secrets = Path.of(data(), "member-0", "secrets");
-        final Disks disks = new Disks(endpoints(_ -> "", port + DATAGRAM_PORT), secrets);
-        final Service service = new Service(endpoints(_ -> "", port + TLS_PORT), authority.ca(), secrets);
-        service.ask("create first 50", "created first");
+        final Disks disks = new Disks(endpoints(_ -> "", port + DATAGRAM_PORT_OFFSET), secrets);
+        final Service service = new Service(endpoints(_ -> "", port + TLS_PORT_OFFSET), authority.ca(), secrets);
+        service.sendAndAwait("create first 50", "created first");
         final int leader = Cli.run("cluster", "leader", "--json", "--dir", data())
                 .json()
                 .get("member")
@@ -283,35 +283,35 @@ class CppExtentManagerIT {
 
         // when: the leader dies with requests in flight
         for (int volume = 0; volume < 300; volume++) {
-            service.tell("create v" + volume + " 2");
+            service.send("create v" + volume + " 2");
         }
         service.await("created v10\n");
-        members.get(leader).stop();
-        service.tell("delete first");
-        service.tell("create last 30");
+        members.get(leader).suspend();
+        service.send("delete first");
+        service.send("create last 30");
         members.get(leader).kill();
         service.await("created last");
 
         // then
-        assertThat(service.said()).contains("session lost: ");
-        awaitSums(service, 630);
+        assertThat(service.output()).contains("session lost: ");
+        awaitMatchingTotals(service, 630);
 
         // and: rebuilds work under the new leader
         final int lost = disks.loseOne();
-        await(() -> !service.bytesByChunk().containsKey(lost), service::said);
-        awaitSums(service, 630);
+        await(() -> !service.bytesByChunk().containsKey(lost), service::output);
+        awaitMatchingTotals(service, 630);
     }
 
     /**
      * Asserts the number of extents in the service's table, and waits until the server's allocated bytes on each chunk
      * equal the table's.
      */
-    private void awaitSums(final Service service, final int extents) {
+    private void awaitMatchingTotals(final Service service, final int extents) {
         assertThat(service.table().stream().map(row -> row[0] + " on " + row[2]).distinct())
                 .hasSize(extents * REPLICAS);
         await(
                 () -> allocatedByChunk().equals(service.bytesByChunk()),
-                () -> allocatedByChunk() + " at the server, " + service.bytesByChunk() + " after\n" + service.said());
+                () -> allocatedByChunk() + " at the server, " + service.bytesByChunk() + " after\n" + service.output());
     }
 
     private Map<Integer, Long> allocatedByChunk() {
@@ -337,7 +337,7 @@ class CppExtentManagerIT {
     private ServerProcess serve(
             final String data,
             final Authority.Issued own,
-            final Authority ofClients,
+            final Authority clientCa,
             final int tlsPort,
             final String... more) {
         final Stream<String> words = Stream.of(
@@ -348,25 +348,25 @@ class CppExtentManagerIT {
                 "-Dtls.endpoint=127.0.0.1:" + tlsPort,
                 "-Dtls.certificate=" + own.certificate(),
                 "-Dtls.key=" + own.key(),
-                "-Dtls.client-ca=" + ofClients.ca());
+                "-Dtls.client-ca=" + clientCa.ca());
         return keep(ServerProcess.start(Stream.concat(words, Stream.of(more)).toArray(String[]::new)));
     }
 
-    private <T extends AutoCloseable> T keep(final T toEnd) {
-        started.add(toEnd);
-        return toEnd;
+    private <T extends AutoCloseable> T keep(final T resource) {
+        started.add(resource);
+        return resource;
     }
 
     private static String endpoints(final IntFunction<String> prefix, final int port) {
         return IntStream.range(0, MEMBERS)
-                .mapToObj(member -> prefix.apply(member) + "localhost:" + (port + PORTS_APART * member))
+                .mapToObj(member -> prefix.apply(member) + "localhost:" + (port + PORT_STRIDE * member))
                 .collect(Collectors.joining(","));
     }
 
-    private static void await(final BooleanSupplier condition, final Supplier<String> otherwise) {
+    private static void await(final BooleanSupplier condition, final Supplier<String> failureMessage) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - deadlineNs).as(otherwise).isNegative();
+            assertThat(System.nanoTime() - deadlineNs).as(failureMessage).isNegative();
             LockSupport.parkNanos(PAUSE_NS);
         }
     }
@@ -443,22 +443,22 @@ class CppExtentManagerIT {
             keep(this);
         }
 
-        void tell(final String line) throws IOException {
+        void send(final String line) throws IOException {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
             process.getOutputStream().flush();
         }
 
-        void ask(final String line, final String answer) throws IOException {
-            tell(line);
+        void sendAndAwait(final String line, final String answer) throws IOException {
+            send(line);
             await(answer);
         }
 
         void await(final String words) {
-            CppExtentManagerIT.await(() -> said().contains(words) || !process.isAlive(), this::said);
-            assertThat(said()).contains(words);
+            CppExtentManagerIT.await(() -> output().contains(words) || !process.isAlive(), this::output);
+            assertThat(output()).contains(words);
         }
 
-        String said() {
+        String output() {
             return text(output);
         }
 

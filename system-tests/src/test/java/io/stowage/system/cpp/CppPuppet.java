@@ -26,27 +26,27 @@ final class CppPuppet implements Puppet, AutoCloseable {
     }
 
     @Override
-    public long[] call(final String word, final long... numbers) {
+    public long[] call(final String name, final long... numbers) {
         try {
-            say(word, numbers);
+            writeLine(name, numbers);
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 final String[] words = line.split(" ", -1);
-                final long[] told = Arrays.stream(words, 1, words.length)
+                final long[] values = Arrays.stream(words, 1, words.length)
                         .mapToLong(Long::parseLong)
                         .toArray();
                 if (words[0].equals(RETURNS)) {
-                    return told;
+                    return values;
                 }
-                say(RETURNS, listener.call(words[0], told));
+                writeLine(RETURNS, listener.call(words[0], values));
             }
-            throw new AssertionError("the puppet has ended in " + word + Arrays.toString(numbers));
+            throw new AssertionError("the puppet has ended in " + name + Arrays.toString(numbers));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void say(final String word, final long[] numbers) throws IOException {
-        out.write(word);
+    private void writeLine(final String name, final long[] numbers) throws IOException {
+        out.write(name);
         for (final long number : numbers) {
             out.append(' ').append(Long.toString(number));
         }

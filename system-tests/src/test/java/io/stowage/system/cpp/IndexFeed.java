@@ -43,7 +43,7 @@ final class IndexFeed {
         attachments.clear();
         // Sometimes add wide extents that cannot be moved, so that a scan takes several slices.
         for (long id = random.nextInt(5) == 0 ? -WIDE_EXTENTS : 0; id < 0; id++) {
-            final long[] chunks = random.longs(WIDE, 1, History.CHUNKS + 1).toArray();
+            final long[] chunks = random.longs(WIDE, 1, ExtentManagerHistory.CHUNKS + 1).toArray();
             manager.call("index", Numbers.join(Numbers.of(id, 0, 1 + random.nextInt(WIDE), 0), chunks));
         }
     }
@@ -68,15 +68,15 @@ final class IndexFeed {
         final long chunk = 1L + random.nextInt(chunks);
         if (dice < 25 && !indexed.isEmpty()) {
             final long id = List.copyOf(indexed.keySet()).get(random.nextInt(indexed.size()));
-            final Attachment there = locations.getOrDefault(chunk, NONE);
-            final Attachment attachment = new Attachment(dice < 22 ? there.node : 0, dice >= 18 ? there.zone : 0);
+            final Attachment location = locations.getOrDefault(chunk, NONE);
+            final Attachment attachment = new Attachment(dice < 22 ? location.node : 0, dice >= 18 ? location.zone : 0);
             attachments.put(id, attachment);
             manager.call("attach", id, attachment.node, attachment.zone, flag(random.nextInt(5) != 0));
         } else if (dice < 28) {
             unverified.clear();
             unverified.addAll(List.of(chunk, chunk + random.nextInt(3)));
         } else if (dice < 30) {
-            manager.call("backlog", 1, random.nextInt(2) * History.MIB, random.nextInt(2), random.nextInt(2));
+            manager.call("backlog", 1, random.nextInt(2) * ExtentManagerHistory.MIB, random.nextInt(2), random.nextInt(2));
         } else if (dice < 32) {
             manager.call("takeMoves", flag(random.nextInt(4) != 0));
         } else if (dice < 45) {
@@ -90,8 +90,8 @@ final class IndexFeed {
         return Numbers.of(attachment.node, attachment.zone);
     }
 
-    void onLocated(final Numbers told) {
-        locations.put(told.next(), new Attachment(told.next(), told.next()));
+    void onLocated(final Numbers arguments) {
+        locations.put(arguments.next(), new Attachment(arguments.next(), arguments.next()));
     }
 
     boolean isVerified(final long chunk) {

@@ -37,40 +37,40 @@ final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
     }
 
     @Override
-    public long[] call(final String word, final long... numbers) {
-        final Numbers given = new Numbers(numbers);
-        if (word.equals("start")) {
-            current = start(given);
+    public long[] call(final String name, final long... numbers) {
+        final Numbers arguments = new Numbers(numbers);
+        if (name.equals("start")) {
+            current = start(arguments);
             return Numbers.of();
         }
         final ChunkProtocol protocol = requireNonNull(current);
-        switch (word) {
+        switch (name) {
             case "poll" -> {
-                return Numbers.of(protocol.poll(MILLISECONDS.toNanos(given.next())));
+                return Numbers.of(protocol.poll(MILLISECONDS.toNanos(arguments.next())));
             }
             case "frame" -> {
-                final long nowNs = MILLISECONDS.toNanos(given.next());
-                final UnsafeBuffer frame = new UnsafeBuffer(given.restAsBytes());
+                final long nowNs = MILLISECONDS.toNanos(arguments.next());
+                final UnsafeBuffer frame = new UnsafeBuffer(arguments.restAsBytes());
                 protocol.onFrame(frame, 0, frame.capacity(), nowNs);
             }
             case "connect" -> protocol.onConnected(this);
             case "disconnect" -> protocol.onDisconnected();
             case "findPeers" -> protocol.findPeers();
-            case "diskGone" -> protocol.diskGone(new String(given.restAsBytes(), UTF_8));
+            case "diskGone" -> protocol.diskGone(new String(arguments.restAsBytes(), UTF_8));
             case "state" -> {}
-            default -> throw new AssertionError(word);
+            default -> throw new AssertionError(name);
         }
         return Numbers.of(
                 ChunkHistory.STATES.indexOf(protocol.state()), protocol.chunk(), flag(protocol.isDiskGoneTold()));
     }
 
     /** Creates the protocol in the same way as {@code ChunkClient}. */
-    private ChunkProtocol start(final Numbers given) {
-        final int node = given.nextInt();
-        final int port = given.nextInt();
-        final long incarnation = given.next();
-        final boolean hasDirectory = given.next() != 0;
-        final int chunk = given.nextInt();
+    private ChunkProtocol start(final Numbers arguments) {
+        final int node = arguments.nextInt();
+        final int port = arguments.nextInt();
+        final long incarnation = arguments.next();
+        final boolean hasDirectory = arguments.next() != 0;
+        final int chunk = arguments.nextInt();
         final CommandIdentity identity = new CommandIdentity(Role.CHUNK, chunk, incarnation);
         identity.cluster(1, 2);
         final ChunkRegistration registration =
@@ -80,21 +80,21 @@ final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
         if (hasDirectory) {
             protocol.register();
         }
-        if (chunk != 0 && (given.next() != node || given.next() != port)) {
+        if (chunk != 0 && (arguments.next() != node || arguments.next() != port)) {
             protocol.insistOnId();
         }
         return protocol;
     }
 
     private void measure(final ChunkMeasurement measurement) {
-        final Numbers given = new Numbers(listener.call("measure"));
-        measurement.tier(Tier.CAPACITY, given.next(), 0, 0, 0);
-        final long reads = given.next();
+        final Numbers arguments = new Numbers(listener.call("measure"));
+        measurement.tier(Tier.CAPACITY, arguments.next(), 0, 0, 0);
+        final long reads = arguments.next();
         if (reads != 0) {
             measurement.load(reads, 0, 0, 0);
         }
-        while (given.hasMore()) {
-            measurement.peer(given.nextInt(), given.next(), given.nextInt());
+        while (arguments.hasMore()) {
+            measurement.peer(arguments.nextInt(), arguments.next(), arguments.nextInt());
         }
     }
 
@@ -112,13 +112,13 @@ final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
 
     @Override
     public void onPeers(final FindPeersReplyDecoder.PeersDecoder peers) {
-        final LongStream.Builder told = LongStream.builder();
+        final LongStream.Builder values = LongStream.builder();
         for (final FindPeersReplyDecoder.PeersDecoder peer : peers) {
-            told.add(peer.chunk()).add(peer.port());
-            told.add(peer.complained().value()).add(peer.complains().value());
-            IpAddresses.format(peer.ip().high(), peer.ip().low()).chars().forEach(told::add);
+            values.add(peer.chunk()).add(peer.port());
+            values.add(peer.complained().value()).add(peer.complains().value());
+            IpAddresses.format(peer.ip().high(), peer.ip().low()).chars().forEach(values::add);
         }
-        listener.call("peers", told.build().toArray());
+        listener.call("peers", values.build().toArray());
     }
 
     @Override

@@ -49,20 +49,20 @@ final class JavaPuppet implements Puppet {
             List.of(ReserveAction.ACCEPT, ReserveAction.ABANDON, ReserveAction.DEFER);
 
     private final Puppet listener;
-    private @Nullable Life life;
+    private @Nullable Instance instance;
 
     JavaPuppet(final Puppet listener) {
         this.listener = listener;
     }
 
     @Override
-    public long[] call(final String word, final long... numbers) {
-        if (word.equals("start")) {
-            life = new Life(new Numbers(numbers));
+    public long[] call(final String name, final long... numbers) {
+        if (name.equals("start")) {
+            instance = new Instance(new Numbers(numbers));
             return Numbers.of();
         }
         try {
-            return requireNonNull(life).obey(word, new Numbers(numbers));
+            return requireNonNull(instance).dispatch(name, new Numbers(numbers));
         } catch (final IllegalArgumentException notHeld) {
             return Numbers.of(NOT_HELD);
         }
@@ -80,22 +80,22 @@ final class JavaPuppet implements Puppet {
                 .getOrDefault(code, code));
     }
 
-    private static Reposition reposition(final Numbers given) {
-        final boolean isMissing = given.next() == 0;
-        final long extent = given.next();
+    private static Reposition reposition(final Numbers arguments) {
+        final boolean isMissing = arguments.next() == 0;
+        final long extent = arguments.next();
         final Reposition wanted = isMissing
-                ? Reposition.recover(given.nextInt(), given.nextInt())
-                : Reposition.move(given.nextInt(), given.nextInt());
-        wanted.attach(extent).segmentBytes(given.next());
-        final int replicas = given.nextInt();
-        wanted.erasureCode(given.nextInt(), given.nextInt());
+                ? Reposition.recover(arguments.nextInt(), arguments.nextInt())
+                : Reposition.move(arguments.nextInt(), arguments.nextInt());
+        wanted.attach(extent).segmentBytes(arguments.next());
+        final int replicas = arguments.nextInt();
+        wanted.erasureCode(arguments.nextInt(), arguments.nextInt());
         return (replicas > 0 ? wanted.replicas(replicas) : wanted)
-                .redundancyLeft(given.nextInt())
-                .volumePriority(given.nextInt())
-                .localNode(given.nextInt())
-                .preferZone(given.nextInt())
-                .failsRepeatedly(given.next() != 0)
-                .sources(given.rest());
+                .redundancyLeft(arguments.nextInt())
+                .volumePriority(arguments.nextInt())
+                .localNode(arguments.nextInt())
+                .preferZone(arguments.nextInt())
+                .failsRepeatedly(arguments.next() != 0)
+                .sources(arguments.rest());
     }
 
     private static long extentOf(final Reposition reposition) {
@@ -103,7 +103,7 @@ final class JavaPuppet implements Puppet {
     }
 
     /** One instance of the client. Each "start" call replaces it, as a process restart would. */
-    private final class Life implements ExtentListener, FrameSink, MovableSegments {
+    private final class Instance implements ExtentListener, FrameSink, MovableSegments {
         private final ExtentProtocol protocol;
         private final MovePicker picker;
         private final int maxFrameLength;
@@ -114,39 +114,39 @@ final class JavaPuppet implements Puppet {
         private final Map<Long, ReserveRequest> requests = new HashMap<>();
         private long nowNs;
 
-        Life(final Numbers given) {
-            final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, given.nextInt(), given.next());
+        Instance(final Numbers arguments) {
+            final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, arguments.nextInt(), arguments.next());
             final ExtentSettings settings = new ExtentSettings()
-                    .maxRowsPerMessage(given.nextInt())
-                    .maxQueuedDeltas(given.nextInt())
-                    .maxRequestsInFlight(given.nextInt());
-            final int maxCopies = given.nextInt();
-            protocol = new ExtentProtocol(settings.capabilities(given.next()), new ExtentLedger(64), identity, this);
-            wantsPoolModes = given.next() != 0;
+                    .maxRowsPerMessage(arguments.nextInt())
+                    .maxQueuedDeltas(arguments.nextInt())
+                    .maxRequestsInFlight(arguments.nextInt());
+            final int maxCopies = arguments.nextInt();
+            protocol = new ExtentProtocol(settings.capabilities(arguments.next()), new ExtentLedger(64), identity, this);
+            wantsPoolModes = arguments.next() != 0;
             spread = new JavaSpreadPuppet(protocol, listener);
             if (maxCopies != 0) {
                 protocol.repositions().maxRunning(maxCopies);
             }
-            maxFrameLength = given.nextInt();
-            identity.cluster(given.next(), given.next());
+            maxFrameLength = arguments.nextInt();
+            identity.cluster(arguments.next(), arguments.next());
             picker = protocol.balance(this);
         }
 
-        long[] obey(final String word, final Numbers given) {
-            return switch (word) {
-                case "poll" -> Numbers.of(protocol.poll(time(given)));
-                case "reserve" -> codeOf(reserve(given));
-                case "giveBack", "abandon" -> giveBack(word.equals("abandon") ? given.next() : 0, given);
-                case "owners" -> codeOf(protocol.findLeaseOwners(given.rest()));
+        long[] dispatch(final String name, final Numbers arguments) {
+            return switch (name) {
+                case "poll" -> Numbers.of(protocol.poll(time(arguments)));
+                case "reserve" -> codeOf(reserve(arguments));
+                case "giveBack", "abandon" -> giveBack(name.equals("abandon") ? arguments.next() : 0, arguments);
+                case "owners" -> codeOf(protocol.findLeaseOwners(arguments.rest()));
                 case "chunks" -> codeOf(protocol.queryChunks(0));
-                case "inMaintenance" -> Numbers.of(flag(protocol.isInMaintenance(given.nextInt())));
-                case "settle" -> Numbers.of(flag(protocol.settle(given.next())));
+                case "inMaintenance" -> Numbers.of(flag(protocol.isInMaintenance(arguments.nextInt())));
+                case "settle" -> Numbers.of(flag(protocol.settle(arguments.next())));
                 case "unqueue" ->
-                    Numbers.of(flag(protocol.repositions().remove(requireNonNull(queuedByExtent.get(given.next())))));
-                case "acquire" -> Numbers.of(flag(protocol.tryAcquireSlot(kind(given), given.nextInt())));
+                    Numbers.of(flag(protocol.repositions().remove(requireNonNull(queuedByExtent.get(arguments.next())))));
+                case "acquire" -> Numbers.of(flag(protocol.tryAcquireSlot(kind(arguments), arguments.nextInt())));
                 case "commit" -> {
-                    final long request = given.next();
-                    final Segment taken = given.segment();
+                    final long request = arguments.next();
+                    final Segment taken = arguments.segment();
                     yield Numbers.of(flag(protocol.commit(request, taken.spaceClass(), taken.bytes(), taken.chunk())));
                 }
                 case "state" ->
@@ -156,86 +156,86 @@ final class JavaPuppet implements Puppet {
                             protocol.requestsInFlight(),
                             protocol.repositions().size());
                 default -> {
-                    act(word, given);
+                    act(name, arguments);
                     yield Numbers.of();
                 }
             };
         }
 
-        private void act(final String word, final Numbers given) {
-            switch (word) {
+        private void act(final String name, final Numbers arguments) {
+            switch (name) {
                 case "connect" -> protocol.onConnected(this);
                 case "disconnect" -> protocol.onDisconnected();
                 case "report" -> protocol.reportSpace();
-                case "withdraw" -> picker.withdraw(given.next());
-                case "takeMoves" -> protocol.takeMoves(given.next() != 0);
-                case "reportSpread", "backlog", "index", "attach", "unindex" -> spread.obey(word, given);
-                case "needsRecover" -> protocol.needsRecover(given.next() != 0);
-                case "release" -> protocol.releaseSlot(kind(given), given.nextInt());
-                case "want" -> protocol.wantSlots(kind(given), given.nextInt(), given.nextInt());
-                case "preloadCommands" -> protocol.preloadCommands(kind(given), given.nextInt(), given.nextInt());
-                case "queue" -> protocol.repositions().add(remembered(given));
-                case "postpone" -> protocol.repositions().postpone(remembered(given));
+                case "withdraw" -> picker.withdraw(arguments.next());
+                case "takeMoves" -> protocol.takeMoves(arguments.next() != 0);
+                case "reportSpread", "backlog", "index", "attach", "unindex" -> spread.dispatch(name, arguments);
+                case "needsRecover" -> protocol.needsRecover(arguments.next() != 0);
+                case "release" -> protocol.releaseSlot(kind(arguments), arguments.nextInt());
+                case "want" -> protocol.wantSlots(kind(arguments), arguments.nextInt(), arguments.nextInt());
+                case "preloadCommands" -> protocol.preloadCommands(kind(arguments), arguments.nextInt(), arguments.nextInt());
+                case "queue" -> protocol.repositions().add(remembered(arguments));
+                case "postpone" -> protocol.repositions().postpone(remembered(arguments));
                 case "frame" -> {
-                    time(given);
-                    final UnsafeBuffer frame = new UnsafeBuffer(given.restAsBytes());
+                    time(arguments);
+                    final UnsafeBuffer frame = new UnsafeBuffer(arguments.restAsBytes());
                     protocol.onFrame(frame, 0, frame.capacity(), nowNs);
                 }
                 case "end" -> {
-                    final long number = given.next();
-                    final Reposition ofQueue = runningByNumber.remove(number);
-                    if (ofQueue == null) {
-                        protocol.endReposition(number, given.next() != 0);
+                    final long number = arguments.next();
+                    final Reposition running = runningByNumber.remove(number);
+                    if (running == null) {
+                        protocol.endReposition(number, arguments.next() != 0);
                     } else {
-                        protocol.endReposition(ofQueue, given.next() != 0);
+                        protocol.endReposition(running, arguments.next() != 0);
                     }
                 }
                 case "preloadCopy" -> {
-                    final long number = given.next();
-                    final Segment to = given.segment();
+                    final long number = arguments.next();
+                    final Segment to = arguments.segment();
                     protocol.ledger().preload(to.chunk(), to.spaceClass(), 0, 0, 1, to.bytes());
                     protocol.preloadReposition(number, to.chunk(), to.spaceClass(), to.bytes());
                 }
-                default -> change(word, given.segment());
+                default -> change(name, arguments.segment());
             }
         }
 
-        private void change(final String word, final Segment one) {
-            switch (word) {
+        private void change(final String name, final Segment one) {
+            switch (name) {
                 case "preload" -> protocol.ledger().preload(one.chunk(), one.spaceClass(), 1, one.bytes(), 0, 0);
                 case "remove" -> protocol.removeSegments(one.version(), one.chunk(), one.spaceClass(), 1, one.bytes());
                 case "thin" -> protocol.makeThin(one.version(), one.chunk(), one.spaceClass(), 1, one.bytes());
-                default -> throw new AssertionError(word);
+                default -> throw new AssertionError(name);
             }
         }
 
-        private long time(final Numbers given) {
-            nowNs = TimeUnit.MILLISECONDS.toNanos(given.next());
+        private long time(final Numbers arguments) {
+            nowNs = TimeUnit.MILLISECONDS.toNanos(arguments.next());
             return nowNs;
         }
 
-        private static CommandKind kind(final Numbers given) {
-            return CommandKind.get((short) given.next());
+        private static CommandKind kind(final Numbers arguments) {
+            return CommandKind.get((short) arguments.next());
         }
 
-        private Reposition remembered(final Numbers given) {
-            final Reposition wanted = reposition(given);
+        private Reposition remembered(final Numbers arguments) {
+            final Reposition wanted = reposition(arguments);
             queuedByExtent.put(extentOf(wanted), wanted);
             return wanted;
         }
 
-        private long reserve(final Numbers given) {
+        private long reserve(final Numbers arguments) {
             final ReserveRequest request = new ReserveRequest();
-            while (given.hasMore()) {
-                request.item(given.nextInt(), Purpose.NEW, given.next());
-                final int replicas = given.nextInt();
-                request.erasureCode(given.nextInt(), given.nextInt());
+            while (arguments.hasMore()) {
+                request.item(arguments.nextInt(), Purpose.NEW, arguments.next());
+                final int replicas = arguments.nextInt();
+                request.erasureCode(arguments.nextInt(), arguments.nextInt());
                 (replicas > 0 ? request.replicas(replicas) : request)
-                        .segmentBytes(given.next())
-                        .partial(given.next() != 0)
-                        .prefer(given.nextInt())
-                        .localNode(given.nextInt())
-                        .exclude(given.nextInt());
+                        .segmentBytes(arguments.next())
+                        .partial(arguments.next() != 0)
+                        .prefer(arguments.nextInt())
+                        .localNode(arguments.nextInt())
+                        .exclude(arguments.nextInt());
             }
             final long code = protocol.reserve(request, nowNs);
             requests.put(code, request);
@@ -246,18 +246,18 @@ final class JavaPuppet implements Puppet {
          * Releases segments: abandons them in the deferred reply with this request ID or, if {@code deferred} is 0,
          * frees accepted ones.
          */
-        private long[] giveBack(final long deferred, final Numbers given) {
+        private long[] giveBack(final long deferred, final Numbers arguments) {
             final List<Segment> segments = new ArrayList<>();
-            while (given.hasMore()) {
-                segments.add(given.segment());
+            while (arguments.hasMore()) {
+                segments.add(arguments.segment());
             }
-            final Segment like = segments.getFirst();
+            final Segment first = segments.getFirst();
             final int[] chunks = segments.stream().mapToInt(Segment::chunk).toArray();
             return deferred == 0
                     ? codeOf(protocol.free(
-                            like.version(), like.spaceClass(), like.bytes(), chunks, 0, chunks.length, nowNs))
+                            first.version(), first.spaceClass(), first.bytes(), chunks, 0, chunks.length, nowNs))
                     : Numbers.of(flag(protocol.abandon(
-                            deferred, like.spaceClass(), like.bytes(), chunks, 0, chunks.length, nowNs)));
+                            deferred, first.spaceClass(), first.bytes(), chunks, 0, chunks.length, nowNs)));
         }
 
         @Override
@@ -274,22 +274,22 @@ final class JavaPuppet implements Puppet {
         @Override
         public ReserveAction onReserved(
                 final long request, final long version, final ReserveForAllocationReplyDecoder reply) {
-            final LongStream.Builder told = LongStream.builder().add(request);
+            final LongStream.Builder values = LongStream.builder().add(request);
             int index = 0;
             for (final AllocatedItem item : AllocatedItem.listOf(reply)) {
                 final int spaceClass = requireNonNull(requests.get(request)).spaceClass(index++);
-                told.add(item.result().value())
+                values.add(item.result().value())
                         .add(item.reason().value())
                         .add(item.locations().size());
                 for (final List<Integer> extent : item.locations()) {
-                    told.add(extent.size());
-                    extent.forEach(chunk -> told.add(chunk)
+                    values.add(extent.size());
+                    extent.forEach(chunk -> values.add(chunk)
                             .add(spaceClass)
                             .add(item.segmentBytes())
                             .add(version));
                 }
             }
-            return DECISIONS.get((int) listener.call("reserved", told.build().toArray())[0]);
+            return DECISIONS.get((int) listener.call("reserved", values.build().toArray())[0]);
         }
 
         @Override
@@ -316,12 +316,12 @@ final class JavaPuppet implements Puppet {
             } else if (templateId == ChunksReplyDecoder.TEMPLATE_ID) {
                 final var page =
                         new ChunksReplyDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-                final LongStream.Builder told = LongStream.builder().add(page.next());
+                final LongStream.Builder values = LongStream.builder().add(page.next());
                 for (final var row : page.rows()) {
-                    told.add(row.chunk()).add(row.health().value()).add(row.port());
-                    IpAddresses.format(row.ip().high(), row.ip().low()).chars().forEach(told::add);
+                    values.add(row.chunk()).add(row.health().value()).add(row.port());
+                    IpAddresses.format(row.ip().high(), row.ip().low()).chars().forEach(values::add);
                 }
-                listener.call("chunks", told.build().toArray());
+                listener.call("chunks", values.build().toArray());
             }
         }
 
@@ -343,33 +343,33 @@ final class JavaPuppet implements Puppet {
 
         @Override
         public void onLeaseOwners(final long request, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {
-            final LongStream.Builder told = LongStream.builder();
-            ranked.forEach(each -> told.add(each.chunk()));
-            listener.call("owners", told.build().toArray());
+            final LongStream.Builder values = LongStream.builder();
+            ranked.forEach(each -> values.add(each.chunk()));
+            listener.call("owners", values.build().toArray());
         }
 
         @Override
         public void onReportFailed(
-                final long version, final ResultCode result, final Reason why, final long expected, final long found) {
-            onDeltaFailed(result, why, expected, found);
+                final long version, final ResultCode result, final Reason reason, final long expected, final long found) {
+            onDeltaFailed(result, reason, expected, found);
         }
 
         @Override
-        public void onDeltaFailed(final ResultCode result, final Reason why, final long expected, final long found) {
+        public void onDeltaFailed(final ResultCode result, final Reason reason, final long expected, final long found) {
             if (result != ResultCode.NULL_VAL) {
-                listener.call("reportRefused", result.value(), why.value());
+                listener.call("reportRefused", result.value(), reason.value());
             }
         }
 
         @Override
         public void onRefused(
-                final long request, final ResultCode result, final Reason why, final long expected, final long found) {
-            listener.call("refused", request, result.value(), why.value());
+                final long request, final ResultCode result, final Reason reason, final long expected, final long found) {
+            listener.call("refused", request, result.value(), reason.value());
         }
 
         @Override
-        public void onStopped(final ResultCode result, final Reason why, final long expected, final long found) {
-            listener.call("stopped", result.value(), why.value());
+        public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
+            listener.call("stopped", result.value(), reason.value());
         }
 
         @Override

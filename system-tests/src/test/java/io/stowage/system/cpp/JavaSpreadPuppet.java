@@ -19,23 +19,23 @@ final class JavaSpreadPuppet implements ChunkListing.Listener {
         this.listener = listener;
     }
 
-    void obey(final String word, final Numbers given) {
-        switch (word) {
+    void dispatch(final String name, final Numbers arguments) {
+        switch (name) {
             case "reportSpread" -> {
                 protocol.reportSpread(index, chunk -> listener.call("verified", chunk)[0] != 0);
                 protocol.chunkListing().subscribe(this);
             }
-            case "backlog" -> protocol.tieringBacklog(given.nextInt(), given.next(), given.nextInt(), given.nextInt());
+            case "backlog" -> protocol.tieringBacklog(arguments.nextInt(), arguments.next(), arguments.nextInt(), arguments.nextInt());
             case "index" -> {
-                final long id = given.next();
-                final Tier tier = Tier.get((short) given.next());
-                final int needed = given.nextInt();
-                final long stale = given.next();
-                index.put(id, tier, needed, given.rest(), stale);
+                final long id = arguments.next();
+                final Tier tier = Tier.get((short) arguments.next());
+                final int needed = arguments.nextInt();
+                final long stale = arguments.next();
+                index.put(id, tier, needed, arguments.rest(), stale);
             }
-            case "attach" -> index.attach(given.next(), given.nextInt(), given.nextInt(), given.next() != 0);
-            case "unindex" -> index.remove(given.next());
-            default -> throw new AssertionError(word);
+            case "attach" -> index.attach(arguments.next(), arguments.nextInt(), arguments.nextInt(), arguments.next() != 0);
+            case "unindex" -> index.remove(arguments.next());
+            default -> throw new AssertionError(name);
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The simulated operator of a {@link History}. At random it moves nodes, starts maintenance and drains, and runs stop
+ * The simulated operator of a {@link ExtentManagerHistory}. At random it moves nodes, starts maintenance and drains, and runs stop
  * checks. Refusals are ignored.
  */
 final class Operator {

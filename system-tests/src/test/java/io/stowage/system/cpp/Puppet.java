@@ -19,5 +19,5 @@ interface Puppet {
     /** The result of a call that threw because the ledger does not hold the given segments. */
     long NOT_HELD = -99;
 
-    long[] call(String word, long... numbers);
+    long[] call(String name, long... numbers);
 }

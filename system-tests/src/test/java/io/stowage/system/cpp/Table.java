@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The simulated application of a {@link History}. It keeps an extent table, and calls all operations of the extent
+ * The simulated application of a {@link ExtentManagerHistory}. It keeps an extent table, and calls all operations of the extent
  * manager client at random.
  */
 final class Table {
@@ -70,7 +70,7 @@ final class Table {
     private final Queue<Command> commands = new ArrayDeque<>();
     private final Set<Integer> lost = new TreeSet<>();
     private long lastExtent;
-    private boolean isResting;
+    private boolean isQuiescing;
 
     Table(final Random random, final Puppet manager) {
         this.random = random;
@@ -148,8 +148,8 @@ final class Table {
         index.update(segments);
     }
 
-    void comeToRest() {
-        isResting = true;
+    void quiesce() {
+        isQuiescing = true;
         while (!deferred.isEmpty() || !copies.isEmpty()) {
             settle();
             endCopy(true);
@@ -157,22 +157,22 @@ final class Table {
         extents.values().forEach(this::unqueue);
     }
 
-    long[] hear(final String word, final Numbers told) {
-        switch (word) {
+    long[] onCallback(final String name, final Numbers arguments) {
+        switch (name) {
             case "reserved" -> {
-                return Numbers.of(onReserved(told));
+                return Numbers.of(onReserved(arguments));
             }
             case "extentsOn" -> {
-                final int chunk = told.nextInt();
+                final int chunk = arguments.nextInt();
                 return extents.values().stream()
                         .filter(extent -> isOn(extent, chunk))
                         .mapToLong(extent -> extent.id)
                         .toArray();
             }
             case "movable" -> {
-                final Extent extent = extents.get(told.next());
-                final int chunk = told.nextInt();
-                if (isResting || extent == null || extent.isQueued || extent.isCopying || !isOn(extent, chunk)) {
+                final Extent extent = extents.get(arguments.next());
+                final int chunk = arguments.nextInt();
+                if (isQuiescing || extent == null || extent.isQueued || extent.isCopying || !isOn(extent, chunk)) {
                     return Numbers.of();
                 }
                 // Stop changing this extent, so that the move is still valid whenever it is granted.
@@ -181,31 +181,31 @@ final class Table {
                 return reposition(extent, 1, chunk);
             }
             case "bytesOf" -> {
-                return Numbers.of(extent(told).segments.getFirst().bytes());
+                return Numbers.of(extent(arguments).segments.getFirst().bytes());
             }
             case "verified" -> {
-                return Numbers.of(flag(index.isVerified(told.next())));
+                return Numbers.of(flag(index.isVerified(arguments.next())));
             }
             case "localBytes" -> {
-                return Numbers.of((told.next() + told.next()) % 3 * History.MIB);
+                return Numbers.of((arguments.next() + arguments.next()) % 3 * ExtentManagerHistory.MIB);
             }
-            case "located" -> index.onLocated(told);
+            case "located" -> index.onLocated(arguments);
             case "widths" -> {
                 return Numbers.of(extents.values().stream()
                         .mapToLong(extent -> 1L << extent.segments.size())
                         .reduce(0, (a, b) -> a | b));
             }
-            case "copy" -> onCopy(extent(told), told.next() != 0, told.next(), told.segment());
-            case "stopCopy" -> end(told.next(), false);
+            case "copy" -> onCopy(extent(arguments), arguments.next() != 0, arguments.next(), arguments.segment());
+            case "stopCopy" -> end(arguments.next(), false);
             case "stopCommands" -> {
                 while (!commands.isEmpty()) {
                     release();
                 }
             }
-            case "slots" -> acquire(new Command(told.next(), told.next()));
+            case "slots" -> acquire(new Command(arguments.next(), arguments.next()));
             case "chunk" -> {
-                final int chunk = told.nextInt();
-                if (told.next() == Health.LOST.value()) {
+                final int chunk = arguments.nextInt();
+                if (arguments.next() == Health.LOST.value()) {
                     lost.add(chunk);
                 } else {
                     lost.remove(chunk);
@@ -222,22 +222,22 @@ final class Table {
             items[i] = Numbers.join(
                     Numbers.of(CLASSES[random.nextInt(CLASSES.length)], random.nextInt(30) == 0 ? 500 : 1),
                     resiliency(random.nextInt(4) == 0 ? CODED_WIDTH : 3),
-                    Numbers.of(random.nextInt(3) * History.MIB, flag(random.nextInt(20) == 0)),
+                    Numbers.of(random.nextInt(3) * ExtentManagerHistory.MIB, flag(random.nextInt(20) == 0)),
                     Numbers.of(random.nextInt(chunks + 1), random.nextInt(3), 1 + random.nextInt(chunks)));
         }
         manager.call("reserve", Numbers.join(items));
     }
 
-    private long onReserved(final Numbers told) {
-        final long request = told.next();
+    private long onReserved(final Numbers arguments) {
+        final long request = arguments.next();
         final List<Extent> granted = new ArrayList<>();
-        while (told.hasMore()) {
-            told.next();
-            told.next();
-            for (long count = told.next(); count > 0; count--) {
+        while (arguments.hasMore()) {
+            arguments.next();
+            arguments.next();
+            for (long count = arguments.next(); count > 0; count--) {
                 final List<Segment> segments = new ArrayList<>();
-                for (long width = told.next(); width > 0; width--) {
-                    segments.add(told.segment());
+                for (long width = arguments.next(); width > 0; width--) {
+                    segments.add(arguments.segment());
                 }
                 granted.add(new Extent(++lastExtent, segments));
             }
@@ -296,11 +296,11 @@ final class Table {
         }
     }
 
-    private void queue(final String word, final Extent extent, final int kind, final int chunk) {
+    private void queue(final String name, final Extent extent, final int kind, final int chunk) {
         extent.isQueued = true;
         extent.isFresh = false;
         extent.leaving = chunk;
-        manager.call(word, reposition(extent, kind, chunk));
+        manager.call(name, reposition(extent, kind, chunk));
     }
 
     private void unqueue(final Extent extent) {
@@ -329,9 +329,9 @@ final class Table {
     }
 
     private void onCopy(final Extent extent, final boolean isPicked, final long number, final Segment to) {
-        final boolean isOvertaken = extent.isCopying || (isPicked && extent.isQueued);
+        final boolean isSuperseded = extent.isCopying || (isPicked && extent.isQueued);
         extent.isQueued &= isPicked;
-        if (isOvertaken || !isOn(extent, extent.leaving) || isOn(extent, to.chunk())) {
+        if (isSuperseded || !isOn(extent, extent.leaving) || isOn(extent, to.chunk())) {
             manager.call("end", number, 0);
         } else {
             extent.isCopying = true;
@@ -345,7 +345,7 @@ final class Table {
         }
         final long number = List.copyOf(copies.keySet()).get(random.nextInt(copies.size()));
         // Some copies are slow, so that their slots expire first.
-        if (isResting || requireNonNull(copies.get(number)).extent.id % 5 != 0 || random.nextInt(30) == 0) {
+        if (isQuiescing || requireNonNull(copies.get(number)).extent.id % 5 != 0 || random.nextInt(30) == 0) {
             end(number, succeeded);
         }
     }
@@ -386,8 +386,8 @@ final class Table {
         }
     }
 
-    private Extent extent(final Numbers told) {
-        return requireNonNull(extents.get(told.next()));
+    private Extent extent(final Numbers arguments) {
+        return requireNonNull(extents.get(arguments.next()));
     }
 
     private static boolean isOn(final Extent extent, final int chunk) {

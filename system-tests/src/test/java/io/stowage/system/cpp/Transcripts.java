@@ -32,15 +32,15 @@ final class Transcripts {
     }
 
     /** Asserts that two transcripts are equal, and adds the names of the events in them to {@code seen}. */
-    static void compare(final long seed, final List<String> ofJava, final List<String> ofCpp, final Set<String> seen) {
-        for (int line = 0; line < Math.min(ofJava.size(), ofCpp.size()); line++) {
-            if (!ofCpp.get(line).equals(ofJava.get(line))) {
-                assertThat(ofCpp.get(line))
-                        .as("seed %d, after %s", seed, ofCpp.subList(Math.max(0, line - 5), line))
-                        .isEqualTo(ofJava.get(line));
+    static void compare(final long seed, final List<String> javaLines, final List<String> cppLines, final Set<String> seen) {
+        for (int line = 0; line < Math.min(javaLines.size(), cppLines.size()); line++) {
+            if (!cppLines.get(line).equals(javaLines.get(line))) {
+                assertThat(cppLines.get(line))
+                        .as("seed %d, after %s", seed, cppLines.subList(Math.max(0, line - 5), line))
+                        .isEqualTo(javaLines.get(line));
             }
         }
-        assertThat(ofCpp.size()).as("lines of seed %d", seed).isEqualTo(ofJava.size());
-        ofCpp.stream().filter(line -> line.startsWith("on ")).forEach(line -> seen.add(line.split(" ", -1)[1]));
+        assertThat(cppLines.size()).as("lines of seed %d", seed).isEqualTo(javaLines.size());
+        cppLines.stream().filter(line -> line.startsWith("on ")).forEach(line -> seen.add(line.split(" ", -1)[1]));
     }
 }

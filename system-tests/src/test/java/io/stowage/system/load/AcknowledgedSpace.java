@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class AcknowledgedSpace {
     private final Map<Version, Long> bytesByVersion = new TreeMap<>();
     private final Map<Integer, Long> bytesByChunk = new TreeMap<>();
-    private final Map<Long, Asked> inFlight = new LinkedHashMap<>();
-    private final List<Held> held = new ArrayList<>();
+    private final Map<Long, SentRequest> inFlight = new LinkedHashMap<>();
+    private final List<HeldGrant> held = new ArrayList<>();
     private int failovers;
 
     /** A space version of an extent manager. */
@@ -35,47 +35,47 @@ public final class AcknowledgedSpace {
     }
 
     /** A granted reservation, with the chunk ID of each segment. */
-    public record Held(Version version, long segmentBytes, List<Integer> chunks) {
+    public record HeldGrant(Version version, long segmentBytes, List<Integer> chunks) {
         long bytes() {
             return segmentBytes * chunks.size();
         }
     }
 
     /** A request to reserve space or, if {@code bytes} is negative, to free the reservation {@code freed}. */
-    private record Asked(
+    private record SentRequest(
             long id,
             int failovers,
             Version version,
             long bytes,
             long segmentBytes,
-            @Nullable Held freed) {}
+            @Nullable HeldGrant freed) {}
 
-    void reserveAsked(final long correlationId, final Version version, final long segmentBytes, final int segments) {
+    void onReserveSent(final long correlationId, final Version version, final long segmentBytes, final int segments) {
         inFlight.put(
                 correlationId,
-                new Asked(correlationId, failovers, version, segmentBytes * segments, segmentBytes, null));
+                new SentRequest(correlationId, failovers, version, segmentBytes * segments, segmentBytes, null));
     }
 
-    void freeAsked(final long correlationId, final Held given) {
-        held.remove(given);
+    void onFreeSent(final long correlationId, final HeldGrant grant) {
+        held.remove(grant);
         inFlight.put(
                 correlationId,
-                new Asked(correlationId, failovers, given.version(), -given.bytes(), given.segmentBytes(), given));
+                new SentRequest(correlationId, failovers, grant.version(), -grant.bytes(), grant.segmentBytes(), grant));
     }
 
     void reserved(final long correlationId, final List<Integer> chunks) {
-        final Asked asked = answered(correlationId);
-        final Held granted = new Held(asked.version(), asked.segmentBytes(), List.copyOf(chunks));
-        if (granted.bytes() != asked.bytes()) {
-            throw new AssertionError("asked for " + asked + ", got " + granted);
+        final SentRequest request = removeInFlight(correlationId);
+        final HeldGrant granted = new HeldGrant(request.version(), request.segmentBytes(), List.copyOf(chunks));
+        if (granted.bytes() != request.bytes()) {
+            throw new AssertionError("asked for " + request + ", got " + granted);
         }
         held.add(granted);
-        apply(asked);
-        chunks.forEach(chunk -> bytesByChunk.merge(chunk, asked.segmentBytes(), Long::sum));
+        apply(request);
+        chunks.forEach(chunk -> bytesByChunk.merge(chunk, request.segmentBytes(), Long::sum));
     }
 
     void freed(final long correlationId) {
-        apply(answered(correlationId));
+        apply(removeInFlight(correlationId));
     }
 
     /** Records a failover: later requests go to another leader. */
@@ -89,10 +89,10 @@ public final class AcknowledgedSpace {
 
     public int reservationsInFlight() {
         return Math.toIntExact(
-                inFlight.values().stream().filter(asked -> asked.bytes() > 0).count());
+                inFlight.values().stream().filter(request -> request.bytes() > 0).count());
     }
 
-    List<Held> held() {
+    List<HeldGrant> held() {
         return held;
     }
 
@@ -113,9 +113,9 @@ public final class AcknowledgedSpace {
                 }
             }
         }
-        final List<Asked> rest = List.copyOf(inFlight.values());
+        final List<SentRequest> rest = List.copyOf(inFlight.values());
         inFlight.clear();
-        final List<List<Asked>> outcomes = possibleOutcomes(rest)
+        final List<List<SentRequest>> outcomes = possibleOutcomes(rest)
                 .filter(outcome -> bytesAfter(outcome).equals(found))
                 .toList();
         if (outcomes.isEmpty()) {
@@ -123,29 +123,29 @@ public final class AcknowledgedSpace {
                     + ", and no prefix of the requests in flight explains it: " + rest);
         }
         // Several outcomes fit if requests cancel each other out.
-        final List<Asked> possible =
+        final List<SentRequest> possible =
                 outcomes.stream().flatMap(List::stream).distinct().toList();
-        final Map<Boolean, List<Asked>> isCertain = possible.stream()
-                .collect(Collectors.partitioningBy(asked -> outcomes.stream().allMatch(each -> each.contains(asked))));
+        final Map<Boolean, List<SentRequest>> isCertain = possible.stream()
+                .collect(Collectors.partitioningBy(request -> outcomes.stream().allMatch(each -> each.contains(request))));
         isCertain.getOrDefault(true, List.of()).forEach(this::apply);
         bytesByVersion.clear();
         bytesByVersion.putAll(found);
         compareChunks(operator, possible, isCertain.getOrDefault(false, List.of()));
         rest.stream()
-                .filter(asked -> !possible.contains(asked))
-                .map(Asked::freed)
+                .filter(request -> !possible.contains(request))
+                .map(SentRequest::freed)
                 .filter(freed -> freed != null)
                 .forEach(held::add);
         return outcomes.getFirst().size();
     }
 
     /** Returns every list of requests that may have been applied: each combination of one prefix per leader. */
-    private static Stream<List<Asked>> possibleOutcomes(final List<Asked> requests) {
+    private static Stream<List<SentRequest>> possibleOutcomes(final List<SentRequest> requests) {
         if (requests.isEmpty()) {
             return Stream.of(List.of());
         }
-        final List<Asked> first = requests.stream()
-                .takeWhile(asked -> asked.failovers() == requests.getFirst().failovers())
+        final List<SentRequest> first = requests.stream()
+                .takeWhile(request -> request.failovers() == requests.getFirst().failovers())
                 .toList();
         return possibleOutcomes(requests.subList(first.size(), requests.size()))
                 .flatMap(later -> IntStream.rangeClosed(0, first.size())
@@ -153,9 +153,9 @@ public final class AcknowledgedSpace {
                                 .toList()));
     }
 
-    private Map<Version, Long> bytesAfter(final List<Asked> applied) {
+    private Map<Version, Long> bytesAfter(final List<SentRequest> applied) {
         final Map<Version, Long> bytes = new TreeMap<>(bytesByVersion);
-        applied.forEach(asked -> bytes.merge(asked.version(), asked.bytes(), Long::sum));
+        applied.forEach(request -> bytes.merge(request.version(), request.bytes(), Long::sum));
         bytes.values().removeIf(none -> none == 0);
         return bytes;
     }
@@ -164,14 +164,14 @@ public final class AcknowledgedSpace {
      * Checks the reserved bytes of each chunk. The chunks of an unanswered reservation are unknown, so each chunk may
      * hold anything from none to all of its bytes.
      */
-    private void compareChunks(final BlockingOperator operator, final List<Asked> done, final List<Asked> doubtful) {
+    private void compareChunks(final BlockingOperator operator, final List<SentRequest> done, final List<SentRequest> uncertain) {
         long unknown = 0;
-        for (final Asked asked : done) {
-            unknown += Math.max(0, asked.bytes());
+        for (final SentRequest request : done) {
+            unknown += Math.max(0, request.bytes());
         }
         final Map<Integer, Long> least = new TreeMap<>(bytesByChunk);
-        for (final Asked asked : doubtful) {
-            final Held freed = asked.freed();
+        for (final SentRequest request : uncertain) {
+            final HeldGrant freed = request.freed();
             if (freed != null) {
                 freed.chunks().forEach(chunk -> least.merge(chunk, -freed.segmentBytes(), Long::sum));
             }
@@ -181,10 +181,10 @@ public final class AcknowledgedSpace {
             found.merge(row.chunk(), row.thickPending(), Long::sum);
         }
         for (final Map.Entry<Integer, Long> chunk : bytesByChunk.entrySet()) {
-            final long there = found.getOrDefault(chunk.getKey(), 0L);
-            if (there < least.getOrDefault(chunk.getKey(), 0L) || there > chunk.getValue() + unknown) {
+            final long reservedBytes = found.getOrDefault(chunk.getKey(), 0L);
+            if (reservedBytes < least.getOrDefault(chunk.getKey(), 0L) || reservedBytes > chunk.getValue() + unknown) {
                 throw new AssertionError(
-                        "chunk " + chunk.getKey() + " has " + there + " bytes reserved, acknowledged are "
+                        "chunk " + chunk.getKey() + " has " + reservedBytes + " bytes reserved, acknowledged are "
                                 + chunk.getValue() + ", and at most " + unknown + " were in flight");
             }
         }
@@ -195,18 +195,18 @@ public final class AcknowledgedSpace {
         bytesByChunk.putAll(found);
     }
 
-    private Asked answered(final long correlationId) {
-        final Asked asked = inFlight.remove(correlationId);
-        if (asked == null) {
+    private SentRequest removeInFlight(final long correlationId) {
+        final SentRequest request = inFlight.remove(correlationId);
+        if (request == null) {
             throw new AssertionError("an answer to what nobody asked: " + correlationId);
         }
-        return asked;
+        return request;
     }
 
-    private void apply(final Asked asked) {
-        bytesByVersion.merge(asked.version(), asked.bytes(), Long::sum);
+    private void apply(final SentRequest request) {
+        bytesByVersion.merge(request.version(), request.bytes(), Long::sum);
         bytesByVersion.values().removeIf(bytes -> bytes == 0);
-        final Held freed = asked.freed();
+        final HeldGrant freed = request.freed();
         if (freed != null) {
             freed.chunks().forEach(chunk -> bytesByChunk.merge(chunk, -freed.segmentBytes(), Long::sum));
         }

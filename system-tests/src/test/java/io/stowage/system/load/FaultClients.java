@@ -45,9 +45,9 @@ public final class FaultClients implements AutoCloseable {
     private final MediaDriver driver;
     private final Aeron aeron;
     private final long capacityBytes;
-    private final boolean isNamed;
+    private final boolean hasCustomResolver;
     private Function<Role, byte[]> secrets = role -> new byte[0];
-    private LivingChunks chunks = new LivingChunks(List.of());
+    private BackgroundChunks chunks = new BackgroundChunks(List.of());
     private long incarnation;
 
     public FaultClients() {
@@ -65,7 +65,7 @@ public final class FaultClients implements AutoCloseable {
 
     private FaultClients(final long capacityBytes, final @Nullable NameResolverAgent names, final long livenessNs) {
         this.capacityBytes = capacityBytes;
-        isNamed = names != null;
+        hasCustomResolver = names != null;
         driver = MediaDriver.launch(new MediaDriver.Context()
                 .nameResolver(names)
                 .aeronDirectoryName(CommonContext.generateRandomDirName())
@@ -85,7 +85,7 @@ public final class FaultClients implements AutoCloseable {
     }
 
     /** Creates clients with a longer liveness timeout, which many sessions on a busy machine need. */
-    public static FaultClients patient(final long livenessNs) {
+    public static FaultClients withLivenessTimeout(final long livenessNs) {
         return new FaultClients(CAPACITY_BYTES, null, livenessNs);
     }
 
@@ -103,7 +103,7 @@ public final class FaultClients implements AutoCloseable {
                 .role(role)
                 .connectTimeoutNs(CONNECT_TIMEOUT_NS)
                 .errorHandler(expected -> {});
-        return isNamed ? session.responseChannel(LOOPBACK) : session;
+        return hasCustomResolver ? session.responseChannel(LOOPBACK) : session;
     }
 
     /**
@@ -113,7 +113,7 @@ public final class FaultClients implements AutoCloseable {
     public void connectChunks(final String channel) {
         CloseHelper.close(chunks);
         incarnation++;
-        chunks = new LivingChunks(IntStream.rangeClosed(1, CHUNKS)
+        chunks = new BackgroundChunks(IntStream.rangeClosed(1, CHUNKS)
                 .mapToObj(i -> new ChunkClient.Context()
                         .session(session(channel, Role.CHUNK).incarnation(incarnation))
                         .registration(new ChunkRegistration(

@@ -28,10 +28,10 @@ public final class FleetProcess implements AutoCloseable {
     }
 
     /** Returns the current build with {@link FleetProgram} on its class path. */
-    public static Program present() {
+    public static Program current() {
         try {
-            return Program.present()
-                    .behind(Path.of(FleetProgram.class
+            return Program.current()
+                    .withClassesFirst(Path.of(FleetProgram.class
                             .getProtectionDomain()
                             .getCodeSource()
                             .getLocation()
@@ -64,7 +64,7 @@ public final class FleetProcess implements AutoCloseable {
                     .call()) {
                 throw new AssertionError(source + " does not compile against the released SDK; see above");
             }
-            return released.behind(classes);
+            return released.withClassesFirst(classes);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -98,19 +98,19 @@ public final class FleetProcess implements AutoCloseable {
     /** Starts the clients, and waits until the server has answered their first requests. */
     public static FleetProcess start(final Program program, final String... args) {
         final ServerProcess process = ServerProcess.start(program, FleetProgram.class, args);
-        process.await(FleetProgram.AT_WORK);
+        process.await(FleetProgram.READY);
         return new FleetProcess(process);
     }
 
     /** Waits for the next progress line, which shows that more requests were answered. */
-    public void awaitMore() {
-        process.said();
+    public void awaitProgress() {
+        process.outputSoFar();
         process.await(FleetProgram.ANSWERED);
     }
 
     /** Makes the clients verify the server's accounting and exit. Returns their summary line. */
-    public String end() {
-        process.endInput();
+    public String finish() {
+        process.closeInput();
         final String counts = process.await(FleetProgram.DONE);
         if (process.awaitExit() != 0) {
             throw new AssertionError("the fleet ended with an error: " + process.output());

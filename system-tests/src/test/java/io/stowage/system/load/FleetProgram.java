@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * use only names that exist in all of them.
  */
 public final class FleetProgram {
-    static final String AT_WORK = "the fleet is at work";
+    static final String READY = "the fleet is at work";
     static final String ANSWERED = "requests answered so far: ";
     static final String DONE = "the fleet is done: ";
 
@@ -49,7 +49,7 @@ public final class FleetProgram {
             try (FaultedFleet fleet =
                     new FaultedFleet(CHUNKS, EMS, Long.parseLong(args[1]), role -> clients.session(args[0], role))) {
                 fleet.work("requests are not answered", () -> fleet.answers() >= ANSWERS);
-                System.out.println(AT_WORK);
+                System.out.println(READY);
                 while (!isOver.get()) {
                     final long enough = fleet.answers() + ANSWERS;
                     fleet.work("requests are not answered", () -> fleet.answers() >= enough);

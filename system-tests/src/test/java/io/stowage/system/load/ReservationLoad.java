@@ -31,7 +31,7 @@ public final class ReservationLoad implements AutoCloseable {
      * From this number of held reservations on, frees are as frequent as reservations, so that a long run does not fill
      * the server's tables.
      */
-    private static final int HELD_MANY = 2_000;
+    private static final int STEADY_STATE_GRANTS = 2_000;
 
     private static final int QUIET_POLLS = 200;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -43,11 +43,11 @@ public final class ReservationLoad implements AutoCloseable {
     private final OperatorClient client;
     private final ReserveRequest request = new ReserveRequest();
     private final IdleStrategy idle = new BackoffIdleStrategy();
-    private int answers;
+    private int replies;
     private int unknown;
     private int leaderChanges;
     private long lastPosition;
-    private long lastAnswerNs;
+    private long lastReplyNs;
     private long longestGapNs;
 
     /** Starts to connect. All new reservations use the given space version. */
@@ -61,7 +61,7 @@ public final class ReservationLoad implements AutoCloseable {
         this.space = space;
         this.ems = ems;
         this.version = version;
-        client = OperatorClient.asyncConnect(session, TIMEOUT_NS, new Answers());
+        client = OperatorClient.asyncConnect(session, TIMEOUT_NS, new ReplyListener());
     }
 
     /** Keeps requests in flight until the total number of replies reaches {@code wanted}. */
@@ -75,14 +75,14 @@ public final class ReservationLoad implements AutoCloseable {
      */
     public void run(final int wanted, final BooleanSupplier isOver) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (answers < wanted && !isOver.getAsBoolean()) {
+        while (replies < wanted && !isOver.getAsBoolean()) {
             int workCount = client.poll();
-            while (client.isConnected() && space.inFlight() - unknown < WINDOW && ask()) {
+            while (client.isConnected() && space.inFlight() - unknown < WINDOW && sendRequest()) {
                 workCount++;
             }
             idle.idle(workCount);
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("only " + answers + " of " + wanted + " requests were answered");
+                throw new AssertionError("only " + replies + " of " + wanted + " requests were answered");
             }
         }
     }
@@ -100,7 +100,7 @@ public final class ReservationLoad implements AutoCloseable {
     }
 
     /** Waits until each request is answered, or its outcome is reported as unknown. */
-    public void awaitAnswers() {
+    public void awaitReplies() {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (space.inFlight() > unknown) {
             idle.idle(client.poll());
@@ -114,14 +114,14 @@ public final class ReservationLoad implements AutoCloseable {
     public void drain() {
         int quiet = 0;
         while (quiet < QUIET_POLLS) {
-            final int before = answers;
+            final int before = replies;
             idle.idle(client.poll());
-            quiet = answers == before ? quiet + 1 : 0;
+            quiet = replies == before ? quiet + 1 : 0;
         }
     }
 
-    public int answers() {
-        return answers;
+    public int replies() {
+        return replies;
     }
 
     /** Returns the longest time between two consecutive replies. */
@@ -139,16 +139,16 @@ public final class ReservationLoad implements AutoCloseable {
         client.close();
     }
 
-    private boolean ask() {
-        final List<AcknowledgedSpace.Held> held = space.held();
-        if (!held.isEmpty() && random.nextInt(held.size() < HELD_MANY ? 4 : 2) == 0) {
-            final AcknowledgedSpace.Held given = held.get(random.nextInt(held.size()));
+    private boolean sendRequest() {
+        final List<AcknowledgedSpace.HeldGrant> held = space.held();
+        if (!held.isEmpty() && random.nextInt(held.size() < STEADY_STATE_GRANTS ? 4 : 2) == 0) {
+            final AcknowledgedSpace.HeldGrant grant = held.get(random.nextInt(held.size()));
             final int[] chunks =
-                    given.chunks().stream().mapToInt(Integer::intValue).toArray();
+                    grant.chunks().stream().mapToInt(Integer::intValue).toArray();
             final long correlationId = client.freeForAllocation(
-                    given.version().em(), 1, given.version().number(), THICK, given.segmentBytes(), chunks);
+                    grant.version().em(), 1, grant.version().number(), THICK, grant.segmentBytes(), chunks);
             if (correlationId > 0) {
-                space.freeAsked(correlationId, given);
+                space.onFreeSent(correlationId, grant);
             }
             return correlationId > 0;
         }
@@ -159,13 +159,13 @@ public final class ReservationLoad implements AutoCloseable {
         request.clear().item(THICK, Purpose.NEW, extents).replicas(replicas).segmentBytes(segmentBytes);
         final long correlationId = client.reserveForAllocation(request, em, 1, version);
         if (correlationId > 0) {
-            space.reserveAsked(
+            space.onReserveSent(
                     correlationId, new AcknowledgedSpace.Version(em, version), segmentBytes, extents * replicas);
         }
         return correlationId > 0;
     }
 
-    private final class Answers implements OperatorListener {
+    private final class ReplyListener implements OperatorListener {
         @Override
         public void onReserved(final long correlationId, final ReserveForAllocationReplyDecoder reply) {
             requireOk(reply.header().result(), reply.header().reason());
@@ -182,7 +182,7 @@ public final class ReservationLoad implements AutoCloseable {
                 }
             }
             space.reserved(correlationId, chunks);
-            answered();
+            countReply();
         }
 
         @Override
@@ -197,14 +197,14 @@ public final class ReservationLoad implements AutoCloseable {
             requireOk(result, reason);
             lastPosition = position;
             space.freed(correlationId);
-            answered();
+            countReply();
         }
 
-        private void answered() {
+        private void countReply() {
             final long nowNs = System.nanoTime();
-            longestGapNs = answers == 0 ? 0 : Math.max(longestGapNs, nowNs - lastAnswerNs);
-            lastAnswerNs = nowNs;
-            answers++;
+            longestGapNs = replies == 0 ? 0 : Math.max(longestGapNs, nowNs - lastReplyNs);
+            lastReplyNs = nowNs;
+            replies++;
         }
 
         @Override

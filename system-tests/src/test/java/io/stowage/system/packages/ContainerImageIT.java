@@ -58,7 +58,7 @@ class ContainerImageIT {
     }
 
     @Test
-    void shouldNameEachPartByItsDigest() throws Exception {
+    void shouldNameEachBlobByItsDigest() throws Exception {
         final JsonNode manifest = manifest();
         final JsonNode content =
                 json(blob(manifest.get("config"))).get("rootfs").get("diff_ids");
@@ -71,13 +71,13 @@ class ContainerImageIT {
                     .isEqualTo(content.get(i).stringValue());
         }
         // The legacy Docker manifest, for tools that do not support the OCI image layout.
-        final JsonNode older = json(scratch.resolve("manifest.json")).get(0);
-        assertThat(scratch.resolve(older.get("Config").stringValue())).isEqualTo(blob(manifest.get("config")));
-        assertThat(older.get("Layers").size()).isEqualTo(manifest.get("layers").size());
+        final JsonNode legacy = json(scratch.resolve("manifest.json")).get(0);
+        assertThat(scratch.resolve(legacy.get("Config").stringValue())).isEqualTo(blob(manifest.get("config")));
+        assertThat(legacy.get("Layers").size()).isEqualTo(manifest.get("layers").size());
     }
 
     @Test
-    void shouldLetItsUserAloneWriteTheData() throws Exception {
+    void shouldMakeTheDataDirectoryPrivateToItsUser() throws Exception {
         final JsonNode manifest = manifest();
 
         final String user =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DebianPackageIT {
     private static final String VERSION = Version.text().replace("-SNAPSHOT", "~snapshot");
-    private static final Pattern COMMAND_OF_UNIT = Pattern.compile("(?m)^ExecStart=stowage (.*)$");
+    private static final Pattern EXEC_START = Pattern.compile("(?m)^ExecStart=stowage (.*)$");
 
     @TempDir
     private static Path scratch;
@@ -34,8 +34,8 @@ class DebianPackageIT {
     static void unpack() throws Exception {
         unpackArchive(Path.of("..", "tools", "target", "stowage_" + VERSION + "_all.deb"));
         for (final String part : List.of("control", "data")) {
-            final Path folder = Files.createDirectory(scratch.resolve(part));
-            Command.run("tar", "-xf", scratch.resolve(part + ".tar.gz").toString(), "-C", folder.toString());
+            final Path directory = Files.createDirectory(scratch.resolve(part));
+            Command.run("tar", "-xf", scratch.resolve(part + ".tar.gz").toString(), "-C", directory.toString());
         }
     }
 
@@ -60,7 +60,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void shouldTellItsVersionAndWhatItNeeds() throws IOException {
+    void shouldDeclareItsVersionAndDependencies() throws IOException {
         assertThat(Files.readAllLines(scratch.resolve("control/control")))
                 .contains("Package: stowage", "Version: " + VERSION, "Architecture: all")
                 .anyMatch(line -> line.startsWith("Depends: ") && line.contains("java-runtime-headless (>= 25)"));
@@ -68,7 +68,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void shouldHaveTheChangelogsThatDebianWants() throws Exception {
+    void shouldContainTheRequiredChangelogs() throws Exception {
         final Path docs = scratch.resolve("data/usr/share/doc/stowage");
 
         assertThat(Command.run(
@@ -80,7 +80,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void shouldHoldTheDescriptionsOfBothProtocols() {
+    void shouldContainTheOpenApiAndSbeSchemas() {
         final Path schema = scratch.resolve("data/usr/share/stowage/schema");
 
         assertThat(schema.resolve("openapi.json")).content().contains("/v1/reserveForAllocation");
@@ -88,7 +88,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void shouldBelongToRootAlone() throws Exception {
+    void shouldHaveFilesThatOnlyRootCanWrite() throws Exception {
         final List<String> files = Command.run(
                         "tar",
                         "--numeric-owner",
@@ -105,7 +105,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void shouldHaveScriptsThatTheShellReads() throws Exception {
+    void shouldHaveSyntacticallyValidScripts() throws Exception {
         for (final String script : List.of("postinst", "prerm", "postrm")) {
             final Path file = scratch.resolve("control").resolve(script);
             assertThat(file).isExecutable();
@@ -115,7 +115,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void shouldServeByTheCommandOfItsUnit() throws Exception {
+    void shouldRunTheCommandsOfItsSystemdUnits() throws Exception {
         final String directory = scratch.resolve("served").toString();
         final String command = commandOf("stowage.service").replace("/var/lib/stowage", directory);
 
@@ -128,7 +128,7 @@ class DebianPackageIT {
     }
 
     private static String commandOf(final String unit) throws IOException {
-        final Matcher command = COMMAND_OF_UNIT.matcher(
+        final Matcher command = EXEC_START.matcher(
                 Files.readString(scratch.resolve("data/usr/lib/systemd/system").resolve(unit)));
         assertThat(command.find()).as("ExecStart of %s", unit).isTrue();
         return command.group(1);

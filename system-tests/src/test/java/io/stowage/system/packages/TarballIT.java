@@ -27,19 +27,19 @@ class TarballIT {
     }
 
     @Test
-    void shouldHoldTheJavadocOfTheSdk() {
+    void shouldContainTheSdkJavadoc() {
         assertThat(root.resolve("docs/javadoc/io/stowage/client/keeper/ExtentKeeper.html"))
                 .exists();
     }
 
     @Test
-    void shouldHoldTheDescriptionsOfBothProtocols() {
+    void shouldContainTheOpenApiAndSbeSchemas() {
         assertThat(root.resolve("schema/openapi.json")).content().contains("/v1/reserveForAllocation");
         assertThat(root.resolve("schema/stowage-schema.xml")).content().contains("ReserveForAllocation");
     }
 
     @Test
-    void shouldHoldAllThatItsReadmeLinksTo() throws IOException {
+    void shouldContainEveryFileThatItsReadmeLinksTo() throws IOException {
         assertThat(LINK_TO_A_FILE
                         .matcher(Files.readString(root.resolve("README.md")))
                         .results()

@@ -48,13 +48,13 @@ public final class ExtentManagerTrial implements AutoCloseable {
     /** Starts the cluster, waits for the newest feature level, and registers the chunks. */
     public ExtentManagerTrial(final Path scratch) {
         log = scratch.resolve("extent-manager.log");
-        fleet = MemberFleet.secure(Program.present(), scratch.resolve("cluster"), "cluster.election-timeout=3s");
+        fleet = MemberFleet.secure(Program.current(), scratch.resolve("cluster"), "cluster.election-timeout=3s");
         try {
             http = HttpClient.newBuilder()
                     .sslContext(new TlsFiles(ca(), null, null).read())
                     .version(HttpClient.Version.HTTP_1_1)
                     .build();
-            fleet.awaitLevel(true);
+            fleet.awaitFeatureLevel(true);
             registerChunks();
         } catch (final RuntimeException | AssertionError failure) {
             fleet.close();
@@ -99,7 +99,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
-        await("all extents are reported", this::isWhole);
+        await("all extents are reported", this::hasAllSegments);
     }
 
     /** Reports the disk of a chunk with segments as gone, and waits until they are rebuilt. Returns the chunk's ID. */
@@ -124,7 +124,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
         await("chunk " + chunk + " is drained", () -> segments()[chunk] == 0 && isSpread());
         await(
                 "chunk " + chunk + " is removed",
-                () -> isOk(ask(Role.OPERATOR, "{'command':'completeRemoval','chunk':%d}".formatted(chunk))));
+                () -> isOk(post(Role.OPERATOR, "{'command':'completeRemoval','chunk':%d}".formatted(chunk))));
         return chunk;
     }
 
@@ -142,11 +142,11 @@ public final class ExtentManagerTrial implements AutoCloseable {
      * Posts a JSON request to the leader and returns the response, retrying after redirects and temporary failures.
      * Single quotes in the request are replaced with double quotes.
      */
-    public JsonNode ask(final Role role, final String request) {
+    public JsonNode post(final Role role, final String request) {
         return exchange(role, "/v1", request.replace('\'', '"'));
     }
 
-    /** Sends a GET request to the leader, with the same retries as {@link #ask}. */
+    /** Sends a GET request to the leader, with the same retries as {@link #post}. */
     public JsonNode get(final Role role, final String path) {
         return exchange(role, path, "");
     }
@@ -179,7 +179,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
             if (manager == null || !manager.isAlive() || System.nanoTime() - deadlineNs > 0) {
                 throw new AssertionError("expected: " + what + "\nsegments: "
                         + IntStream.of(segments()).skip(1).boxed().toList() + "\n"
-                        + ask(Role.OPERATOR, "{'command':'spread'}") + "\n" + output());
+                        + post(Role.OPERATOR, "{'command':'spread'}") + "\n" + output());
             }
             pause();
         }
@@ -224,7 +224,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
 
     private int lose(final int chunk) {
         send(Role.CHUNK, "{'command':'diskGone','ip':'10.0.0.%d','port':10201}".formatted(chunk));
-        await("chunk " + chunk + " is rebuilt", () -> segments()[chunk] == 0 && isWhole());
+        await("chunk " + chunk + " is rebuilt", () -> segments()[chunk] == 0 && hasAllSegments());
         return chunk;
     }
 
@@ -242,13 +242,13 @@ public final class ExtentManagerTrial implements AutoCloseable {
         return chunk;
     }
 
-    private boolean isWhole() {
+    private boolean hasAllSegments() {
         return IntStream.of(segments()).sum() == 3 * EXTENTS;
     }
 
     /** Returns whether both the spread report and the space report show every extent in three racks. */
     private boolean isSpread() {
-        final JsonNode pool = ask(Role.OPERATOR, "{'command':'spread'}").at("/rows/0");
+        final JsonNode pool = post(Role.OPERATOR, "{'command':'spread'}").at("/rows/0");
         final int[] segments = segments();
         final int[] inRack = new int[RACKS];
         IntStream.rangeClosed(1, NODES).forEach(chunk -> inRack[chunk % RACKS] += segments[chunk]);
@@ -260,14 +260,14 @@ public final class ExtentManagerTrial implements AutoCloseable {
     /** Returns the number of reported segments, indexed by chunk ID. */
     private int[] segments() {
         final int[] segments = new int[NODES + 1];
-        for (final JsonNode row : ask(Role.OPERATOR, "{'command':'space'}").get("rows")) {
+        for (final JsonNode row : post(Role.OPERATOR, "{'command':'space'}").get("rows")) {
             segments[row.get("chunk").asInt()] += row.get("segments").asInt();
         }
         return segments;
     }
 
     private void send(final Role role, final String request) {
-        final JsonNode reply = ask(role, request);
+        final JsonNode reply = post(role, request);
         assertThat(isOk(reply)).as("%s: %s", request, reply).isTrue();
     }
 

@@ -57,7 +57,7 @@ class PrefetchIT {
         try (ExtentManagerTrial cluster = new ExtentManagerTrial(scratch)) {
             final MemberFleet fleet = cluster.fleet();
             final String operator = fleet.root().resolve("clients/operator").toString();
-            final Unwritten store = new Unwritten();
+            final StubStore store = new StubStore();
             final SessionContext session = new SessionContext()
                     .channel("tls:" + String.join(",", cluster.members()))
                     .tls(new TlsConnector(new TlsFiles(cluster.ca(), null, null)))
@@ -103,7 +103,7 @@ class PrefetchIT {
     private static long total(final ExtentManagerTrial cluster, final String term) {
         long bytes = 0;
         for (final JsonNode row :
-                cluster.ask(Role.OPERATOR, "{'command':'space'}").get("rows")) {
+                cluster.post(Role.OPERATOR, "{'command':'space'}").get("rows")) {
             bytes += row.get(term).asLong();
         }
         return bytes;
@@ -118,7 +118,7 @@ class PrefetchIT {
     }
 
     /** An in-memory extent table, with stub disks that store no data. */
-    private static final class Unwritten implements ExtentTable, Disks {
+    private static final class StubStore implements ExtentTable, Disks {
         private final Map<Long, Extent> extents = new ConcurrentHashMap<>();
 
         @Override

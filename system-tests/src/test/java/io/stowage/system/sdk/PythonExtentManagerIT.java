@@ -56,12 +56,12 @@ class PythonExtentManagerIT {
             // Restart the example, which continues with its saved table.
             trial.start(example);
             trial.drain();
-            final JsonNode ofOldLeader = trial.get(Role.OPERATOR, since).get("events");
+            final JsonNode oldLeaderEvents = trial.get(Role.OPERATOR, since).get("events");
             final int second = trial.killLeader();
 
-            final JsonNode ofNewLeader = trial.get(Role.OPERATOR, since).get("events");
-            assertThat(ofNewLeader).startsWith(ofOldLeader.valueStream().toArray(JsonNode[]::new));
-            assertThat(ofNewLeader
+            final JsonNode newLeaderEvents = trial.get(Role.OPERATOR, since).get("events");
+            assertThat(newLeaderEvents).startsWith(oldLeaderEvents.valueStream().toArray(JsonNode[]::new));
+            assertThat(newLeaderEvents
                             .valueStream()
                             .filter(event ->
                                     event.path("health").stringValue("").equals("LOST"))
@@ -82,7 +82,7 @@ class PythonExtentManagerIT {
         final String check = "{'command':'checkStop','owner':" + owner + ",'durationMs':60000,'nodes':" + nodes + "}";
         final List<String> answers = new ArrayList<>();
         trial.await("the extent manager answers the stop check", () -> {
-            final JsonNode reply = trial.ask(Role.OPERATOR, check);
+            final JsonNode reply = trial.post(Role.OPERATOR, check);
             answers.add(reply.path("answer").stringValue(""));
             return reply.at("/ems/0/basis").stringValue("").equals("COUNTED");
         });

@@ -51,10 +51,10 @@ class ServiceManagerIT {
     @Test
     void shouldManageNodesAndFollowTheirEvents() throws IOException, InterruptedException {
         try (MemberFleet fleet =
-                MemberFleet.secure(Program.present(), root.resolve("files"), "cluster.election-timeout=5s")) {
+                MemberFleet.secure(Program.current(), root.resolve("files"), "cluster.election-timeout=5s")) {
             fleet.awaitCaughtUp();
-            fleet.awaitLevel(true);
-            assertThat(operate("config", "set", "TOPOLOGY_STABLE_MS", "500ms").status())
+            fleet.awaitFeatureLevel(true);
+            assertThat(runAsOperator("config", "set", "TOPOLOGY_STABLE_MS", "500ms").status())
                     .isZero();
             try (ServerProcess overAeron = example(fleet.channel(), secrets().toString());
                     ServerProcess overTls = example(tlsChannel(fleet), secrets().toString(), ca().toString())) {
@@ -81,7 +81,7 @@ class ServiceManagerIT {
                 examples.forEach(example -> example.await("topology 2 is stable"));
                 enableChunkCapabilities(fleet);
 
-                final long before = Cli.parse(ask(fleet, "/v1/events", HttpRequest.newBuilder()))
+                final long before = Cli.parse(send(fleet, "/v1/events", HttpRequest.newBuilder()))
                         .get("position")
                         .longValue();
                 final int leader = fleet.awaitLeader();
@@ -91,13 +91,13 @@ class ServiceManagerIT {
                 assertThat(post(fleet, "{'command':'maintenance','node':2,'on':false}"))
                         .contains("\"OK\"");
                 examples.forEach(example -> example.await("node 2 is in service"));
-                assertThat(ask(fleet, "/v1/events?waitMs=30000&after=" + before, HttpRequest.newBuilder()))
+                assertThat(send(fleet, "/v1/events?waitMs=30000&after=" + before, HttpRequest.newBuilder()))
                         .containsOnlyOnce("\"maintenanceChanged\"");
             }
             assertThat(chunkCapabilitiesOnConnect(fleet)).containsExactly(5L);
             assertThat(post(fleet, "{'command':'setLicence','maxNodes':2,'expiry':1}"))
                     .contains("\"OK\"");
-            assertThat(operate("health").out()).contains("LICENCE_EXPIRED", "LICENCE_FULL");
+            assertThat(runAsOperator("health").out()).contains("LICENCE_EXPIRED", "LICENCE_FULL");
         }
     }
 
@@ -133,7 +133,7 @@ class ServiceManagerIT {
     }
 
     private static ServerProcess example(final String... args) {
-        return ServerProcess.start(Program.present(), ServiceManager.class, args);
+        return ServerProcess.start(Program.current(), ServiceManager.class, args);
     }
 
     private SessionContext session(final MemberFleet fleet, final Role role) {
@@ -152,14 +152,14 @@ class ServiceManagerIT {
     }
 
     private String post(final MemberFleet fleet, final String command) throws IOException, InterruptedException {
-        return ask(
+        return send(
                 fleet,
                 "/v1",
                 HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofString(command.replace('\'', '"'))));
     }
 
     /** Sends a request with the service manager's secret, until a leader accepts it. */
-    private String ask(final MemberFleet fleet, final String path, final HttpRequest.Builder request)
+    private String send(final MemberFleet fleet, final String path, final HttpRequest.Builder request)
             throws IOException, InterruptedException {
         final String secret = Files.readAllLines(secrets()).stream()
                 .filter(line -> line.startsWith("SERVICE_MANAGER="))
@@ -184,7 +184,7 @@ class ServiceManagerIT {
         }
     }
 
-    private Cli.Result operate(final String... words) {
+    private Cli.Result runAsOperator(final String... words) {
         return Cli.run(Stream.concat(
                         Stream.of(words),
                         Stream.of(

@@ -21,7 +21,7 @@ public class ClockStepIT {
     private Path scratch;
 
     @Test
-    void shouldServeOnWhenItsClockIsSet() {
+    void shouldKeepServingWhenItsClockIsStepped() {
         final long seed = System.nanoTime();
         System.out.println("seed " + seed);
         final ServerClockSteps steps =
@@ -30,9 +30,9 @@ public class ClockStepIT {
         assertThat(steps.run(STEPS)).isPositive();
     }
 
-    public static SettableClock clock(final Path folder) {
+    public static SettableClock clock(final Path directory) {
         try {
-            return SettableClock.create(folder);
+            return SettableClock.create(directory);
         } catch (final IOException noCompiler) {
             return abort("no C compiler: clocks that are set were not tested (" + noCompiler.getMessage() + ")");
         }

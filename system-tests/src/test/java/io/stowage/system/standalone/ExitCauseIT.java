@@ -125,8 +125,8 @@ class ExitCauseIT {
     private LoopFileSystem mount() throws Exception {
         try {
             return LoopFileSystem.create(scratch, "ext4", 256 << 20);
-        } catch (final IOException cannot) {
-            return abort(String.valueOf(cannot.getMessage()));
+        } catch (final IOException unsupported) {
+            return abort(String.valueOf(unsupported.getMessage()));
         }
     }
 

@@ -10,7 +10,7 @@ public interface Fault extends AutoCloseable {
     Path directory();
 
     /** Crashes the server, and leaves the data directory ready for a restart. */
-    void strike(ServerProcess server, ReservationLoad load);
+    void inject(ServerProcess server, ReservationLoad load);
 
     @Override
     void close();
@@ -24,7 +24,7 @@ public interface Fault extends AutoCloseable {
             }
 
             @Override
-            public void strike(final ServerProcess server, final ReservationLoad load) {
+            public void inject(final ServerProcess server, final ReservationLoad load) {
                 server.kill();
                 load.drain();
             }

@@ -3,7 +3,7 @@ package io.stowage.system.standalone;
 import java.util.List;
 import java.util.Locale;
 
-/** The statistics of a {@link Campaign}, with a summary for the test log. */
+/** The statistics of a {@link CrashCampaign}, with a summary for the test log. */
 public final class FaultCounts {
     /** Text in the line that a server logs when it has published a snapshot. */
     static final String SNAPSHOT_MADE = " - snapshot at position ";
@@ -11,8 +11,8 @@ public final class FaultCounts {
     private static final double NS_PER_SECOND = 1e9;
 
     private final long startNs = System.nanoTime();
-    private int strikes;
-    private int strikesInSnapshot;
+    private int faults;
+    private int faultsInSnapshot;
     private long acknowledged;
     private long unanswered;
     private long recovered;
@@ -23,17 +23,17 @@ public final class FaultCounts {
     private int snapshots;
     private int failedSnapshots;
     private int startsFromSnapshot;
-    private int leftOut;
+    private int skippedSnapshots;
 
     /**
      * Counts an injected fault, with the requests that were acknowledged and in flight, and whether it interrupted a
      * snapshot.
      */
-    void onStrike(final int answers, final int inFlight, final boolean isInSnapshot) {
-        strikes++;
+    void onFault(final int answers, final int inFlight, final boolean isInSnapshot) {
+        faults++;
         acknowledged += answers;
         unanswered += inFlight;
-        strikesInSnapshot += isInSnapshot ? 1 : 0;
+        faultsInSnapshot += isInSnapshot ? 1 : 0;
     }
 
     /** Counts unanswered requests that turned out to have been applied. */
@@ -48,7 +48,7 @@ public final class FaultCounts {
             snapshots += line.contains(SNAPSHOT_MADE) ? 1 : 0;
             failedSnapshots += line.contains("no snapshot was made: ") ? 1 : 0;
             startsFromSnapshot += line.contains("loaded the snapshot at position ") ? 1 : 0;
-            leftOut += line.contains(" is skipped: ") ? 1 : 0;
+            skippedSnapshots += line.contains(" is skipped: ") ? 1 : 0;
         }
     }
 
@@ -59,8 +59,8 @@ public final class FaultCounts {
         rollsInSnapshot += traces.rollsInSnapshot();
     }
 
-    public int strikes() {
-        return strikes;
+    public int faults() {
+        return faults;
     }
 
     public long acknowledged() {
@@ -91,8 +91,8 @@ public final class FaultCounts {
         return tornAtBlock;
     }
 
-    public int leftOut() {
-        return leftOut;
+    public int skippedSnapshots() {
+        return skippedSnapshots;
     }
 
     @Override
@@ -104,10 +104,10 @@ public final class FaultCounts {
                         + " acknowledged, lost 0; %,d unanswered, of which %,d had been done; torn tails cut %d (%d at the end of a"
                         + " block); rolls %,d (%d while a snapshot was written); snapshots made %,d, failed %d; starts from a snapshot"
                         + " %d, snapshots left out %d",
-                strikes,
+                faults,
                 seconds,
-                seconds / Math.max(1, strikes),
-                strikesInSnapshot,
+                seconds / Math.max(1, faults),
+                faultsInSnapshot,
                 acknowledged,
                 unanswered,
                 recovered,
@@ -118,6 +118,6 @@ public final class FaultCounts {
                 snapshots,
                 failedSnapshots,
                 startsFromSnapshot,
-                leftOut);
+                skippedSnapshots);
     }
 }

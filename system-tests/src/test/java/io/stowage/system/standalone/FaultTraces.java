@@ -40,7 +40,7 @@ final class FaultTraces {
     }
 
     /** Resets the counts, counts the files that are new since the last scan, and returns this object. */
-    FaultTraces look() {
+    FaultTraces scan() {
         rolls = 0;
         rollsInSnapshot = 0;
         cutsAtBlock = 0;

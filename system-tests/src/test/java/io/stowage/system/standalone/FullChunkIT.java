@@ -37,7 +37,7 @@ class FullChunkIT {
     private Path scratch;
 
     @Test
-    void shouldStayFullOverAKill() {
+    void shouldKeepChunksFullAfterAKill() {
         final long granted;
         try (FaultClients clients = new FaultClients(CAPACITY_BYTES)) {
             try (ServerProcess server = start()) {
@@ -74,11 +74,11 @@ class FullChunkIT {
             final ReserveRequest request =
                     new ReserveRequest().item(THICK, Purpose.NEW, 1).replicas(1).segmentBytes(SEGMENT_BYTES);
             final Allocation allocation = operator.reserve(request, 1, 1, 1);
-            final int here = allocation.items().getFirst().locations().size();
-            if (here == 0) {
+            final int granted = allocation.items().getFirst().locations().size();
+            if (granted == 0) {
                 return extents;
             }
-            extents += here;
+            extents += granted;
             assertThat(extents * SEGMENT_BYTES).isLessThanOrEqualTo(FaultClients.CHUNKS * CAPACITY_BYTES);
         }
     }

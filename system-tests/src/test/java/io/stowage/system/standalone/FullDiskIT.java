@@ -44,8 +44,8 @@ class FullDiskIT {
     void mount() throws IOException {
         try {
             disk = SmallDisk.mount(scratch, DISK_BYTES);
-        } catch (final IOException cannot) {
-            abort("no full disk can be made here: " + cannot.getMessage());
+        } catch (final IOException unsupported) {
+            abort("no full disk can be made here: " + unsupported.getMessage());
         }
     }
 
@@ -91,7 +91,7 @@ class FullDiskIT {
     }
 
     @Test
-    void shouldDropWhatAKilledServerLeftOfASnapshot() throws IOException {
+    void shouldDeleteTheUnfinishedSnapshotOfAKilledServer() throws IOException {
         try (ServerProcess server = start()) {
             server.await("serving cluster ");
             server.kill();
@@ -110,12 +110,12 @@ class FullDiskIT {
 
     @Test
     @Tag("long")
-    void shouldServeOnWhereASnapshotFindsNoRoomAndMakeItOnceThereIs() throws IOException {
-        final String[] blocksForTheJournal = {
+    void shouldKeepServingAndRetryWhenASnapshotLacksSpace() throws IOException {
+        final String[] preallocatedJournal = {
             "journal.cycle-bytes=4MiB", "journal.reserve-bytes=2MiB", "journal.min-free-bytes=16KiB"
         };
         try (FaultClients clients = new FaultClients();
-                ServerProcess server = start(blocksForTheJournal);
+                ServerProcess server = start(preallocatedJournal);
                 BlockingOperator operator = connect(clients, server)) {
             registerNodesUpTo(operator, 700);
             server.await("snapshot at position ");
@@ -141,7 +141,7 @@ class FullDiskIT {
             server.kill();
         }
         try (FaultClients clients = new FaultClients();
-                ServerProcess server = start(blocksForTheJournal);
+                ServerProcess server = start(preallocatedJournal);
                 BlockingOperator operator = connect(clients, server)) {
             assertThat(operator.status().nodes()).isEqualTo(1_001);
             assertThat(unfinished()).isEmpty();

@@ -29,18 +29,18 @@ class KillNineIT {
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final FaultCounts counts;
         try (Fault kill = Fault.kill(scratch.resolve("server"))) {
-            counts = new Campaign(kill, "process", seed, System.out::println).run(KILLS);
+            counts = new CrashCampaign(kill, "process", seed, System.out::println).run(KILLS);
         }
 
         System.out.println("kill -9: " + counts);
         Sometimes.ROLL_DURING_SNAPSHOT.seenIf(counts.rollsInSnapshot() > 0, "KillNineIT");
         Sometimes.TORN_TAIL_AT_BLOCK_BOUNDARY.seenIf(counts.tornAtBlock() > 0, "KillNineIT");
-        assertThat(counts.strikes()).isEqualTo(KILLS);
+        assertThat(counts.faults()).isEqualTo(KILLS);
         assertThat(counts.acknowledged()).isGreaterThan(KILLS);
         assertThat(counts.snapshots()).isPositive();
         assertThat(counts.startsFromSnapshot()).isPositive();
         assertThat(counts.rolls()).isPositive();
         assertThat(counts.failedSnapshots()).isZero();
-        assertThat(counts.leftOut()).isZero();
+        assertThat(counts.skippedSnapshots()).isZero();
     }
 }

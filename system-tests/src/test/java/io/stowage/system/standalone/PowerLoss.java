@@ -33,7 +33,7 @@ public final class PowerLoss implements Fault {
     }
 
     @Override
-    public void strike(final ServerProcess server, final ReservationLoad load) {
+    public void inject(final ServerProcess server, final ReservationLoad load) {
         try {
             disk.cutPower();
             server.kill();

@@ -37,17 +37,17 @@ class PowerLossIT {
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final FaultCounts counts;
         try (Fault powerLoss = create(type)) {
-            counts = new Campaign(powerLoss, "batch", seed, System.out::println).run(LOSSES);
+            counts = new CrashCampaign(powerLoss, "batch", seed, System.out::println).run(LOSSES);
         }
 
         System.out.println("power loss on " + type + ": " + counts);
         Sometimes.ROLL_DURING_SNAPSHOT.seenIf(counts.rollsInSnapshot() > 0, "PowerLossIT");
         Sometimes.TORN_TAIL_AT_BLOCK_BOUNDARY.seenIf(counts.tornAtBlock() > 0, "PowerLossIT");
-        assertThat(counts.strikes()).isEqualTo(LOSSES);
+        assertThat(counts.faults()).isEqualTo(LOSSES);
         assertThat(counts.acknowledged()).isGreaterThan(LOSSES);
         assertThat(counts.snapshots()).isPositive();
         assertThat(counts.startsFromSnapshot()).isPositive();
-        assertThat(counts.leftOut()).isZero();
+        assertThat(counts.skippedSnapshots()).isZero();
     }
 
     @ParameterizedTest
@@ -57,20 +57,20 @@ class PowerLossIT {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         try (Fault powerLoss = create(type)) {
-            final FaultCounts counts = new Campaign(powerLoss, "process", seed, System.out::println)
+            final FaultCounts counts = new CrashCampaign(powerLoss, "process", seed, System.out::println)
                     .losingUnsyncedCommands()
                     .run(LOSSES);
 
             assertThat(counts.startsFromSnapshot()).isPositive();
-            assertThat(counts.leftOut()).isZero();
+            assertThat(counts.skippedSnapshots()).isZero();
         }
     }
 
     private Fault create(final String type) throws Exception {
         try {
             return PowerLoss.on(scratch, type);
-        } catch (final IOException cannot) {
-            return abort("no power loss can be made here: " + cannot.getMessage());
+        } catch (final IOException unsupported) {
+            return abort("no power loss can be made here: " + unsupported.getMessage());
         }
     }
 }

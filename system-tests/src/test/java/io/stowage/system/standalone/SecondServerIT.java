@@ -35,7 +35,7 @@ class SecondServerIT {
                                 + " since \\S+; stop it, or choose another --dir");
             }
             // A suspended server still holds its lock.
-            first.stop();
+            first.suspend();
             try (ServerProcess third = start()) {
                 assertThat(third.awaitExit()).isEqualTo(ExitCode.FAILED);
             }

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 public final class ServerClockSteps {
     private static final int CHUNKS = 12;
     private static final int EMS = 3;
-    private static final int ANSWERS_MIN = 50;
-    private static final int ANSWERS_MAX = 300;
+    private static final int MIN_REPLIES = 50;
+    private static final int MAX_REPLIES = 300;
 
     private final Path directory;
     private final SettableClock clock;
@@ -85,7 +85,7 @@ public final class ServerClockSteps {
     }
 
     private void work(final FaultedFleet fleet) {
-        final long enough = fleet.answers() + random.nextInt(ANSWERS_MIN, ANSWERS_MAX);
+        final long enough = fleet.answers() + random.nextInt(MIN_REPLIES, MAX_REPLIES);
         fleet.work("requests are not answered", () -> fleet.answers() >= enough);
     }
 

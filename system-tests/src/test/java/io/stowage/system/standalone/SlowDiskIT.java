@@ -53,7 +53,7 @@ class SlowDiskIT {
     }
 
     @Test
-    void shouldSendNewDataElsewhereWithinAMinuteAndBackOnceTheDiskIsMended() throws Exception {
+    void shouldAvoidASlowDiskWithinAMinuteAndReuseItAfterRecovery() throws Exception {
         final Path group = controlGroup();
         final String server = "127.0.0.1:" + FreePorts.inARow(2);
         open(ServerProcess.start(
@@ -75,20 +75,20 @@ class SlowDiskIT {
         assertThat(before).isCloseTo(FAIR_SHARE, within(0.05));
 
         Files.writeString(group.resolve("blkio.throttle.read_iops_device"), device + " 10");
-        final long away = secondsUntil(() -> disk().path("score").asInt() < 100);
+        final long detectionSeconds = secondsUntil(() -> disk().path("score").asInt() < 100);
         final double meanwhile = share();
-        final String said = run("health").out();
+        final String health = run("health").out();
 
         Files.writeString(group.resolve("blkio.throttle.read_iops_device"), device + " 0");
-        final long back = secondsUntil(() -> disk().path("score").asInt() == 100);
+        final long recoverySeconds = secondsUntil(() -> disk().path("score").asInt() == 100);
         final double after = share();
 
         System.out.printf(
                 "share of new segments %.3f; %d s after it got slow %.3f; %d s after it was mended %.3f%n%s%n",
-                before, away, meanwhile, back, after, said);
-        assertThat(away).isLessThanOrEqualTo(60);
+                before, detectionSeconds, meanwhile, recoverySeconds, after, health);
+        assertThat(detectionSeconds).isLessThanOrEqualTo(60);
         assertThat(meanwhile).isLessThan(FAIR_SHARE / 10);
-        assertThat(said).contains("DISK_SLOW", "1 chunk on a slow disk", " on n1: slow");
+        assertThat(health).contains("DISK_SLOW", "1 chunk on a slow disk", " on n1: slow");
         assertThat(after).isGreaterThan(0.75 * FAIR_SHARE);
         assertThat(run("health").out()).doesNotContain("DISK_SLOW");
     }
@@ -106,10 +106,10 @@ class SlowDiskIT {
 
     /** Starts an agent on a new loop device, and returns the device number, such as {@code 7:3}. */
     private String startNode(final int node, final String server, final Path group) throws Exception {
-        final Path folder = Files.createDirectory(scratch.resolve("n" + node));
+        final Path directory = Files.createDirectory(scratch.resolve("n" + node));
         final Path disk;
         try {
-            disk = open(LoopFileSystem.create(folder, "ext4", 1L << 30)).root();
+            disk = open(LoopFileSystem.create(directory, "ext4", 1L << 30)).root();
         } catch (final IOException refused) {
             return abort("no loop devices here: " + refused);
         }
@@ -120,7 +120,7 @@ class SlowDiskIT {
                                 "echo $$ >\"$0\" && exec \"$@\"",
                                 group.resolve("cgroup.procs").toString()),
                         "agent",
-                        "--dir=" + folder.resolve("agent"),
+                        "--dir=" + directory.resolve("agent"),
                         "--connect=" + server,
                         "--data-ip=127.0.45." + node,
                         "--node-name=n" + node,

@@ -26,7 +26,7 @@ final class Commands {
     private static final int CHUNKS = 3;
     private static final int EXTENTS = 10;
     private static final String TIMEOUT_SECONDS = "60";
-    private static final long LOOK_INTERVAL_MS = 200;
+    private static final long POLL_INTERVAL_MS = 200;
     private static final List<List<String>> LISTS = List.of(
             List.of("status"),
             List.of("node", "list"),
@@ -40,27 +40,27 @@ final class Commands {
 
     private final Program program;
     private final Program server;
-    private final List<String> reach;
+    private final List<String> connectOptions;
     private final Path scratch;
 
-    /** Prepares a run. {@code reach} holds the connection options that are added to every command. */
-    Commands(final Program program, final Program server, final List<String> reach, final Path scratch) {
+    /** Prepares a run. {@code connectOptions} holds the connection options that are added to every command. */
+    Commands(final Program program, final Program server, final List<String> connectOptions, final Path scratch) {
         this.program = program;
         this.server = server;
-        this.reach = reach;
+        this.connectOptions = connectOptions;
         this.scratch = scratch;
     }
 
     /** Starts an agent, allocates extents, compares the listings of both builds, and frees the extents. */
-    void work() {
+    void runAll() {
         final List<String> agent = new ArrayList<>(List.of("agent", "--data-ip", "127.0.0.1"));
         for (int chunk = 1; chunk <= CHUNKS; chunk++) {
             agent.addAll(
                     List.of("--chunk-dir", scratch.resolve("chunk-" + chunk).toString()));
         }
         agent.addAll(List.of("--dir", scratch.resolve("agent").toString()));
-        try (ServerProcess keepingAlive = ServerProcess.start(program, reaching(agent))) {
-            keepingAlive.await("agent of node 127.0.0.1 with " + CHUNKS + " chunks");
+        try (ServerProcess agentProcess = ServerProcess.start(program, withConnectOptions(agent))) {
+            agentProcess.await("agent of node 127.0.0.1 with " + CHUNKS + " chunks");
             awaitHealthyChunks();
             run("config", "set", "MIN_SPREAD", "CHUNK");
             final Path granted = scratch.resolve("granted.json");
@@ -97,14 +97,14 @@ final class Commands {
      * of the released one, with the same JSON type.
      */
     private void compare(final List<String> list) {
-        final List<JsonNode> here = rows(program, list);
-        final List<JsonNode> there = rows(server, list);
-        assertThat(here).as("%s", list).isNotEmpty().hasSameSizeAs(there);
-        final boolean isReleased = !program.equals(Program.present());
-        final List<JsonNode> released = isReleased ? here : there;
-        final List<JsonNode> present = isReleased ? there : here;
+        final List<JsonNode> clientRows = rows(program, list);
+        final List<JsonNode> serverRows = rows(server, list);
+        assertThat(clientRows).as("%s", list).isNotEmpty().hasSameSizeAs(serverRows);
+        final boolean isReleased = !program.equals(Program.current());
+        final List<JsonNode> released = isReleased ? clientRows : serverRows;
+        final List<JsonNode> current = isReleased ? serverRows : clientRows;
         for (int i = 0; i < released.size(); i++) {
-            final JsonNode row = present.get(i);
+            final JsonNode row = current.get(i);
             for (final Map.Entry<String, JsonNode> field : released.get(i).properties()) {
                 final JsonNode value = row.get(field.getKey());
                 assertThat(value).as("%s of %s", field.getKey(), list).isNotNull();
@@ -113,26 +113,26 @@ final class Commands {
         }
     }
 
-    private List<JsonNode> rows(final Program asked, final List<String> list) {
+    private List<JsonNode> rows(final Program build, final List<String> list) {
         final List<String> args = new ArrayList<>(list);
         args.add("--json");
-        final JsonNode printed = JSON.readTree(ServerProcess.run(asked, reaching(args)));
+        final JsonNode printed = JSON.readTree(ServerProcess.run(build, withConnectOptions(args)));
         return printed.isArray() ? List.copyOf(printed.values()) : List.of(printed);
     }
 
     private String run(final String... args) {
-        return ServerProcess.run(program, reaching(List.of(args)));
+        return ServerProcess.run(program, withConnectOptions(List.of(args)));
     }
 
-    private String[] reaching(final List<String> args) {
-        return Stream.of(args, reach, List.of("--timeout", TIMEOUT_SECONDS))
+    private String[] withConnectOptions(final List<String> args) {
+        return Stream.of(args, connectOptions, List.of("--timeout", TIMEOUT_SECONDS))
                 .flatMap(List::stream)
                 .toArray(String[]::new);
     }
 
     private static void pause() {
         try {
-            TimeUnit.MILLISECONDS.sleep(LOOK_INTERVAL_MS);
+            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);

@@ -10,36 +10,36 @@ import java.util.stream.Stream;
  */
 enum Correction {
     /** For a chunk with two tiers, each tier's row counted the segments of both. */
-    SEGMENTS_OF_THE_TIER("0.2", Opening.HOLD, "space", "segments"),
+    SEGMENTS_OF_THE_TIER("0.2", UpgradeLevelMode.HOLD, "space", "segments"),
 
     /** Version 0.1 stored chunk capabilities that it never enabled. Chunks report them again after the upgrade. */
-    CAPABILITIES_OF_CHUNKS("0.2", Opening.AUTO, "chunks", "capabilities"),
+    CAPABILITIES_OF_CHUNKS("0.2", UpgradeLevelMode.AUTO, "chunks", "capabilities"),
 
     /** The rebuild headroom included space that new data could never have used. */
-    ROOM_KEPT("0.2", Opening.HOLD, "headroom", "keptBytes"),
+    HEADROOM_KEPT("0.2", UpgradeLevelMode.HOLD, "headroom", "keptBytes"),
 
     /** The space for new data was too small, because rebuild headroom was kept whatever it cost. */
-    ROOM_FOR_NEW_DATA("0.2", Opening.AUTO, "headroom", "newBytes"),
+    SPACE_FOR_NEW_DATA("0.2", UpgradeLevelMode.AUTO, "headroom", "newBytes"),
 
-    /** The error of {@link #ROOM_FOR_NEW_DATA}, counted in two-segment extents. */
-    EXTENTS_OF_TWO("0.2", Opening.AUTO, "headroom", "extentsOfTwo"),
+    /** The error of {@link #SPACE_FOR_NEW_DATA}, counted in two-segment extents. */
+    EXTENTS_OF_TWO("0.2", UpgradeLevelMode.AUTO, "headroom", "extentsOfTwo"),
 
-    /** The error of {@link #ROOM_FOR_NEW_DATA}, counted in three-segment extents. */
-    EXTENTS_OF_THREE("0.2", Opening.AUTO, "headroom", "extentsOfThree"),
+    /** The error of {@link #SPACE_FOR_NEW_DATA}, counted in three-segment extents. */
+    EXTENTS_OF_THREE("0.2", UpgradeLevelMode.AUTO, "headroom", "extentsOfThree"),
 
-    /** The failure domain for whose loss rebuild headroom is kept, which changes with {@link #ROOM_FOR_NEW_DATA}. */
-    DOMAIN_KEPT("0.2", Opening.AUTO, "headroom", "kept"),
+    /** The failure domain for whose loss rebuild headroom is kept, which changes with {@link #SPACE_FOR_NEW_DATA}. */
+    DOMAIN_KEPT("0.2", UpgradeLevelMode.AUTO, "headroom", "kept"),
 
     /** A pool with no more nodes than an extent has segments seemed to have space to rebuild in. */
-    WORST_LOSS("0.3", Opening.AUTO, "headroom", "lossRebuiltBytes", "lossMissingBytes"),
+    WORST_LOSS("0.3", UpgradeLevelMode.AUTO, "headroom", "lossRebuiltBytes", "lossMissingBytes"),
 
     /** A failing disk in a small pool was not drained, which affected all balance targets of that pool. */
-    TARGETS("0.3", Opening.AUTO, "targets", "targetBytes", "role"),
+    TARGETS("0.3", UpgradeLevelMode.AUTO, "targets", "targetBytes", "role"),
 
     /** The balance figures that are derived from the corrected {@link #TARGETS}. */
     BALANCE_BY_TARGETS(
             "0.3",
-            Opening.AUTO,
+            UpgradeLevelMode.AUTO,
             "rebalance",
             "toMoveBytes",
             "busiestBytes",
@@ -50,36 +50,36 @@ enum Correction {
             "boundChunks"),
 
     /** The figures of a drain preview that are derived from the corrected {@link #TARGETS}. */
-    DRAIN_BY_TARGETS("0.3", Opening.AUTO, "drain", "busiestBytes", "fullestAfterPpm"),
+    DRAIN_BY_TARGETS("0.3", UpgradeLevelMode.AUTO, "drain", "busiestBytes", "fullestAfterPpm"),
 
     /** The ranking of lease owners ignored their running sinks. */
-    ORDER_OF_LEASE_OWNERS("0.3", Opening.AUTO, "leaseOwner", "ranked");
+    ORDER_OF_LEASE_OWNERS("0.3", UpgradeLevelMode.AUTO, "leaseOwner", "ranked");
 
-    private final String lastWrong;
-    private final Opening since;
+    private final String lastAffectedVersion;
+    private final UpgradeLevelMode since;
     private final String query;
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of returns an immutable set.
     private final Set<String> fields;
 
-    Correction(final String lastWrong, final Opening since, final String query, final String... fields) {
-        this.lastWrong = lastWrong;
+    Correction(final String lastAffectedVersion, final UpgradeLevelMode since, final String query, final String... fields) {
+        this.lastAffectedVersion = lastAffectedVersion;
         this.since = since;
         this.query = query;
         this.fields = Set.of(fields);
     }
 
     /** Returns the corrections that apply when a recording is opened with the given {@code upgrade.level}. */
-    static Set<Correction> of(final Recording recording, final Opening opening) {
+    static Set<Correction> of(final Recording recording, final UpgradeLevelMode mode) {
         final String version = recording.version().getFileName().toString();
         return Stream.of(values())
-                .filter(each -> version.compareTo(each.lastWrong) <= 0)
-                .filter(each -> each.since == Opening.HOLD || opening == Opening.AUTO)
+                .filter(each -> version.compareTo(each.lastAffectedVersion) <= 0)
+                .filter(each -> each.since == UpgradeLevelMode.HOLD || mode == UpgradeLevelMode.AUTO)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns whether this correction covers the given field of the given query. */
-    boolean isOf(final String asked, final String name) {
-        return query.equals(asked) && fields.contains(name);
+    boolean appliesTo(final String queryName, final String name) {
+        return query.equals(queryName) && fields.contains(name);
     }
 }

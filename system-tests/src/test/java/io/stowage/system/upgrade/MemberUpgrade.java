@@ -17,15 +17,15 @@ import java.util.function.Consumer;
  * hold every acknowledged reservation, and at the end all members must have the same history.
  */
 public final class MemberUpgrade {
-    private static final int SOME = 200;
+    private static final int REQUESTS = 200;
 
     private final MemberFleet members;
     private final Versions versions;
     private final Random random;
     private final Consumer<String> progress;
     private int restarts;
-    private long plainNs;
-    private long upgradeNs;
+    private long baselineGapNs;
+    private long upgradeGapNs;
 
     /** Prepares the upgrade of a cluster that is already running the released version. */
     public MemberUpgrade(
@@ -41,10 +41,10 @@ public final class MemberUpgrade {
      *
      * @param restarts the number of member restarts.
      * @param acknowledged the number of acknowledged requests, none of which was lost.
-     * @param plainNs the longest time without a reply while a leader was restarted with the same build.
-     * @param upgradeNs the longest time without a reply while any member was restarted with a different build.
+     * @param baselineGapNs the longest time without a reply while a leader was restarted with the same build.
+     * @param upgradeGapNs the longest time without a reply while any member was restarted with a different build.
      */
-    public record Counts(int restarts, long acknowledged, long plainNs, long upgradeNs) {
+    public record Counts(int restarts, long acknowledged, long baselineGapNs, long upgradeGapNs) {
         @Override
         public String toString() {
             return String.format(
@@ -53,8 +53,8 @@ public final class MemberUpgrade {
                             + " where a leader was started again by its own program",
                     restarts,
                     acknowledged,
-                    TimeUnit.NANOSECONDS.toMillis(upgradeNs),
-                    TimeUnit.NANOSECONDS.toMillis(plainNs));
+                    TimeUnit.NANOSECONDS.toMillis(upgradeGapNs),
+                    TimeUnit.NANOSECONDS.toMillis(baselineGapNs));
         }
     }
 
@@ -66,40 +66,40 @@ public final class MemberUpgrade {
             changeLeader(load);
             for (int i = 0; i < times; i++) {
                 rollTo(versions.held(), "this build, held", load);
-                progress.accept("the level of the rules is still " + members.awaitLevel(false));
-                saveState();
+                progress.accept("the level of the rules is still " + members.awaitFeatureLevel(false));
+                takeSnapshot();
                 rollTo(versions.released(), "the released program", load);
             }
-            rollTo(versions.present(), "this build", load);
-            progress.accept("the level of the rules has risen to " + members.awaitLevel(true));
-            saveState();
+            rollTo(versions.current(), "this build", load);
+            progress.accept("the level of the rules has risen to " + members.awaitFeatureLevel(true));
+            takeSnapshot();
             changeLeader(load);
             load.reconcile();
             acknowledged = load.acknowledged();
-            members.awaitSame();
+            members.awaitConverged();
         }
         members.stop();
         progress.accept(members.compareHistories());
-        versions.requireNoWayBack(members.directory(0));
-        return new Counts(restarts, acknowledged, plainNs, upgradeNs);
+        versions.requireRollbackRefused(members.directory(0));
+        return new Counts(restarts, acknowledged, baselineGapNs, upgradeGapNs);
     }
 
     /** Restarts the leader with the same build, as a baseline for the downtime of an upgrade. */
     private void changeLeader(final ClusterLoad load) {
         final int leader = members.awaitLeader();
-        plainNs = Math.max(plainNs, restart(leader, members.program(leader), "its own program", load));
+        baselineGapNs = Math.max(baselineGapNs, restart(leader, members.program(leader), "its own program", load));
     }
 
     private void rollTo(final Program program, final String name, final ClusterLoad load) {
         final int leader = members.awaitLeader();
         for (final int next : List.of(1, 2, 0)) {
             final int member = (leader + next) % MemberFleet.MEMBERS;
-            upgradeNs = Math.max(upgradeNs, restart(member, program, name, load));
+            upgradeGapNs = Math.max(upgradeGapNs, restart(member, program, name, load));
         }
     }
 
     /** Takes a snapshot, so that the next start must load it, whichever build wrote it. */
-    private void saveState() {
+    private void takeSnapshot() {
         progress.accept(
                 members.command("cluster", "snapshot", "--dir", members.root().toString())
                         .strip());
@@ -110,19 +110,19 @@ public final class MemberUpgrade {
         // Reset the chunks' longest time without an acknowledgement.
         load.awaitChunks();
         // Get some replies first, because gaps are measured only from a session's first reply on.
-        load.answers(SOME);
+        load.runRequests(REQUESTS);
         final int before = load.acknowledged();
         final CompletableFuture<Void> restarted = CompletableFuture.runAsync(() -> members.restart(member, program));
-        load.during(() -> !restarted.isDone());
+        load.runWhile(() -> !restarted.isDone());
         restarted.join();
-        load.answers(SOME);
+        load.runRequests(REQUESTS);
         restarts++;
         final long gapNs = load.longestGapNs();
         progress.accept("member " + member + (leads ? ", which led," : "") + " was started again by " + name + ": "
                 + (load.acknowledged() - before) + " requests acknowledged meanwhile, at most "
                 + TimeUnit.NANOSECONDS.toMillis(gapNs) + " ms without an answer, and for a chunk "
                 + TimeUnit.NANOSECONDS.toMillis(load.awaitChunks()) + " ms");
-        load.reconcileAndGoOn();
+        load.reconcileAndReconnect();
         return gapNs;
     }
 }

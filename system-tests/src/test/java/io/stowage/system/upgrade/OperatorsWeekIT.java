@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.system.blockstore.BlockStore;
 import io.stowage.system.blockstore.BlockStore.Daemon;
 import io.stowage.system.blockstore.BlockStoreFaults;
-import io.stowage.system.blockstore.DiskUsers;
+import io.stowage.system.blockstore.VolumeWorkloads;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.ReleasedProgram;
 import io.stowage.system.fixture.ServerProcess;
@@ -39,16 +39,16 @@ class OperatorsWeekIT {
 
     @Test
     @Timeout(3_000)
-    void shouldLeadThroughEachStep() throws Exception {
+    void shouldReturnToHealthAfterEachOperatorTask() throws Exception {
         BlockStoreFaults.assumePrograms();
         try (MemberFleet fleet = MemberFleet.secure(ReleasedProgram.V0_3.build(), scratch.resolve("members"));
                 BlockStore store = overTls(fleet);
                 SecureSetup setup = new SecureSetup(fleet, scratch);
-                DiskUsers users = new DiskUsers(scratch, store, Long.getLong("tests.seed", 1))) {
-            final Week week = new Week(fleet, store, users, scratch);
-            store.order("config", "set", "RECOVER_DELAY_MS", "15s");
-            store.order("config", "set", "EM_SESSION_TIMEOUT_MS", "10s");
-            store.await(() -> store.replicas().size() == DiskUsers.EXTENTS ? "" : "not all extents are written");
+                VolumeWorkloads workloads = new VolumeWorkloads(scratch, store, Long.getLong("tests.seed", 1))) {
+            final Week week = new Week(fleet, store, workloads, scratch);
+            store.runCommand("config", "set", "RECOVER_DELAY_MS", "15s");
+            store.runCommand("config", "set", "EM_SESSION_TIMEOUT_MS", "10s");
+            store.await(() -> store.replicas().size() == VolumeWorkloads.EXTENTS ? "" : "not all extents are written");
 
             week.step("upgrade from 0.3, one member at a time", setup::upgrade);
             week.step("start an agent", setup::startAgent);
@@ -64,8 +64,8 @@ class OperatorsWeekIT {
             week.step("rotate the CA", () -> setup.rotateCa(store));
             week.step("restore a backup", week::restoreABackup);
 
-            users.finish();
-            store.awaitOrder();
+            workloads.finish();
+            store.awaitConsistent();
             store.requireSameReplicas();
             fleet.stop();
         }
@@ -77,14 +77,14 @@ class OperatorsWeekIT {
      */
     private BlockStore overTls(final MemberFleet fleet) throws IOException {
         fleet.awaitCaughtUp();
-        final String channel = IntStream.range(0, MemberFleet.MOST_MEMBERS)
+        final String channel = IntStream.range(0, MemberFleet.MAX_MEMBERS)
                 .mapToObj(member -> "localhost:" + fleet.tlsPort(member))
                 .collect(Collectors.joining(",", "tls:", ""));
         final Path ca = Files.copy(fleet.root().resolve("ca/ca.crt"), scratch.resolve(SecureSetup.STORE_CA));
         return new BlockStore(scratch, fleet.root(), channel, channel, "128M", List.of("-DtlsCa=" + ca));
     }
 
-    private record Week(MemberFleet fleet, BlockStore store, DiskUsers users, Path scratch) {
+    private record Week(MemberFleet fleet, BlockStore store, VolumeWorkloads workloads, Path scratch) {
         private static final Pattern COMMAND = Pattern.compile("'stowage ([^']+)'");
 
         private interface Step {
@@ -94,9 +94,9 @@ class OperatorsWeekIT {
         void step(final String name, final Step step) throws Exception {
             System.out.println("== " + name);
             step.run();
-            store.awaitOrder();
+            store.awaitConsistent();
             store.await(() -> findings().isEmpty() ? "" : "after '" + name + "': " + findings());
-            users.requireWell();
+            workloads.requireNoFailure();
         }
 
         void replaceADeadDisk() throws IOException {
@@ -104,8 +104,8 @@ class OperatorsWeekIT {
             // To the daemon, a missing directory looks like a dead disk.
             Files.move(daemon.directory, scratch.resolve("dead disk"));
 
-            finding("DISK_GONE", "");
-            follow(finding("CHUNK_LOST", "no segment is missing"), "chunk replace");
+            awaitFinding("DISK_GONE", "");
+            followHint(awaitFinding("CHUNK_LOST", "no segment is missing"), "chunk replace");
 
             daemon.kill();
             store.restart(daemon);
@@ -117,12 +117,12 @@ class OperatorsWeekIT {
             run("node maintenance " + daemon.node() + " on");
             daemon.kill();
 
-            finding("MAINTENANCE", "");
-            finding("SEGMENTS_STALE", "");
+            awaitFinding("MAINTENANCE", "");
+            awaitFinding("SEGMENTS_STALE", "");
             store.restart(daemon);
-            follow(finding("NODE_MAINTENANCE", ""), "node maintenance");
+            followHint(awaitFinding("NODE_MAINTENANCE", ""), "node maintenance");
 
-            store.awaitOrder();
+            store.awaitConsistent();
             assertThat(daemon.files("thin", "thick")).as("nothing has moved").hasSize(segments);
         }
 
@@ -132,13 +132,13 @@ class OperatorsWeekIT {
             daemon.kill();
             store.daemons.remove(daemon);
 
-            finding("CHUNK_SILENT", "");
-            assertThat(finding("SEGMENT_MISSING", "nothing rebuilds")
+            awaitFinding("CHUNK_SILENT", "");
+            assertThat(awaitFinding("SEGMENT_MISSING", "nothing rebuilds")
                             .get("hint")
                             .asString())
                     .startsWith("start extent manager 1");
             store.restartVolumeService();
-            follow(finding("CHUNK_LOST", "no segment is missing"), "node remove");
+            followHint(awaitFinding("CHUNK_LOST", "no segment is missing"), "node remove");
         }
 
         void removeANode() {
@@ -161,16 +161,16 @@ class OperatorsWeekIT {
         }
 
         void fillUp() {
-            assertThat(store.ask("PUT", "/large/1G/thick", HttpURLConnection.HTTP_CONFLICT))
+            assertThat(store.request("PUT", "/large/1G/thick", HttpURLConnection.HTTP_CONFLICT))
                     .contains("add space");
             int made = 0;
             while (store.send("PUT", "/small" + made + "/4M/thick").statusCode() == HttpURLConnection.HTTP_OK) {
                 made++;
             }
 
-            assertThat(finding("POOL_FULL", "").get("hint").asString()).contains("free space");
+            assertThat(awaitFinding("POOL_FULL", "").get("hint").asString()).contains("free space");
             for (int i = 0; i < made; i++) {
-                store.ask("DELETE", "/small" + i);
+                store.request("DELETE", "/small" + i);
             }
         }
 
@@ -183,13 +183,13 @@ class OperatorsWeekIT {
             final Path old = scratch.resolve("old members");
             run("cluster backup --to " + backup);
             store.addNode();
-            store.ask("PUT", "/later/24M/thick");
+            store.request("PUT", "/later/24M/thick");
             assertThat(store.daemons.getLast().files("thick")).isNotEmpty();
 
             for (int member = 0; member < fleet.size() - 1; member++) {
                 fleet.process(member).kill();
             }
-            assertThat(finding("MEMBER_SILENT", "no majority is left")
+            assertThat(awaitFinding("MEMBER_SILENT", "no majority is left")
                             .get("hint")
                             .asString())
                     .contains("'stowage cluster restore'");
@@ -230,7 +230,7 @@ class OperatorsWeekIT {
         /**
          * Waits until {@code health} reports a finding with this code whose summary contains the text, and returns it.
          */
-        private JsonNode finding(final String code, final String words) {
+        private JsonNode awaitFinding(final String code, final String words) {
             final List<JsonNode> found = new ArrayList<>();
             store.await(() -> {
                 final List<JsonNode> all = findings();
@@ -250,7 +250,7 @@ class OperatorsWeekIT {
          * Runs the command in a finding's hint that starts with {@code choice}, adding {@code --yes} if it needs
          * confirmation.
          */
-        private void follow(final JsonNode finding, final String choice) {
+        private void followHint(final JsonNode finding, final String choice) {
             final List<String> commands = COMMAND.matcher(finding.get("hint").asString())
                     .results()
                     .map(command -> command.group(1))

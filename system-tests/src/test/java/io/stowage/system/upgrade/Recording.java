@@ -21,8 +21,8 @@ record Recording(Path version, String name) {
 
     /** Returns the recording with this name from each released version that has one. */
     static List<Recording> ofAllVersions(final String name) {
-        try (Stream<Path> there = Files.list(ALL)) {
-            return there.filter(version -> Files.exists(version.resolve(name).resolve("data.zip")))
+        try (Stream<Path> versions = Files.list(ALL)) {
+            return versions.filter(version -> Files.exists(version.resolve(name).resolve("data.zip")))
                     .sorted()
                     .map(version -> new Recording(version, name))
                     .toList();
@@ -38,7 +38,7 @@ record Recording(Path version, String name) {
     void unpack(final Path target) {
         final FileAttribute<?> file =
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(folder().resolve("data.zip")))) {
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(directory().resolve("data.zip")))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 final Path path = target.resolve(entry.getName()).normalize();
                 if (entry.isDirectory()) {
@@ -53,26 +53,26 @@ record Recording(Path version, String name) {
     }
 
     /** Returns the recorded queries, as a scenario with one query per line. */
-    String questions() {
+    String queries() {
         return read(version.resolve("questions.jsonl"));
     }
 
     /** Returns the released version's replies to the recorded queries. */
-    Answers answers() {
-        return Answers.of(questions(), read(folder().resolve("answers.jsonl")));
+    QueryResults results() {
+        return QueryResults.of(queries(), read(directory().resolve("answers.jsonl")));
     }
 
     /** Returns the released version's {@code journal verify} output for each data directory. */
     List<JsonNode> journals() {
-        return read(folder().resolve("journal.jsonl")).lines().map(Cli::parse).toList();
+        return read(directory().resolve("journal.jsonl")).lines().map(Cli::parse).toList();
     }
 
     /** Returns the released version's output of {@code config show --effective}. */
     JsonNode settings() {
-        return Cli.parse(read(folder().resolve("settings.json")));
+        return Cli.parse(read(directory().resolve("settings.json")));
     }
 
-    private Path folder() {
+    private Path directory() {
         return version.resolve(name);
     }
 

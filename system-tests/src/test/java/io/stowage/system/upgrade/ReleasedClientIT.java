@@ -30,13 +30,13 @@ class ReleasedClientIT {
     @ParameterizedTest
     @EnumSource
     void shouldServeReleasedClients(final ReleasedProgram release) {
-        serve(Program.present(), FleetProcess.released(release, scratch.resolve("classes")));
+        serve(Program.current(), FleetProcess.released(release, scratch.resolve("classes")));
     }
 
     @ParameterizedTest
     @EnumSource
     void shouldBeServedByAReleasedServer(final ReleasedProgram release) {
-        serve(release.build(), FleetProcess.present());
+        serve(release.build(), FleetProcess.current());
     }
 
     /** Released clients must keep working before, during and after a rolling upgrade of the members. */
@@ -51,12 +51,12 @@ class ReleasedClientIT {
             try (FleetProcess fleet = FleetProcess.start(clients, members.channel(), SEED, secrets)) {
                 final int leader = members.awaitLeader();
                 for (final int next : List.of(1, 2, 0)) {
-                    members.restart((leader + next) % MemberFleet.MEMBERS, versions.present());
-                    fleet.awaitMore();
+                    members.restart((leader + next) % MemberFleet.MEMBERS, versions.current());
+                    fleet.awaitProgress();
                 }
-                System.out.println("released clients, members upgraded meanwhile: " + fleet.end());
+                System.out.println("released clients, members upgraded meanwhile: " + fleet.finish());
             }
-            members.awaitSame();
+            members.awaitConverged();
             members.stop();
             System.out.println(members.compareHistories());
         }
@@ -70,8 +70,8 @@ class ReleasedClientIT {
             first.kill();
             try (ServerProcess second = start(server, port)) {
                 SmallServer.channel(second);
-                fleet.awaitMore();
-                counts = fleet.end();
+                fleet.awaitProgress();
+                counts = fleet.finish();
             }
         }
         System.out.println("over a kill -9 of the server: " + counts);

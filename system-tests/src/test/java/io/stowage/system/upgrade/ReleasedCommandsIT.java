@@ -25,32 +25,32 @@ class ReleasedCommandsIT {
     @ParameterizedTest
     @EnumSource
     void shouldUseAReleasedServer(final ReleasedProgram release) {
-        useServer(Program.present(), release.build());
+        useServer(Program.current(), release.build());
     }
 
     @ParameterizedTest
     @EnumSource
     void shouldServeReleasedCommands(final ReleasedProgram release) {
-        useServer(release.build(), Program.present());
+        useServer(release.build(), Program.current());
     }
 
     @ParameterizedTest
     @EnumSource
     void shouldUseAReleasedCluster(final ReleasedProgram release) throws IOException {
-        useCluster(Program.present(), release.build());
+        useCluster(Program.current(), release.build());
     }
 
     @ParameterizedTest
     @EnumSource
     void shouldServeReleasedCommandsInACluster(final ReleasedProgram release) throws IOException {
-        useCluster(release.build(), Program.present());
+        useCluster(release.build(), Program.current());
     }
 
     private void useServer(final Program commands, final Program server) {
         try (ServerProcess process = SmallServer.start(server, scratch.resolve("server"), 0)) {
             final String channel = SmallServer.channel(process);
             final String endpoint = channel.substring(channel.indexOf('=') + 1);
-            new Commands(commands, server, List.of("--connect", endpoint), scratch).work();
+            new Commands(commands, server, List.of("--connect", endpoint), scratch).runAll();
         }
     }
 
@@ -58,15 +58,15 @@ class ReleasedCommandsIT {
         try (MemberFleet members = new MemberFleet(server, Files.createDirectory(scratch.resolve("members")))) {
             members.awaitLeader();
             // Remove the per-member secrets, which clients do not need and version 0.1 does not recognise.
-            final Path ofClients = Files.copy(members.directory(0).resolve("secrets"), scratch.resolve("secrets"));
+            final Path clientSecrets = Files.copy(members.directory(0).resolve("secrets"), scratch.resolve("secrets"));
             Files.write(
-                    ofClients,
-                    Files.readAllLines(ofClients).stream()
+                    clientSecrets,
+                    Files.readAllLines(clientSecrets).stream()
                             .filter(line -> !line.startsWith("MEMBER-"))
                             .toList());
-            final String secrets = ofClients.toString();
-            final List<String> reach = List.of("--connect", members.channel(), "--secrets", secrets);
-            new Commands(commands, server, reach, scratch).work();
+            final String secrets = clientSecrets.toString();
+            final List<String> connectOptions = List.of("--connect", members.channel(), "--secrets", secrets);
+            new Commands(commands, server, connectOptions, scratch).runAll();
         }
     }
 }

@@ -25,7 +25,7 @@ class ReleasedDirectoriesIT {
      * Commands to run after the upgrade: a keepalive, the completion of a copy that began under the old version, a
      * reservation and a space report.
      */
-    private static final String MORE = """
+    private static final String FURTHER_COMMANDS = """
             {"command":"keepAlive","chunk":1,"incarnation":9000000000001,"fence":"none",\
             "tiers":{"CAPACITY":{"total":274877906944,"thinUsed":{"NORMAL":4194304}},"PERFORMANCE":{"total":34359738368}}}
             {"expect":{"result":"OK","health":"HEALTHY"}}
@@ -45,7 +45,7 @@ class ReleasedDirectoriesIT {
      */
     private static final String NO_WAIT = "{\"command\":\"setConfig\",\"key\":\"RESTORE_WAIT_MS\",\"value\":0}\n";
 
-    private static final String TAKEN = "{\"command\":\"reservations\",\"em\":5}";
+    private static final String RESERVATIONS_QUERY = "{\"command\":\"reservations\",\"em\":5}";
 
     private static final boolean IS_LONG = Boolean.getBoolean("tests.long");
 
@@ -53,7 +53,7 @@ class ReleasedDirectoriesIT {
     private Path scratch;
 
     private static List<Arguments> recordings() {
-        return IS_LONG ? opened("stopped", "killed", "demo", "cluster") : opened("killed", "cluster");
+        return IS_LONG ? withModes("stopped", "killed", "demo", "cluster") : withModes("killed", "cluster");
     }
 
     private static List<Recording> journals() {
@@ -63,44 +63,44 @@ class ReleasedDirectoriesIT {
     }
 
     private static List<Arguments> backups() {
-        return opened("backup");
+        return withModes("backup");
     }
 
-    private static List<Arguments> opened(final String... names) {
+    private static List<Arguments> withModes(final String... names) {
         return Stream.of(names)
                 .flatMap(name -> Recording.ofAllVersions(name).stream())
-                .flatMap(recording -> Stream.of(Opening.values())
-                        .filter(opening -> IS_LONG || opening == Opening.AUTO)
-                        .map(opening -> Arguments.of(recording, opening)))
+                .flatMap(recording -> Stream.of(UpgradeLevelMode.values())
+                        .filter(mode -> IS_LONG || mode == UpgradeLevelMode.AUTO)
+                        .map(mode -> Arguments.of(recording, mode)))
                 .toList();
     }
 
     @ParameterizedTest(name = "{0}, upgrade.level {1}")
     @MethodSource("recordings")
-    void shouldFindWhatAReleasedVersionWroteAndGoOn(final Recording recording, final Opening opening) {
+    void shouldOpenAReleasedDataDirectoryAndAcceptCommands(final Recording recording, final UpgradeLevelMode mode) {
         // given
         recording.unpack(scratch);
-        final Answers acknowledged;
-        try (Servers servers = new Servers(scratch, opening)) {
-            final Answers found = servers.ask(recording.questions());
-            assertThat(recording.answers().changedIn(found, Correction.of(recording, opening)))
+        final QueryResults acknowledged;
+        try (Servers servers = new Servers(scratch, mode)) {
+            final QueryResults found = servers.query(recording.queries());
+            assertThat(recording.results().differencesIn(found, Correction.of(recording, mode)))
                     .isEmpty();
 
             // when
-            if (opening != Opening.HOLD) {
+            if (mode != UpgradeLevelMode.HOLD) {
                 servers.run(NO_WAIT);
             }
-            servers.run(MORE);
-            acknowledged = servers.ask(recording.questions());
+            servers.run(FURTHER_COMMANDS);
+            acknowledged = servers.query(recording.queries());
             servers.kill();
         }
 
         // then
-        assertThat(acknowledged.to(TAKEN).get("rows"))
+        assertThat(acknowledged.replyTo(RESERVATIONS_QUERY).get("rows"))
                 .singleElement()
                 .satisfies(row -> assertThat(row.get("segments").intValue()).isEqualTo(3));
-        try (Servers servers = new Servers(scratch, opening)) {
-            assertThat(acknowledged.changedIn(servers.ask(recording.questions()), Set.of()))
+        try (Servers servers = new Servers(scratch, mode)) {
+            assertThat(acknowledged.differencesIn(servers.query(recording.queries()), Set.of()))
                     .isEmpty();
             servers.stop();
         }
@@ -115,7 +115,7 @@ class ReleasedDirectoriesIT {
      */
     @ParameterizedTest(name = "{0}, upgrade.level {1}")
     @MethodSource("backups")
-    void shouldGoOnFromABackupOfAReleasedCluster(final Recording backup, final Opening opening) {
+    void shouldRestoreABackupOfAReleasedCluster(final Recording backup, final UpgradeLevelMode mode) {
         new Recording(backup.version(), "cluster").unpack(scratch);
         for (final Path member : Servers.directories(scratch)) {
             for (final String state : List.of("cluster", "archive", "journal", "snapshots")) {
@@ -124,10 +124,10 @@ class ReleasedDirectoriesIT {
             backup.unpack(member);
         }
 
-        try (Servers servers = new Servers(scratch, opening)) {
-            assertThat(backup.answers().changedIn(servers.ask(backup.questions()), Correction.of(backup, opening)))
+        try (Servers servers = new Servers(scratch, mode)) {
+            assertThat(backup.results().differencesIn(servers.query(backup.queries()), Correction.of(backup, mode)))
                     .isEmpty();
-            servers.run(MORE);
+            servers.run(FURTHER_COMMANDS);
         }
     }
 

@@ -46,7 +46,7 @@ class ReleasedFilesIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("recordings")
-    void shouldTakeEverySettingAsThen(final Recording recording) {
+    void shouldKeepTheEffectiveSettingsOfAReleasedConfiguration(final Recording recording) {
         recording.unpack(scratch);
 
         final JsonNode now = Cli.run("config", "show", "--effective", "--json", "--dir", scratch.toString())
@@ -59,12 +59,12 @@ class ReleasedFilesIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("recordings")
-    void shouldFindNodeAndChunkOfAnAgentAgain(final Recording recording) throws IOException {
+    void shouldKeepTheNodeAndChunkOfAReleasedAgent(final Recording recording) throws IOException {
         // given
         recording.unpack(scratch);
         final Path state = scratch.resolve("agent.json");
         Files.writeString(state, Files.readString(state).replace(RECORDED_IN, scratch.toString()));
-        try (Servers servers = new Servers(scratch, Opening.HOLD)) {
+        try (Servers servers = new Servers(scratch, UpgradeLevelMode.HOLD)) {
             final Map<Integer, Long> before = incarnations(servers);
 
             // when
@@ -83,8 +83,8 @@ class ReleasedFilesIT {
 
     private static Map<Integer, Long> incarnations(final Servers servers) {
         final Map<Integer, Long> incarnations = new TreeMap<>();
-        servers.ask(CHUNKS)
-                .to(CHUNKS)
+        servers.query(CHUNKS)
+                .replyTo(CHUNKS)
                 .get("rows")
                 .forEach(row -> incarnations.put(
                         row.get("chunk").intValue(), row.get("incarnation").longValue()));

@@ -28,7 +28,7 @@ class RollingUpgradeIT {
     void shouldRollToTheNextSchemaMemberByMember() throws Exception {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
-        final Program program = Program.present().behind(NextSchema.build(scratch.resolve("next")));
+        final Program program = Program.current().withClassesFirst(NextSchema.build(scratch.resolve("next")));
         try (MemberFleet members = new MemberFleet(Files.createDirectory(scratch.resolve("members")))) {
             final MemberFaults.Counts counts = new MemberFaults(
                             members, MemberFault.upgrade(program), MemberFleet.MEMBERS, seed, System.out::println)
@@ -38,7 +38,7 @@ class RollingUpgradeIT {
             assertThat(counts.leaderChanges()).isPositive();
             final String next = "schema version " + (MessageHeaderDecoder.SCHEMA_VERSION + 1);
             for (int member = 0; member < MemberFleet.MEMBERS; member++) {
-                assertThat(members.process(member).said()).anyMatch(line -> line.contains(next));
+                assertThat(members.process(member).outputSoFar()).anyMatch(line -> line.contains(next));
             }
         }
     }

@@ -52,8 +52,8 @@ final class SecureSetup implements AutoCloseable {
     void upgrade() {
         final int leader = fleet.awaitLeader();
         IntStream.rangeClosed(1, fleet.size())
-                .forEach(i -> fleet.restart((leader + i) % fleet.size(), Program.present()));
-        fleet.awaitLevel(true);
+                .forEach(i -> fleet.restart((leader + i) % fleet.size(), Program.current()));
+        fleet.awaitFeatureLevel(true);
     }
 
     /** Starts an agent. Its chunk gets a separate pool, because no storage daemon serves its disk. */
@@ -85,12 +85,12 @@ final class SecureSetup implements AutoCloseable {
                 "cluster", "adopt",
                 "--from", old.resolve("member-" + leader).toString(),
                 "--dir", fleet.root().toString(),
-                "--members", fleet.list(MemberFleet.MOST_MEMBERS))) {
+                "--members", fleet.memberList(MemberFleet.MAX_MEMBERS))) {
             assertThat(adopt.awaitExit()).as("%s", adopt.output()).isZero();
             assertThat(adopt.output()).noneMatch(line -> line.contains("still needed"));
         }
         IoUtil.delete(old.toFile(), false);
-        fleet.startAll(MemberFleet.MOST_MEMBERS);
+        fleet.startAll(MemberFleet.MAX_MEMBERS);
         restartAgent();
     }
 
@@ -100,7 +100,7 @@ final class SecureSetup implements AutoCloseable {
      */
     void rotateCa(final BlockStore store) throws IOException {
         final Path next = scratch.resolve("next");
-        Cli.run("init", "--tls", "--members", fleet.list(fleet.size()), "--dir", next.toString())
+        Cli.run("init", "--tls", "--members", fleet.memberList(fleet.size()), "--dir", next.toString())
                 .text();
         final String newCa = Files.readString(next.resolve("ca/ca.crt"));
         final List<String> holders = new ArrayList<>(List.of("clients/operator", "clients/agent"));
@@ -123,7 +123,7 @@ final class SecureSetup implements AutoCloseable {
         trust(holders, newCa);
 
         restartAgent();
-        store.order("cluster", "transfer-leader");
+        store.runCommand("cluster", "transfer-leader");
         fleet.awaitCaughtUp();
     }
 

@@ -1,7 +1,7 @@
 package io.stowage.system.upgrade;
 
 import io.stowage.system.fixture.Program;
-import io.stowage.system.standalone.Campaign;
+import io.stowage.system.standalone.CrashCampaign;
 import io.stowage.system.standalone.Fault;
 import io.stowage.system.standalone.FaultCounts;
 import java.util.function.Consumer;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * permanent.
  */
 public final class ServerUpgrade {
-    private static final int PART_FOR_GOOD = 4;
+    private static final int FINAL_PHASE_DIVISOR = 4;
 
     private final Versions versions;
     private final int kills;
@@ -33,14 +33,14 @@ public final class ServerUpgrade {
             final long seed,
             final Consumer<String> progress) {
         final FaultCounts counts =
-                new Campaign(fault, "process", seed, progress, new ServerUpgrade(versions, kills)::program).run(kills);
-        versions.requireNoWayBack(fault.directory());
+                new CrashCampaign(fault, "process", seed, progress, new ServerUpgrade(versions, kills)::program).run(kills);
+        versions.requireRollbackRefused(fault.directory());
         return counts;
     }
 
     private Program program(final int round) {
-        if (round > kills - kills / PART_FOR_GOOD) {
-            return versions.present();
+        if (round > kills - kills / FINAL_PHASE_DIVISOR) {
+            return versions.current();
         }
         return round % 2 == 0 ? versions.held() : versions.released();
     }

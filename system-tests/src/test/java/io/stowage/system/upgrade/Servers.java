@@ -1,6 +1,6 @@
 package io.stowage.system.upgrade;
 
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.faults.FreePorts;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 /** Runs this build on the data directories of a recording: either a standalone server or all members of a cluster. */
 final class Servers implements AutoCloseable {
     private static final int MEMBERS = 3;
-    private static final int PORTS_APART = 10;
+    private static final int PORT_STRIDE = 10;
     private static final long MORE_THAN_A_TICK_MS = 1_900;
 
     private final List<Path> directories;
@@ -29,15 +29,15 @@ final class Servers implements AutoCloseable {
      * Starts the servers. Members get free ports instead of the recorded ones, which works because neither the log nor
      * snapshots contain them.
      */
-    Servers(final Path root, final Opening opening) {
+    Servers(final Path root, final UpgradeLevelMode mode) {
         directories = directories(root);
-        final List<String> options = new ArrayList<>(opening.options());
+        final List<String> options = new ArrayList<>(mode.options());
         if (directories.size() == 1) {
             address = "ipc";
         } else {
-            final int port = FreePorts.inARow(PORTS_APART * MEMBERS);
+            final int port = FreePorts.inARow(PORT_STRIDE * MEMBERS);
             final String members = IntStream.range(0, MEMBERS)
-                    .mapToObj(member -> member + "=localhost:" + (port + PORTS_APART * member))
+                    .mapToObj(member -> member + "=localhost:" + (port + PORT_STRIDE * member))
                     .collect(Collectors.joining(","));
             options.addAll(List.of("-D", "cluster.members=" + members, "-D", "cluster.election-timeout=3s"));
             address = "cluster:" + members;
@@ -48,7 +48,7 @@ final class Servers implements AutoCloseable {
             processes.add(ServerProcess.start(command.toArray(String[]::new)));
         }
         processes.forEach(process -> process.await(" cluster "));
-        if (opening == Opening.AUTO) {
+        if (mode == UpgradeLevelMode.AUTO) {
             awaitNewestLevel();
         }
     }
@@ -65,8 +65,8 @@ final class Servers implements AutoCloseable {
     }
 
     /** Runs a scenario of queries. */
-    Answers ask(final String questions) {
-        return Answers.of(questions, run(questions));
+    QueryResults query(final String queries) {
+        return QueryResults.of(queries, run(queries));
     }
 
     /**
@@ -75,27 +75,27 @@ final class Servers implements AutoCloseable {
      */
     private void awaitNewestLevel() {
         final long raisedMs =
-                awaitStatus("level", RulesLevel.NEWEST).get("time").longValue();
+                awaitStatus("level", FeatureLevel.NEWEST).get("time").longValue();
         // A standalone server raises the level during startup, possibly seconds before its tick timer starts.
         final long servingMs = awaitStatus("time", raisedMs + 1).get("time").longValue();
         awaitStatus("time", servingMs + MORE_THAN_A_TICK_MS);
     }
 
-    private JsonNode awaitStatus(final String field, final long least) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
+    private JsonNode awaitStatus(final String field, final long minimum) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.TIMEOUT_SECONDS);
         while (System.nanoTime() - deadlineNs < 0) {
             final JsonNode status = Cli.parse(run("{\"command\":\"status\"}\n"));
-            if (status.get(field).longValue() >= least) {
+            if (status.get(field).longValue() >= minimum) {
                 return status;
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
         }
-        throw new AssertionError("the " + field + " has not reached " + least);
+        throw new AssertionError("the " + field + " has not reached " + minimum);
     }
 
     /** Runs a scenario; returns when all its commands are acknowledged. */
     String run(final String scenario) {
-        return Cli.answering(
+        return Cli.runWithInput(
                         scenario,
                         "scenario",
                         "-",
@@ -104,7 +104,7 @@ final class Servers implements AutoCloseable {
                         "--connect",
                         address,
                         "--timeout",
-                        Long.toString(ServerProcess.LIMIT_SECONDS))
+                        Long.toString(ServerProcess.TIMEOUT_SECONDS))
                 .text();
     }
 

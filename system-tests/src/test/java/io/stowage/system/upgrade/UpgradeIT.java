@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class UpgradeIT {
     private static final int KILLS = Integer.getInteger("tests.faults.upgrade-kills", 8);
     /** The longest acceptable downtime: far longer than a failover takes on any machine. */
-    private static final long INTERRUPTION_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long MAX_DOWNTIME_NS = TimeUnit.SECONDS.toNanos(60);
 
     @TempDir
     private Path scratch;
@@ -41,7 +41,7 @@ class UpgradeIT {
 
     @ParameterizedTest
     @EnumSource
-    void shouldGoOnWithWhatAKilledReleasedServerLeftAndBack(final ReleasedProgram release) {
+    void shouldUpgradeAndRollBackAKilledServer(final ReleasedProgram release) {
         final long seed = seed();
         final FaultCounts counts;
         try (Fault kill = Fault.kill(scratch.resolve("server"))) {
@@ -49,15 +49,15 @@ class UpgradeIT {
         }
 
         System.out.println("kill -9, and on with the other program: " + counts);
-        assertThat(counts.strikes()).isEqualTo(KILLS);
+        assertThat(counts.faults()).isEqualTo(KILLS);
         assertThat(counts.acknowledged()).isGreaterThan(KILLS);
         assertThat(counts.startsFromSnapshot()).isPositive();
-        assertThat(counts.leftOut()).isZero();
+        assertThat(counts.skippedSnapshots()).isZero();
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldRollAClusterOfReleasedMembersThereAndBackUnderLoad(final ReleasedProgram release) {
+    void shouldUpgradeAndRollBackAClusterUnderLoad(final ReleasedProgram release) {
         final long seed = seed();
         final Versions versions = Versions.build(release);
         final MemberUpgrade.Counts counts;
@@ -67,7 +67,7 @@ class UpgradeIT {
 
         System.out.println("rolled: " + counts);
         assertThat(counts.acknowledged()).isPositive();
-        assertThat(counts.upgradeNs()).isLessThan(INTERRUPTION_NS);
+        assertThat(counts.upgradeGapNs()).isLessThan(MAX_DOWNTIME_NS);
     }
 
     /**
@@ -76,9 +76,9 @@ class UpgradeIT {
      */
     @ParameterizedTest
     @EnumSource
-    void shouldGoThereAndBackByTheStepsOfThePage(final ReleasedProgram release) throws IOException {
+    void shouldUpgradeAndRollBackAsDocumented(final ReleasedProgram release) throws IOException {
         final Program released = release.build();
-        final Program present = Program.present();
+        final Program current = Program.current();
         final Path directory = scratch.resolve("server");
         final Path copy = scratch.resolve("copy");
         final Path configuration = directory.resolve("stowage.conf");
@@ -89,10 +89,10 @@ class UpgradeIT {
         copy(directory, copy);
         final String before = Files.readString(configuration);
         Files.writeString(configuration, before + "upgrade.level = hold\n");
-        serve(present, directory, () -> {
-            assertThat(ServerProcess.run(present, "status", "--dir", directory.toString()))
+        serve(current, directory, () -> {
+            assertThat(ServerProcess.run(current, "status", "--dir", directory.toString()))
                     .contains("held by upgrade.level = hold");
-            set(present, directory, 8);
+            set(current, directory, 8);
         });
 
         // Step 3: roll back.
@@ -100,8 +100,8 @@ class UpgradeIT {
         serve(released, directory, () -> requireSet(released, directory, 8));
 
         // Step 4: upgrade without the hold.
-        serve(present, directory, () -> requireSet(present, directory, 8));
-        new Versions(released, present, present).requireNoWayBack(directory);
+        serve(current, directory, () -> requireSet(current, directory, 8));
+        new Versions(released, current, current).requireRollbackRefused(directory);
 
         // After the level has risen, a rollback needs the backup.
         serve(released, copy, () -> requireSet(released, copy, 7));

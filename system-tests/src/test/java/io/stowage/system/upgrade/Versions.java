@@ -19,28 +19,28 @@ import java.util.zip.CRC32C;
  *
  * @param released an earlier release.
  * @param held this build with {@code upgrade.level = hold}, which allows a rollback.
- * @param present this build with its defaults, which raises the feature level.
+ * @param current this build with its defaults, which raises the feature level.
  */
-public record Versions(Program released, Program held, Program present) {
+public record Versions(Program released, Program held, Program current) {
     /** The advice in an old version's refusal to start. Version 0.1 cannot name the required release. */
-    private static final Pattern WAY_OUT = Pattern.compile("start (the newer release|Stowage [0-9.]+ or newer)");
+    private static final Pattern UPGRADE_ADVICE = Pattern.compile("start (the newer release|Stowage [0-9.]+ or newer)");
 
     /** Returns the builds for an upgrade from a release, building that release first if necessary. */
     public static Versions build(final ReleasedProgram released) {
-        final Program present = Program.present();
-        return new Versions(released.build(), present.with("upgrade.level=hold"), present);
+        final Program current = Program.current();
+        return new Versions(released.build(), current.with("upgrade.level=hold"), current);
     }
 
     /**
      * Asserts that the released version refuses a data directory whose feature level has risen, and changes no file in
      * it. No server may be using the directory.
      */
-    void requireNoWayBack(final Path directory) {
+    void requireRollbackRefused(final Path directory) {
         final Map<String, String> before = files(directory);
         try (ServerProcess refused =
                 ServerProcess.start(released, "serve", "--dir", directory.toString(), "--port", "0")) {
             final int status = refused.awaitExit();
-            if (status == 0 || refused.output().stream().noneMatch(WAY_OUT.asPredicate())) {
+            if (status == 0 || refused.output().stream().noneMatch(UPGRADE_ADVICE.asPredicate())) {
                 throw new AssertionError("the released program ended with " + status + ": " + refused.output());
             }
         }

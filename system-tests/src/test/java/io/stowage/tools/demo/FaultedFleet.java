@@ -60,7 +60,7 @@ public final class FaultedFleet implements AutoCloseable {
     }
 
     /** Allocates and frees until {@code isOver} returns true. Fails with the given message after a timeout. */
-    public void work(final String otherwise, final BooleanSupplier isOver) {
+    public void work(final String failureMessage, final BooleanSupplier isOver) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!isOver.getAsBoolean()) {
             int workCount = 0;
@@ -68,7 +68,7 @@ public final class FaultedFleet implements AutoCloseable {
                 workCount += em.act(ALLOCATION_SHARE);
             }
             idle.idle(workCount + poll());
-            requireInTime(deadlineNs, otherwise);
+            requireInTime(deadlineNs, failureMessage);
         }
     }
 
@@ -149,11 +149,11 @@ public final class FaultedFleet implements AutoCloseable {
         return BlockingOperator.connect(sessions.apply(Role.OPERATOR), TIMEOUT_NS);
     }
 
-    private void await(final String otherwise, final BooleanSupplier condition) {
+    private void await(final String failureMessage, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             idle.idle(poll());
-            requireInTime(deadlineNs, otherwise);
+            requireInTime(deadlineNs, failureMessage);
         }
     }
 
@@ -165,9 +165,9 @@ public final class FaultedFleet implements AutoCloseable {
         return workCount;
     }
 
-    private static void requireInTime(final long deadlineNs, final String otherwise) {
+    private static void requireInTime(final long deadlineNs, final String failureMessage) {
         if (System.nanoTime() - deadlineNs > 0) {
-            throw new AssertionError(otherwise);
+            throw new AssertionError(failureMessage);
         }
     }
 }

@@ -35,22 +35,22 @@ public final class ChunkAgent implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ChunkAgent.class);
 
     /** How long to wait for a response on one channel before trying the next. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CHANNEL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** The delay before reconnecting after a refusal that an operator must fix. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** The interval between checks of a directory whose disk is absent. */
-    private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long DISK_CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** A disk that is unresponsive for this long is treated as gone, because its data is unusable. */
-    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long DISK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** The delay before retrying a failed write of the identity file. */
-    private static final long MARK_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long IDENTITY_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final NodePlan plan;
-    private final List<Supplier<SessionContext>> ways;
+    private final List<Supplier<SessionContext>> channels;
     private final ChunkDisks disks;
     private final DiskMeters diskMeters;
     /** The chunk's client; null while its disk is absent. */
@@ -60,13 +60,13 @@ public final class ChunkAgent implements AutoCloseable {
      * Reports to the server that the disk is gone. Its session is not bound to the chunk, because the disk may be in
      * use in another node.
      */
-    private @Nullable ChunkClient messenger;
+    private @Nullable ChunkClient diskLossClient;
 
     private String goneText = "";
 
     private @Nullable ChunkIdentity identity;
-    private int way;
-    private long impatientNs;
+    private int channelIndex;
+    private long channelDeadlineNs;
     private final Function<ChunkSite, Reading<SiteMeter.Measured>> meter;
     private final Consumer<ChunkSite> onChange;
     private final Consumer<ChunkMeasurement> link;
@@ -75,22 +75,22 @@ public final class ChunkAgent implements AutoCloseable {
     private ChunkSite site;
     private @Nullable FileSystemReport fileSystem;
     private Health health = Health.INITIALIZING;
-    private String trouble = "";
+    private String problem = "";
     private long ackCount;
-    private boolean mayPass;
+    private boolean isRetryable;
     private long retryNs;
-    private ChunkDisks.Place place = ChunkDisks.Place.ITS_OWN;
-    private long lookNs;
+    private ChunkDisks.Presence presence = ChunkDisks.Presence.PRESENT;
+    private long nextCheckNs;
     private long answeredNs;
-    private long markNs;
-    private int emptyLooks;
+    private long nextIdentityWriteNs;
+    private int emptyChecks;
     private boolean mayChangeCluster;
     private boolean isRemoved;
 
     ChunkAgent(
             final ChunkSite site,
             final NodePlan plan,
-            final List<Supplier<SessionContext>> ways,
+            final List<Supplier<SessionContext>> channels,
             final Function<ChunkSite, Reading<SiteMeter.Measured>> meter,
             final Consumer<ChunkSite> onChange,
             final ChunkDisks disks,
@@ -103,16 +103,16 @@ public final class ChunkAgent implements AutoCloseable {
         this.diskMeters = diskMeters;
         this.link = link;
         this.plan = plan;
-        this.ways = ways;
-        lookNs = System.nanoTime();
-        answeredNs = lookNs;
-        markNs = lookNs;
+        this.channels = channels;
+        nextCheckNs = System.nanoTime();
+        answeredNs = nextCheckNs;
+        nextIdentityWriteNs = nextCheckNs;
     }
 
     private ChunkClient.Context context() {
-        impatientNs = System.nanoTime() + PATIENCE_NS;
+        channelDeadlineNs = System.nanoTime() + CHANNEL_TIMEOUT_NS;
         return new ChunkClient.Context()
-                .session(ways.get(way).get())
+                .session(channels.get(channelIndex).get())
                 .settings(ChunkSettings.DEFAULTS.withKeepAliveIntervalNs(plan.keepAliveIntervalNs()))
                 .registration(plan.registration(site));
     }
@@ -128,7 +128,7 @@ public final class ChunkAgent implements AutoCloseable {
     int poll() {
         final ChunkClient open = client;
         if (open == null) {
-            return seek() + tellGone();
+            return connectIfDiskPresent() + reportDiskLoss();
         }
         if (isGone()) {
             open.close();
@@ -139,18 +139,18 @@ public final class ChunkAgent implements AutoCloseable {
             }
             return 1;
         }
-        if (isRemoved && System.nanoTime() - lookNs >= 0) {
+        if (isRemoved && System.nanoTime() - nextCheckNs >= 0) {
             // A removed chunk sends no keepalives, so check here whether a new disk has replaced it.
-            look();
+            checkDisk();
         }
-        if (isStopped() && mayPass && System.nanoTime() - retryNs > 0) {
+        if (isStopped() && isRetryable && System.nanoTime() - retryNs > 0) {
             return reconnect(open);
         }
-        if (ways.size() > 1 && !isKnown() && !isStopped() && System.nanoTime() - impatientNs > 0) {
-            way = (way + 1) % ways.size();
+        if (channels.size() > 1 && !isAcknowledged() && !isStopped() && System.nanoTime() - channelDeadlineNs > 0) {
+            channelIndex = (channelIndex + 1) % channels.size();
             return reconnect(open);
         }
-        if (paths != null && isKnown() && paths.isToFind()) {
+        if (paths != null && isAcknowledged() && paths.isPeerRefreshDue()) {
             open.findPeers();
         }
         return open.poll();
@@ -159,7 +159,7 @@ public final class ChunkAgent implements AutoCloseable {
     private int reconnect(final ChunkClient open) {
         open.close();
         client = null;
-        lookNs = System.nanoTime();
+        nextCheckNs = System.nanoTime();
         return 1;
     }
 
@@ -167,31 +167,31 @@ public final class ChunkAgent implements AutoCloseable {
      * Reports a missing or replaced disk to the server. An unresponsive disk is not reported, because it may only be
      * slow; its keepalives stop, and the normal timeout applies.
      */
-    private int tellGone() {
-        if (place != ChunkDisks.Place.MISSING && place != ChunkDisks.Place.EMPTY) {
-            CloseHelper.close(messenger);
-            messenger = null;
+    private int reportDiskLoss() {
+        if (presence != ChunkDisks.Presence.MISSING && presence != ChunkDisks.Presence.EMPTY) {
+            CloseHelper.close(diskLossClient);
+            diskLossClient = null;
             return 0;
         }
-        ChunkClient open = messenger;
-        if (open == null || (!open.isDiskGoneTold() && System.nanoTime() - impatientNs > 0)) {
-            way = open == null ? way : (way + 1) % ways.size();
+        ChunkClient open = diskLossClient;
+        if (open == null || (!open.isDiskGoneTold() && System.nanoTime() - channelDeadlineNs > 0)) {
+            channelIndex = open == null ? channelIndex : (channelIndex + 1) % channels.size();
             CloseHelper.close(open);
             open = ChunkClient.asyncConnect(context());
-            messenger = open;
+            diskLossClient = open;
         }
         open.diskGone(goneText);
         return open.poll();
     }
 
     /** Periodically checks for the chunk's disk, and connects once it is present. */
-    private int seek() {
-        if (System.nanoTime() - lookNs < 0) {
+    private int connectIfDiskPresent() {
+        if (System.nanoTime() - nextCheckNs < 0) {
             return 0;
         }
         final boolean wasGone = isGone();
-        look();
-        if (place != ChunkDisks.Place.ITS_OWN) {
+        checkDisk();
+        if (presence != ChunkDisks.Presence.PRESENT) {
             return 0;
         }
         if (wasGone) {
@@ -202,27 +202,27 @@ public final class ChunkAgent implements AutoCloseable {
     }
 
     /** Checks which disk is at the chunk's directory, and logs a problem if it is not the chunk's own. */
-    private void look() {
+    private void checkDisk() {
         final long nowNs = System.nanoTime();
-        lookNs = nowNs + LOOK_NS;
-        final ChunkDisks.Look look = disks.look(site);
-        if (look.place() != ChunkDisks.Place.UNKNOWN) {
+        nextCheckNs = nowNs + DISK_CHECK_INTERVAL_NS;
+        final ChunkDisks.CheckResult check = disks.check(site);
+        if (check.presence() != ChunkDisks.Presence.UNKNOWN) {
             answeredNs = nowNs;
-            identity = look.identity();
+            identity = check.identity();
         }
-        emptyLooks = look.place() == ChunkDisks.Place.EMPTY ? emptyLooks + 1 : 0;
-        place = look.place();
-        goneText = look.text();
+        emptyChecks = check.presence() == ChunkDisks.Presence.EMPTY ? emptyChecks + 1 : 0;
+        presence = check.presence();
+        goneText = check.text();
         if (isRemoved) {
             return;
         }
-        switch (place) {
-            case ITS_OWN -> {}
-            case EMPTY -> trouble("its disk is gone: " + look.text());
+        switch (presence) {
+            case PRESENT -> {}
+            case EMPTY -> problem("its disk is gone: " + check.text());
             case MISSING ->
-                trouble("its disk is gone: " + look.text()
+                problem("its disk is gone: " + check.text()
                         + "; bring it back, or mount an empty disk there to create a new chunk");
-            case UNKNOWN -> trouble("its disk is unresponsive: " + look.text());
+            case UNKNOWN -> problem("its disk is unresponsive: " + check.text());
         }
     }
 
@@ -230,10 +230,10 @@ public final class ChunkAgent implements AutoCloseable {
      * Returns whether the chunk's disk is absent or has been unresponsive for too long, so that no keepalives are sent.
      */
     boolean isGone() {
-        return switch (place) {
-            case ITS_OWN -> false;
+        return switch (presence) {
+            case PRESENT -> false;
             case EMPTY, MISSING -> true;
-            case UNKNOWN -> client == null || System.nanoTime() - answeredNs > ANSWER_NS;
+            case UNKNOWN -> client == null || System.nanoTime() - answeredNs > DISK_TIMEOUT_NS;
         };
     }
 
@@ -242,13 +242,13 @@ public final class ChunkAgent implements AutoCloseable {
      * the server has been notified.
      */
     boolean isReplaced() {
-        return messenger != null && messenger.isDiskGoneTold() && emptyLooks > 1;
+        return diskLossClient != null && diskLossClient.isDiskGoneTold() && emptyChecks > 1;
     }
 
     /**
      * Makes this chunk's keepalives carry the node's network measurements, or stops that if {@code network} is null.
      */
-    void speakFor(final @Nullable PathWatch network) {
+    void reportNetworkFrom(final @Nullable PathWatch network) {
         paths = network;
     }
 
@@ -271,18 +271,18 @@ public final class ChunkAgent implements AutoCloseable {
     }
 
     /** Returns whether the server has acknowledged a keepalive from this chunk. */
-    boolean isKnown() {
+    boolean isAcknowledged() {
         return ackCount > 0;
     }
 
     /** Returns whether the chunk was connected and has lost its session. */
-    boolean isCutOff() {
-        return isKnown() && client != null && client.state() == ChunkState.DISCONNECTED;
+    boolean isDisconnected() {
+        return isAcknowledged() && client != null && client.state() == ChunkState.DISCONNECTED;
     }
 
     /** Returns a one-line description of the current problem, or an empty string if there is none. */
-    public String trouble() {
-        return trouble;
+    public String problem() {
+        return problem;
     }
 
     /** Describes the chunk's file system, as in {@code ext4 on /dev/vda}; a dash if it is not known yet. */
@@ -293,19 +293,19 @@ public final class ChunkAgent implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(client, messenger);
+        CloseHelper.closeAll(client, diskLossClient);
     }
 
     private void measure(final ChunkMeasurement measurement) {
         if (paths != null && chunk() != 0) {
-            paths.tell(measurement, chunk());
+            paths.addTo(measurement, chunk());
         }
-        look();
-        if (place != ChunkDisks.Place.ITS_OWN) {
-            allFailed(measurement);
+        checkDisk();
+        if (presence != ChunkDisks.Presence.PRESENT) {
+            reportAllFailed(measurement);
             return;
         }
-        mark();
+        writeIdentity();
         switch (meter.apply(site)) {
             case Reading.Measured<SiteMeter.Measured>(SiteMeter.Measured measured) -> {
                 fileSystem = measured.fileSystem();
@@ -314,19 +314,19 @@ public final class ChunkAgent implements AutoCloseable {
                     onChange.accept(site);
                 }
                 measurement.tier(site.tier(), measured.capacityBytes(), 0, measured.thinUsedBytes(), 0);
-                activity.look(
+                activity.sample(
                                 DiskActivity.countersOf(measured.fileSystem().deviceNumber()),
                                 measured.sharers(),
                                 System.nanoTime())
                         .ifPresent(load ->
                                 measurement.load(load.reads(), load.writes(), load.readBytes(), load.writtenBytes()));
-                diskMeters.tell(measurement, site, measured);
+                diskMeters.addTo(measurement, site, measured);
                 link.accept(measurement);
-                trouble("");
+                problem("");
             }
             case Reading.Unavailable<SiteMeter.Measured>(String reason) -> {
-                allFailed(measurement);
-                trouble(reason);
+                reportAllFailed(measurement);
+                problem(reason);
             }
         }
     }
@@ -334,16 +334,16 @@ public final class ChunkAgent implements AutoCloseable {
     /**
      * Reports the whole capacity as failed, so that the chunk gets no new segments while its existing ones still count.
      */
-    private void allFailed(final ChunkMeasurement measurement) {
+    private void reportAllFailed(final ChunkMeasurement measurement) {
         measurement
                 .tier(site.tier(), site.capacityBytes(), site.capacityBytes(), 0, 0)
                 .warning(true);
     }
 
     /** Writes the chunk's identity file to its disk once the chunk has an ID, unless the file is up to date. */
-    private void mark() {
+    private void writeIdentity() {
         final ChunkClient open = client;
-        if (open == null || open.chunk() == 0 || System.nanoTime() - markNs < 0) {
+        if (open == null || open.chunk() == 0 || System.nanoTime() - nextIdentityWriteNs < 0) {
             return;
         }
         final boolean isMarked = identity != null
@@ -359,12 +359,12 @@ public final class ChunkAgent implements AutoCloseable {
         final ChunkIdentity written =
                 new ChunkIdentity(open.clusterId(), open.chunk(), plan.state().dataIp(), site.port());
         try {
-            site = disks.mark(site, written);
+            site = disks.writeIdentity(site, written);
             identity = written;
             mayChangeCluster = false;
             onChange.accept(site);
         } catch (final IOException unwritten) {
-            markNs = System.nanoTime() + MARK_NS;
+            nextIdentityWriteNs = System.nanoTime() + IDENTITY_RETRY_NS;
             LOGGER.warn(
                     "chunk {} on port {}: cannot write the identity file in {}, so another disk could be"
                             + " mistaken for this one ({}); check free space and permissions",
@@ -375,11 +375,11 @@ public final class ChunkAgent implements AutoCloseable {
         }
     }
 
-    private void trouble(final String text) {
-        if (!text.isEmpty() && !text.equals(trouble)) {
+    private void problem(final String text) {
+        if (!text.isEmpty() && !text.equals(problem)) {
             LOGGER.warn("chunk {} on port {}: {}", chunk(), site.port(), text);
         }
-        trouble = text;
+        problem = text;
     }
 
     private final class Listener implements ChunkListener {
@@ -402,7 +402,7 @@ public final class ChunkAgent implements AutoCloseable {
         public void onTopology(final long topologyVersion, final long nodeMapVersion) {
             if (paths != null) {
                 // A peer's address may have changed, and the peer would appear unreachable at the old one.
-                paths.findNow();
+                paths.refreshPeersNow();
             }
         }
 
@@ -420,7 +420,7 @@ public final class ChunkAgent implements AutoCloseable {
                 // Not a problem: the chunk is registered anyway.
                 LOGGER.info("port {}: {}", site.port(), text);
             } else {
-                trouble(result + ": " + text);
+                problem(result + ": " + text);
             }
         }
 
@@ -428,13 +428,13 @@ public final class ChunkAgent implements AutoCloseable {
         public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
             isRemoved = reason == Reason.CHUNK_REMOVED;
             if (isRemoved) {
-                mayPass = false;
-                trouble("it was removed, and its disk may be pulled; an empty one at " + site.directory()
+                isRetryable = false;
+                problem("it was removed, and its disk may be pulled; an empty one at " + site.directory()
                         + " becomes a new chunk");
                 return;
             }
             // A wrong secret or a wrong cluster can be fixed on the server, so keep retrying.
-            mayPass = result == ResultCode.NOT_AUTHORISED || result == ResultCode.WRONG_CLUSTER;
+            isRetryable = result == ResultCode.NOT_AUTHORISED || result == ResultCode.WRONG_CLUSTER;
             retryNs = System.nanoTime() + RETRY_NS;
             final ChunkIdentity written = identity;
             String cause = ResultText.of(result, reason, expected, found);
@@ -448,8 +448,8 @@ public final class ChunkAgent implements AutoCloseable {
                 cause = site.directory() + " has data of cluster " + written.clusterId()
                         + ", but this server belongs to another; connect to that cluster, or empty the directory";
             }
-            trouble((mayPass ? "refused, " : "stopped permanently, ") + result + ": " + cause
-                    + (mayPass ? "; trying again" : ""));
+            problem((isRetryable ? "refused, " : "stopped permanently, ") + result + ": " + cause
+                    + (isRetryable ? "; trying again" : ""));
         }
     }
 }

@@ -31,9 +31,9 @@ final class ChunkDisks {
     }
 
     /** The possible results of checking a chunk's directory for its disk. */
-    enum Place {
+    enum Presence {
         /** The chunk's own disk is there. */
-        ITS_OWN,
+        PRESENT,
         /** An empty disk has replaced the chunk's. */
         EMPTY,
         /** There is no disk, or a different one that is not empty. */
@@ -48,18 +48,18 @@ final class ChunkDisks {
      * @param identity the contents of the identity file; null if there is none.
      * @param text a description of the problem; empty if there is none.
      */
-    record Look(Place place, @Nullable ChunkIdentity identity, String text) {}
+    record CheckResult(Presence presence, @Nullable ChunkIdentity identity, String text) {}
 
-    Look look(final ChunkSite site) {
+    CheckResult check(final ChunkSite site) {
         final Path directory = site.directory();
-        return ask("identity of " + directory, () -> {
+        return withTimeout("identity of " + directory, () -> {
             try {
                 final ChunkIdentity found = ChunkIdentity.read(directory);
-                return found == null ? unmarked(site) : marked(site, found);
+                return found == null ? checkWithoutIdentity(site) : checkWithIdentity(site, found);
             } catch (final NoSuchFileException | NotDirectoryException gone) {
-                return new Look(Place.MISSING, null, "there is no directory " + directory);
+                return new CheckResult(Presence.MISSING, null, "there is no directory " + directory);
             } catch (final IOException unreadable) {
-                return new Look(Place.UNKNOWN, null, directory + " cannot be read: " + unreadable);
+                return new CheckResult(Presence.UNKNOWN, null, directory + " cannot be read: " + unreadable);
             }
         });
     }
@@ -67,11 +67,11 @@ final class ChunkDisks {
     /** Reads the identity file in a directory. Returns null if it is absent or unreadable. */
     @Nullable
     ChunkIdentity identity(final Path directory) {
-        return ask("identity at " + directory, () -> {
+        return withTimeout("identity at " + directory, () -> {
                     try {
-                        return new Look(Place.UNKNOWN, ChunkIdentity.read(directory), "");
+                        return new CheckResult(Presence.UNKNOWN, ChunkIdentity.read(directory), "");
                     } catch (final IOException unreadable) {
-                        return new Look(Place.UNKNOWN, null, "");
+                        return new CheckResult(Presence.UNKNOWN, null, "");
                     }
                 })
                 .identity();
@@ -90,29 +90,29 @@ final class ChunkDisks {
     }
 
     /** Writes the identity file, and returns the site updated with the chunk ID and the current mount point. */
-    ChunkSite mark(final ChunkSite site, final ChunkIdentity identity) throws IOException {
+    ChunkSite writeIdentity(final ChunkSite site, final ChunkIdentity identity) throws IOException {
         identity.write(site.directory());
-        return site.marked(
+        return site.withIdentity(
                 identity.chunk(),
                 probe.of(site.directory())
                         .map(report -> report.mountPoint().toString())
                         .orElse(""));
     }
 
-    private Look ask(final String subject, final Supplier<Look> question) {
-        return switch (probe.ask(subject, question)) {
-            case Reading.Measured<Look>(Look look) -> look;
-            case Reading.Unavailable<Look>(String reason) -> new Look(Place.UNKNOWN, null, reason);
+    private CheckResult withTimeout(final String subject, final Supplier<CheckResult> call) {
+        return switch (probe.ask(subject, call)) {
+            case Reading.Measured<CheckResult>(CheckResult result) -> result;
+            case Reading.Unavailable<CheckResult>(String reason) -> new CheckResult(Presence.UNKNOWN, null, reason);
         };
     }
 
-    private Look marked(final ChunkSite site, final ChunkIdentity found) {
+    private CheckResult checkWithIdentity(final ChunkSite site, final ChunkIdentity found) {
         // The identity file has the disk's last address, which identifies it while the site has no chunk ID yet.
         return found.chunk() == site.chunk()
                         || (found.port() == site.port() && found.ip().equals(dataIp))
-                ? new Look(Place.ITS_OWN, found, "")
-                : new Look(
-                        Place.MISSING,
+                ? new CheckResult(Presence.PRESENT, found, "")
+                : new CheckResult(
+                        Presence.MISSING,
                         found,
                         site.directory() + " is on the disk of chunk " + found.chunk() + " (" + found.ip() + ':'
                                 + found.port() + ')');
@@ -122,27 +122,27 @@ final class ChunkDisks {
      * Classifies a directory without an identity file. Versions before 0.3 wrote none, so a site without a chunk ID
      * accepts any disk that is large enough for its reported capacity.
      */
-    private Look unmarked(final ChunkSite site) throws IOException {
+    private CheckResult checkWithoutIdentity(final ChunkSite site) throws IOException {
         final Path directory = site.directory();
         if (!(probe.of(directory) instanceof Reading.Measured<FileSystemReport>(FileSystemReport report))) {
-            return new Look(Place.UNKNOWN, null, "the file system of " + directory + " is unresponsive");
+            return new CheckResult(Presence.UNKNOWN, null, "the file system of " + directory + " is unresponsive");
         }
         final Path mountPoint = report.mountPoint();
         if (site.chunk() == 0) {
             final long totalBytes =
                     report.space().map(space -> space.totalBytes()).orElse(Long.MAX_VALUE);
             return site.capacityBytes() <= totalBytes
-                    ? new Look(Place.ITS_OWN, null, "")
-                    : new Look(Place.MISSING, null, directory + " is on a smaller disk, mounted at " + mountPoint);
+                    ? new CheckResult(Presence.PRESENT, null, "")
+                    : new CheckResult(Presence.MISSING, null, directory + " is on a smaller disk, mounted at " + mountPoint);
         }
         final Path before = Path.of(site.mountPoint());
         if (!before.equals(mountPoint) && before.startsWith(mountPoint)) {
-            return new Look(Place.MISSING, null, "nothing is mounted at " + before);
+            return new CheckResult(Presence.MISSING, null, "nothing is mounted at " + before);
         }
         return isEmpty(directory)
-                ? new Look(Place.EMPTY, null, directory + " is on an empty disk")
-                : new Look(
-                        Place.MISSING,
+                ? new CheckResult(Presence.EMPTY, null, directory + " is on an empty disk")
+                : new CheckResult(
+                        Presence.MISSING,
                         null,
                         directory + " has files, but no chunk identity file (" + ChunkIdentity.FILE + ')');
     }

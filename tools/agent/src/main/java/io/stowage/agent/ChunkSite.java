@@ -38,7 +38,7 @@ public record ChunkSite(int port, Path directory, long capacityBytes, int chunk,
     }
 
     /** Returns a copy with the chunk ID and mount point, for use once the identity file is written. */
-    ChunkSite marked(final int id, final String where) {
+    ChunkSite withIdentity(final int id, final String where) {
         return new ChunkSite(port, directory, capacityBytes, id, where, tier);
     }
 }

@@ -26,7 +26,7 @@ final class DiskActivity {
     private static final long FEW_SECTORS = 512;
 
     private long[] counters = new long[0];
-    private long lookedNs;
+    private long sampledNs;
     private final long[] perSecond = new long[WRITTEN_SECTORS + 1];
 
     /** I/O rates, per second. */
@@ -44,18 +44,18 @@ final class DiskActivity {
      *
      * @param sharers the chunks on the device. Each gets an equal share, so that sums count the device once.
      */
-    Optional<Load> look(final Path stat, final int sharers, final long nowNs) {
+    Optional<Load> sample(final Path stat, final int sharers, final long nowNs) {
         final long[] current = read(stat);
         final boolean isKnown = current.length > WRITTEN_SECTORS && counters.length == current.length;
-        if (isKnown && nowNs > lookedNs) {
-            final double seconds = (nowNs - lookedNs) / NS_PER_SECOND;
+        if (isKnown && nowNs > sampledNs) {
+            final double seconds = (nowNs - sampledNs) / NS_PER_SECOND;
             for (int i = 0; i <= WRITTEN_SECTORS; i++) {
                 final long rate = Math.round(Math.max(0, current[i] - counters[i]) / seconds);
-                perSecond[i] = steadied(perSecond[i], rate, i == READS || i == WRITES ? FEW_REQUESTS : FEW_SECTORS);
+                perSecond[i] = withHysteresis(perSecond[i], rate, i == READS || i == WRITES ? FEW_REQUESTS : FEW_SECTORS);
             }
         }
         counters = current;
-        lookedNs = nowNs;
+        sampledNs = nowNs;
         return isKnown
                 ? Optional.of(new Load(
                         perSecond[READS] / sharers,
@@ -66,14 +66,14 @@ final class DiskActivity {
     }
 
     /**
-     * Returns the previously reported rate if the new one is within 25 % of it, and 0 for a rate up to {@code few}.
+     * Returns the previously reported rate if the new one is within 25 % of it, and 0 for a rate up to {@code idleThreshold}.
      * Rates are kept stable because every changed keepalive is written to the server's log.
      */
-    static long steadied(final long told, final long rate, final long few) {
-        if (rate <= few) {
+    static long withHysteresis(final long reported, final long rate, final long idleThreshold) {
+        if (rate <= idleThreshold) {
             return 0;
         }
-        return 4 * Math.abs(rate - told) <= told ? told : rate;
+        return 4 * Math.abs(rate - reported) <= reported ? reported : rate;
     }
 
     private static long[] read(final Path stat) {

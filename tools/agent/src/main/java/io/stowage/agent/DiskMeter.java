@@ -29,7 +29,7 @@ final class DiskMeter {
     private static final long READ_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SMART_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long SMART_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long UNASKED_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final long IDLE_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final int KELVIN_AT_0_CELSIUS = 273;
     private static final int ALL_PERCENT = 100;
 
@@ -46,7 +46,7 @@ final class DiskMeter {
     private final Thread thread;
 
     private volatile Path file;
-    private volatile long askedNs = System.nanoTime();
+    private volatile long lastUsedNs = System.nanoTime();
     private volatile @Nullable Disk disk;
     private volatile boolean isClosed;
 
@@ -55,7 +55,7 @@ final class DiskMeter {
      * disks.
      */
     record Disk(String name, int model, @Nullable Smart smart) {
-        void tell(final ChunkMeasurement measurement, final long latencyMicros) {
+        void addTo(final ChunkMeasurement measurement, final long latencyMicros) {
             measurement.disk(name, model, latencyMicros);
             if (smart != null) {
                 measurement.smart(
@@ -78,16 +78,16 @@ final class DiskMeter {
         thread.start();
     }
 
-    /** Adds the latest results to a keepalive's measurement, and uses {@code fileThere} for future reads. */
-    void tell(final ChunkMeasurement measurement, final Path fileThere, final int sharers) {
-        file = fileThere;
-        askedNs = System.nanoTime();
+    /** Adds the latest results to a keepalive's measurement, and uses {@code probeFile} for future reads. */
+    void addTo(final ChunkMeasurement measurement, final Path probeFile, final int sharers) {
+        file = probeFile;
+        lastUsedNs = System.nanoTime();
         measurement.ioErrors(timer.hasIoErrors());
         final Disk known = disk;
         if (known != null) {
             // Vary the model by the number of sharers: the server compares latencies at a similar load, and chunks that
             // share a disk each report only part of its load.
-            new Disk(known.name(), known.model() + sharers - 1, known.smart()).tell(measurement, timer.micros());
+            new Disk(known.name(), known.model() + sharers - 1, known.smart()).addTo(measurement, timer.micros());
         }
     }
 
@@ -113,7 +113,7 @@ final class DiskMeter {
 
     private void run() {
         long smartAtNs = System.nanoTime();
-        while (!isClosed && System.nanoTime() - askedNs < UNASKED_NS) {
+        while (!isClosed && System.nanoTime() - lastUsedNs < IDLE_TIMEOUT_NS) {
             if (System.nanoTime() - smartAtNs >= 0) {
                 smartAtNs = System.nanoTime() + SMART_INTERVAL_NS;
                 disk = identify(probe.behind(fileSystem.mountPoint()).orElse(List.of()));
@@ -155,9 +155,9 @@ final class DiskMeter {
      * such as {@code vd} or {@code loop}.
      */
     private static String modelOf(final String name) {
-        final Path folder = Path.of("/sys/block", name);
-        final String model = text(folder.resolve("device/model"));
-        return (model.isEmpty() ? name.replaceAll("^(x?vd).*|[0-9]+$", "$1") : model) + text(folder.resolve("size"));
+        final Path directory = Path.of("/sys/block", name);
+        final String model = text(directory.resolve("device/model"));
+        return (model.isEmpty() ? name.replaceAll("^(x?vd).*|[0-9]+$", "$1") : model) + text(directory.resolve("size"));
     }
 
     private static String text(final Path file) {

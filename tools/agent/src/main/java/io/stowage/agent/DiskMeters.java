@@ -12,12 +12,12 @@ final class DiskMeters implements AutoCloseable {
     private final Map<String, DiskMeter> meters = new HashMap<>();
 
     /** Adds the health of a chunk's disk to a keepalive's measurement, starting a meter if necessary. */
-    void tell(final ChunkMeasurement measurement, final ChunkSite site, final SiteMeter.Measured measured) {
+    void addTo(final ChunkMeasurement measurement, final ChunkSite site, final SiteMeter.Measured measured) {
         final FileSystemReport fileSystem = measured.fileSystem();
         final Path file = site.directory().resolve(ChunkIdentity.FILE);
         meters.values().removeIf(DiskMeter::hasEnded);
         meters.computeIfAbsent(SitePlanner.identity(fileSystem), absent -> new DiskMeter(fileSystem, file))
-                .tell(measurement, file, measured.sharers());
+                .addTo(measurement, file, measured.sharers());
     }
 
     /** Discards the meter of a disk that is gone, because the next disk may reuse its device number. */

@@ -10,7 +10,7 @@ final class LinkSpeed {
     private boolean isSlow;
 
     /** Records a speed in bits per second (0 if unknown), and returns whether {@link #isSlow} changed. */
-    boolean read(final long speed) {
+    boolean update(final long speed) {
         final boolean wasSlow = isSlow;
         current = speed;
         fastest = Math.max(fastest, speed);

@@ -48,8 +48,8 @@ public final class NodeAgent implements AutoCloseable {
     private final ChunkDisks disks;
     private final DiskMeters diskMeters = new DiskMeters();
     private AgentState state;
-    private @Nullable ChunkAgent speaker;
-    private boolean isCutOff;
+    private @Nullable ChunkAgent networkReporter;
+    private boolean isDisconnected;
 
     private NodeAgent(
             final Path dataDirectory,
@@ -70,36 +70,36 @@ public final class NodeAgent implements AutoCloseable {
     public static NodeAgent start(
             final AgentSettings settings, final Path dataDirectory, final AgentConnection connection) {
         final NodeProbe probe = new NodeProbe.Context().conclude();
-        final NodeProbe patient =
+        final NodeProbe startupProbe =
                 new NodeProbe.Context().answerLimitNs(ANSWER_LIMIT_AT_START_NS).conclude();
         final NodePlan plan =
-                NodePlan.make(settings, dataDirectory, patient.fileSystems(), connection.isToThisMachine());
+                NodePlan.make(settings, dataDirectory, startupProbe.fileSystems(), connection.isToThisMachine());
         final NodeAgent agent = new NodeAgent(dataDirectory, probe.fileSystems(), plan, connection);
         plan.state().sites().forEach(site -> agent.chunks.add(agent.chunk(site)));
         return agent;
     }
 
     private ChunkAgent chunk(final ChunkSite site) {
-        final List<Supplier<SessionContext>> ways = connection.chunkChannels().get().stream()
+        final List<Supplier<SessionContext>> channels = connection.chunkChannels().get().stream()
                 .<Supplier<SessionContext>>map(channel ->
                         () -> connection.sessions().get().channel(channel).incarnation(state.incarnation()))
                 .toList();
-        return new ChunkAgent(site, plan, ways, this::measure, this::onChange, disks, diskMeters, this::tellLink);
+        return new ChunkAgent(site, plan, channels, this::measure, this::onChange, disks, diskMeters, this::addLinkSpeed);
     }
 
     /** Runs one iteration of the agent's loop, and returns the amount of work done; 0 if idle. */
     public int poll() {
         int work = paths == null ? 0 : paths.poll();
-        chooseSpeaker();
+        chooseNetworkReporter();
         chunks.replaceAll(chunk -> chunk.isReplaced() ? successor(chunk) : chunk);
         for (final ChunkAgent chunk : chunks) {
             work += chunk.poll();
-            if (chunk.chunk() == 0 && !chunk.isStopped() && chunk.trouble().isEmpty()) {
+            if (chunk.chunk() == 0 && !chunk.isStopped() && chunk.problem().isEmpty()) {
                 // Register chunks one at a time, so that their IDs follow the order of their ports.
                 break;
             }
         }
-        tellWhetherServed();
+        logConnectionChange();
         return work;
     }
 
@@ -108,7 +108,7 @@ public final class NodeAgent implements AutoCloseable {
      * probes are not urgent.
      */
     public long pauseNs() {
-        return isSettled() && !isCutOff
+        return isSettled() && !isDisconnected
                 ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
                 : SHORTEST_PAUSE_NS;
     }
@@ -132,7 +132,7 @@ public final class NodeAgent implements AutoCloseable {
             LOGGER.warn("reload failed, keeping the previous configuration: {}", faulty.getMessage());
             return;
         }
-        final Set<Integer> answered = state.takenPorts();
+        final Set<Integer> knownPorts = state.takenPorts();
         state = next;
         final List<ChunkAgent> dropped = new ArrayList<>(chunks);
         chunks.clear();
@@ -145,7 +145,7 @@ public final class NodeAgent implements AutoCloseable {
                     .orElseGet(() -> chunk(site));
             dropped.remove(agent);
             chunks.add(agent);
-            if (paths != null && !answered.contains(site.port())) {
+            if (paths != null && !knownPorts.contains(site.port())) {
                 paths.answerAt(site.port());
             }
         }
@@ -165,18 +165,18 @@ public final class NodeAgent implements AutoCloseable {
     /**
      * Chooses the chunk that reports the node's network measurements: the first that has its disk and is not stopped.
      */
-    private void chooseSpeaker() {
+    private void chooseNetworkReporter() {
         final ChunkAgent first = chunks.stream()
                 .filter(chunk -> !chunk.isGone() && !chunk.isStopped())
                 .findFirst()
                 .orElse(null);
-        if (paths != null && first != null && first != speaker) {
-            if (speaker != null) {
-                speaker.speakFor(null);
+        if (paths != null && first != null && first != networkReporter) {
+            if (networkReporter != null) {
+                networkReporter.reportNetworkFrom(null);
             }
-            speaker = first;
-            first.speakFor(paths);
-            paths.findNow();
+            networkReporter = first;
+            first.reportNetworkFrom(paths);
+            paths.refreshPeersNow();
         }
     }
 
@@ -204,11 +204,11 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     /** Logs the loss and recovery of the server connection, once for all chunks. */
-    private void tellWhetherServed() {
-        final boolean isAnyCutOff = chunks.stream().anyMatch(ChunkAgent::isCutOff);
-        if (isAnyCutOff != isCutOff) {
-            isCutOff = isAnyCutOff;
-            if (isCutOff) {
+    private void logConnectionChange() {
+        final boolean isAnyDisconnected = chunks.stream().anyMatch(ChunkAgent::isDisconnected);
+        if (isAnyDisconnected != isDisconnected) {
+            isDisconnected = isAnyDisconnected;
+            if (isDisconnected) {
                 LOGGER.warn("the connection to {} is lost; reconnecting", connection.serverName());
             } else {
                 LOGGER.info("connected to {} again", connection.serverName());
@@ -226,7 +226,7 @@ public final class NodeAgent implements AutoCloseable {
 
     /** Returns whether every chunk has had a keepalive acknowledged, has been stopped, or has no disk. */
     public boolean isSettled() {
-        return chunks.stream().allMatch(chunk -> chunk.isKnown() || chunk.isStopped() || chunk.isGone());
+        return chunks.stream().allMatch(chunk -> chunk.isAcknowledged() || chunk.isStopped() || chunk.isGone());
     }
 
     @Override
@@ -236,9 +236,9 @@ public final class NodeAgent implements AutoCloseable {
         CloseHelper.quietClose(paths);
     }
 
-    private void tellLink(final ChunkMeasurement measurement) {
+    private void addLinkSpeed(final ChunkMeasurement measurement) {
         if (paths != null) {
-            paths.tellLink(measurement);
+            paths.addLinkSpeed(measurement);
         }
     }
 

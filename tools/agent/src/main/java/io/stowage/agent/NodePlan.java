@@ -27,10 +27,10 @@ final class NodePlan {
             final FileSystemProbe probe,
             final boolean isServerHere) {
         final AgentState before = AgentState.load(dataDirectory);
-        final String told = settings.node().dataIp();
+        final String configured = settings.node().dataIp();
         // Never change a saved address automatically: early during boot, the default route may lead to another network.
-        final String ip = !told.isEmpty() ? told : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
-        if (ip.equals(DataAddress.LOOPBACK) && told.isEmpty() && before.dataIp().isEmpty() && !isServerHere) {
+        final String ip = !configured.isEmpty() ? configured : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
+        if (ip.equals(DataAddress.LOOPBACK) && configured.isEmpty() && before.dataIp().isEmpty() && !isServerHere) {
             // Refuse, because the loopback address would be saved permanently.
             throw new AgentException(
                     "this machine has no externally reachable address yet; start the agent once its network is"
@@ -103,9 +103,9 @@ final class NodePlan {
     }
 
     private String nodeName() {
-        final String told = settings.node().name();
-        if (!told.isEmpty()) {
-            return told;
+        final String configured = settings.node().name();
+        if (!configured.isEmpty()) {
+            return configured;
         }
         try {
             return InetAddress.getLocalHost().getHostName();

@@ -31,10 +31,10 @@ final class PathWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PathWatch.class);
 
     /** The lowest packet loss that is reported. The server applies its own threshold. */
-    private static final int TOLD_PER_MILLE = 50;
+    private static final int MIN_REPORTED_LOSS_PER_MILLE = 50;
 
     /** The minimum number of packets for a meaningful loss figure. */
-    private static final int LEAST_PACKETS = 20;
+    private static final int MIN_PACKETS = 20;
 
     /** The packets in the measurement window. At two per second, reported data is only a few keepalives old. */
     private static final int WINDOW = 40;
@@ -42,7 +42,7 @@ final class PathWatch implements AutoCloseable {
     private static final long LINK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** The interval for refreshing the peer list, which changes with the topology. */
-    private static final long FIND_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long PEER_REFRESH_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
     /** The shorter interval for the first refreshes, because peers appear gradually while a cluster starts. */
     private static final long FIRST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
@@ -53,15 +53,15 @@ final class PathWatch implements AutoCloseable {
     private final NetworkProbe cards = new NetworkProbe(TimeUnit.SECONDS.toNanos(1));
     private final Map<InetSocketAddress, Integer> chunks = new HashMap<>();
     private final LinkSpeed link = new LinkSpeed();
-    private long findAtNs;
-    private int finds;
+    private long peerRefreshAtNs;
+    private int peerRefreshCount;
     private long linkAtNs;
 
     private PathWatch(final PathProbe probe, final InetAddress dataAddress) {
         this.probe = probe;
         this.dataAddress = dataAddress;
-        findAtNs = System.nanoTime();
-        linkAtNs = findAtNs;
+        peerRefreshAtNs = System.nanoTime();
+        linkAtNs = peerRefreshAtNs;
     }
 
     /**
@@ -112,17 +112,17 @@ final class PathWatch implements AutoCloseable {
     }
 
     /** Makes a refresh of the peer list due now, as after a change of the reporting chunk or the topology. */
-    void findNow() {
-        findAtNs = System.nanoTime();
+    void refreshPeersNow() {
+        peerRefreshAtNs = System.nanoTime();
     }
 
     /** Returns whether the peer list should be requested now, and if so schedules the next refresh. */
-    boolean isToFind() {
+    boolean isPeerRefreshDue() {
         final long nowNs = System.nanoTime();
-        if (nowNs - findAtNs < 0) {
+        if (nowNs - peerRefreshAtNs < 0) {
             return false;
         }
-        findAtNs = nowNs + (finds++ < 3 ? FIRST_INTERVAL_NS : FIND_INTERVAL_NS);
+        peerRefreshAtNs = nowNs + (peerRefreshCount++ < 3 ? FIRST_INTERVAL_NS : PEER_REFRESH_INTERVAL_NS);
         return true;
     }
 
@@ -143,13 +143,13 @@ final class PathWatch implements AutoCloseable {
      * Adds the peers with significant packet loss to a keepalive's measurement. A slow local link is reported as total
      * loss to {@code ownChunk}.
      */
-    void tell(final ChunkMeasurement measurement, final int ownChunk) {
+    void addTo(final ChunkMeasurement measurement, final int ownChunk) {
         for (final PathReport report : probe.reports()) {
             final Integer chunk = chunks.get(report.peer());
             if (chunk != null
-                    && report.packetCount() >= LEAST_PACKETS
+                    && report.packetCount() >= MIN_PACKETS
                     && report.lossPerMille() instanceof Reading.Measured<Integer>(Integer loss)
-                    && loss >= TOLD_PER_MILLE) {
+                    && loss >= MIN_REPORTED_LOSS_PER_MILLE) {
                 final long medianNs = report.medianNs() instanceof Reading.Measured<Long>(Long median) ? median : 0;
                 measurement.peer(chunk, TimeUnit.NANOSECONDS.toMicros(medianNs), loss);
             }
@@ -160,7 +160,7 @@ final class PathWatch implements AutoCloseable {
     }
 
     /** Adds the last measured and the highest link speed, in Mb/s, to a keepalive's measurement. */
-    void tellLink(final ChunkMeasurement measurement) {
+    void addLinkSpeed(final ChunkMeasurement measurement) {
         measurement.link(link.current() / 1_000_000, link.fastest() / 1_000_000);
     }
 
@@ -170,7 +170,7 @@ final class PathWatch implements AutoCloseable {
         if (nowNs - linkAtNs >= 0) {
             linkAtNs = nowNs + LINK_INTERVAL_NS;
             final long speed = linkSpeed();
-            if (link.read(speed)) {
+            if (link.update(speed)) {
                 LOGGER.warn(
                         "the link of {} has {} of {} Mb/s", dataAddress, speed / 1_000_000, link.fastest() / 1_000_000);
             }

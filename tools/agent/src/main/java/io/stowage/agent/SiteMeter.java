@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  */
 final class SiteMeter {
     /** The free space divided by this number is left for the journal, logs and other users. */
-    private static final int KEPT_BACK_PART = 20;
+    private static final int RESERVE_DIVISOR = 20;
 
-    private static final long KEPT_BACK_MAX = 4L << 30;
-    private static final int GRAIN_PART = 32;
+    private static final long MAX_RESERVE_BYTES = 4L << 30;
+    private static final int GRAIN_DIVISOR = 32;
     private static final long GRAIN_MAX = 1L << 30;
     private static final long THIN_BLOCK = 256L << 10;
 
@@ -74,7 +74,7 @@ final class SiteMeter {
         }
         return new Measured(
                 report,
-                promise(space.availableBytes(), ownBytes, sharers, site.capacityBytes()),
+                offeredCapacity(space.availableBytes(), ownBytes, sharers, site.capacityBytes()),
                 usedBytes(site.directory().resolve("thin"), THIN_BLOCK),
                 sharers);
     }
@@ -90,12 +90,12 @@ final class SiteMeter {
      * Returns the capacity in bytes for one of the chunks that share a file system. Keeps {@code formerBytes} if it
      * still fits and is close to the new value.
      */
-    static long promise(final long availableBytes, final long ownBytes, final int sharers, final long formerBytes) {
+    static long offeredCapacity(final long availableBytes, final long ownBytes, final int sharers, final long formerBytes) {
         final long mostBytes = (availableBytes + ownBytes) / sharers;
-        final long keptBackBytes = Math.min(availableBytes / KEPT_BACK_PART, KEPT_BACK_MAX);
-        final long wishedBytes = Math.max(0, (availableBytes + ownBytes - keptBackBytes) / sharers);
-        final long grain = Math.clamp(Long.highestOneBit(Math.max(1, wishedBytes / GRAIN_PART)), 1, GRAIN_MAX);
-        final long roundedBytes = wishedBytes / grain * grain;
+        final long reserveBytes = Math.min(availableBytes / RESERVE_DIVISOR, MAX_RESERVE_BYTES);
+        final long targetBytes = Math.max(0, (availableBytes + ownBytes - reserveBytes) / sharers);
+        final long grain = Math.clamp(Long.highestOneBit(Math.max(1, targetBytes / GRAIN_DIVISOR)), 1, GRAIN_MAX);
+        final long roundedBytes = targetBytes / grain * grain;
         final boolean stillHolds =
                 formerBytes > 0 && formerBytes <= mostBytes && Math.abs(formerBytes - roundedBytes) <= 2 * grain;
         return stillHolds ? formerBytes : roundedBytes;

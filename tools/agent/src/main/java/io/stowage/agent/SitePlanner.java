@@ -41,7 +41,7 @@ final class SitePlanner {
     }
 
     /** A file system that may hold chunks, and the parent directory for them. */
-    private record Candidate(String identity, Path folder, long availableBytes) {}
+    private record Candidate(String identity, Path parentDirectory, long availableBytes) {}
 
     /**
      * Returns one site for each configured directory. A disk with an identity file remains that chunk wherever it is
@@ -53,14 +53,14 @@ final class SitePlanner {
                 .map(directory -> directory.toAbsolutePath().normalize())
                 .distinct()
                 .toList();
-        final Map<Path, ChunkSite> marked = marked(paths, before, firstPort);
-        final Set<Integer> here = marked.values().stream().map(ChunkSite::port).collect(Collectors.toSet());
+        final Map<Path, ChunkSite> identified = identified(paths, before, firstPort);
+        final Set<Integer> here = identified.values().stream().map(ChunkSite::port).collect(Collectors.toSet());
         final Set<Integer> taken = before.takenPorts();
         taken.addAll(here);
         final List<ChunkSite> sites = new ArrayList<>();
         for (final Path path : paths) {
-            final ChunkSite known = marked.getOrDefault(path, at(path, before.sites()));
-            if (known != null && (marked.containsKey(path) || !here.contains(known.port()))) {
+            final ChunkSite known = identified.getOrDefault(path, at(path, before.sites()));
+            if (known != null && (identified.containsKey(path) || !here.contains(known.port()))) {
                 sites.add(known);
             } else {
                 create(path);
@@ -73,25 +73,25 @@ final class SitePlanner {
     }
 
     /** Returns the sites for those paths that have an identity file. */
-    private Map<Path, ChunkSite> marked(final List<Path> paths, final AgentState before, final int firstPort) {
+    private Map<Path, ChunkSite> identified(final List<Path> paths, final AgentState before, final int firstPort) {
         final Map<Path, ChunkIdentity> identities = identities(paths, before);
-        final Map<Path, ChunkSite> marked = new HashMap<>();
+        final Map<Path, ChunkSite> identified = new HashMap<>();
         final Set<Integer> ports = new HashSet<>();
         identities.forEach((path, identity) -> {
-            final ChunkSite own = own(before, identity, path);
+            final ChunkSite own = existingSite(before, identity, path);
             if (own != null && ports.add(own.port())) {
-                marked.put(path, own);
+                identified.put(path, own);
             }
         });
         ports.addAll(before.takenPorts());
         identities.forEach((path, identity) -> {
-            if (!marked.containsKey(path)) {
+            if (!identified.containsKey(path)) {
                 final int port = nextPort(ports, firstPort, 0);
                 ports.add(port);
-                marked.put(path, new ChunkSite(port, path, 0, identity.chunk(), ""));
+                identified.put(path, new ChunkSite(port, path, 0, identity.chunk(), ""));
             }
         });
-        return marked;
+        return identified;
     }
 
     private Map<Path, ChunkIdentity> identities(final List<Path> paths, final AgentState before) {
@@ -113,7 +113,7 @@ final class SitePlanner {
     }
 
     /** Returns the existing site of a disk on this node, or null if the disk comes from another node. */
-    private static @Nullable ChunkSite own(final AgentState before, final ChunkIdentity identity, final Path path) {
+    private static @Nullable ChunkSite existingSite(final AgentState before, final ChunkIdentity identity, final Path path) {
         final ChunkSite there = at(path, before.sites());
         if (there != null && there.chunk() == identity.chunk()) {
             return there;
@@ -121,12 +121,12 @@ final class SitePlanner {
         if (!identity.ip().equals(before.dataIp())) {
             return null;
         }
-        final long promised = before.sites().stream()
+        final long capacityBytes = before.sites().stream()
                 .filter(site -> site.port() == identity.port())
                 .mapToLong(ChunkSite::capacityBytes)
                 .findFirst()
                 .orElse(0);
-        return new ChunkSite(identity.port(), path, promised, identity.chunk(), "");
+        return new ChunkSite(identity.port(), path, capacityBytes, identity.chunk(), "");
     }
 
     private static @Nullable ChunkSite at(final Path path, final List<ChunkSite> sites) {
@@ -165,7 +165,7 @@ final class SitePlanner {
                             + " or on another disk; specify directories with --chunk-dir"));
             final int port = nextPort(taken, firstPort, offset);
             offset = port - firstPort + 1;
-            final Path directory = best.folder().resolve("chunk-" + port);
+            final Path directory = best.parentDirectory().resolve("chunk-" + port);
             try {
                 Files.createDirectories(directory);
                 sites.add(new ChunkSite(port, directory, 0));
@@ -212,8 +212,8 @@ final class SitePlanner {
         };
     }
 
-    private static void add(final Map<String, Candidate> found, final FileSystemReport report, final Path folder) {
-        found.putIfAbsent(identity(report), new Candidate(identity(report), folder, available(report)));
+    private static void add(final Map<String, Candidate> found, final FileSystemReport report, final Path parentDirectory) {
+        found.putIfAbsent(identity(report), new Candidate(identity(report), parentDirectory, available(report)));
     }
 
     private Map<String, Integer> counts(final List<ChunkSite> sites) {

@@ -23,13 +23,13 @@ final class SmartHistory {
 
     private static final long RECENT_NS = TimeUnit.DAYS.toNanos(1);
 
-    private final Map<String, Member> members = new TreeMap<>();
+    private final Map<String, TrackedDisk> members = new TreeMap<>();
     private String reported = "";
 
     /** The SMART values to report for a disk. The temperature is empty if it was never read. */
     record Smart(DiskHealthReport report, long mediaErrors, Optional<Integer> celsius) {}
 
-    private static final class Member {
+    private static final class TrackedDisk {
         private DiskHealthReport report;
         private Optional<Integer> celsius = Optional.empty();
         private boolean isCounted;
@@ -40,7 +40,7 @@ final class SmartHistory {
         private boolean hasRecentErrors;
         private long errorAtNs;
 
-        Member(final DiskHealthReport report) {
+        TrackedDisk(final DiskHealthReport report) {
             this.report = report;
         }
 
@@ -66,7 +66,7 @@ final class SmartHistory {
             isCounted = true;
         }
 
-        int gravity() {
+        int severity() {
             if (report.failing()) {
                 return 4;
             } else if (hasRecentErrors) {
@@ -89,17 +89,17 @@ final class SmartHistory {
         disks.forEach(disk -> disk.report().toOptional().ifPresent(report -> read(disk.device(), report, nowNs)));
         members.values().forEach(member -> member.hasRecentErrors &= nowNs - member.errorAtNs < RECENT_NS);
         return members.values().stream()
-                .max(Comparator.comparingInt(Member::gravity)
+                .max(Comparator.comparingInt(TrackedDisk::severity)
                         .thenComparing(member ->
-                                member.gravity() > 0 && member.report.device().equals(reported))
+                                member.severity() > 0 && member.report.device().equals(reported))
                         .thenComparing(member -> member.report.percentageUsed().orElse(0)))
                 .map(this::report);
     }
 
     private void read(final String device, final DiskHealthReport report, final long nowNs) {
-        final Member known = members.get(device);
-        final Member member =
-                known != null && known.report.serial().equals(report.serial()) ? known : new Member(report);
+        final TrackedDisk known = members.get(device);
+        final TrackedDisk member =
+                known != null && known.report.serial().equals(report.serial()) ? known : new TrackedDisk(report);
         members.put(device, member);
         member.read(report, nowNs);
     }
@@ -108,7 +108,7 @@ final class SmartHistory {
      * Returns the values to report for a disk. The server detects new errors only by comparing two counts of the same
      * disk, so a newly selected disk is first reported with its count from before its recent errors.
      */
-    private Smart report(final Member member) {
+    private Smart report(final TrackedDisk member) {
         final boolean takesOver = !member.report.device().equals(reported);
         reported = member.report.device();
         return new Smart(

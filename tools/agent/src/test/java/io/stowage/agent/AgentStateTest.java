@@ -15,7 +15,7 @@ class AgentStateTest {
     private Path directory = Path.of("");
 
     @Test
-    void shouldFindAgainWhatItSaved() {
+    void shouldLoadTheSavedState() {
         final AgentState state = new AgentState(
                 "10.0.0.7",
                 List.of(
@@ -41,7 +41,7 @@ class AgentStateTest {
     }
 
     @Test
-    void shouldStartWithNothing() {
+    void shouldStartEmptyWithoutAFile() {
         assertThat(AgentState.load(directory)).isEqualTo(new AgentState("", List.of(), 0));
     }
 
@@ -56,7 +56,7 @@ class AgentStateTest {
     }
 
     @Test
-    void shouldNotReadAFileThatIsSomethingElse() throws IOException {
+    void shouldRefuseAnOversizedFile() throws IOException {
         Files.writeString(directory.resolve("agent.json"), "[".repeat(2 << 20));
 
         assertThatThrownBy(() -> AgentState.load(directory))

@@ -17,21 +17,21 @@ class DiskActivityTest {
     @Test
     void shouldDivideTheLoadAmongTheChunksOfADevice(@TempDir final Path directory) throws IOException {
         final Path stat = Files.writeString(directory.resolve("stat"), "  100 0   8000 5  50 0   4000 7 0 9 9\n");
-        assertThat(activity.look(stat, 2, 0)).isEmpty();
+        assertThat(activity.sample(stat, 2, 0)).isEmpty();
 
         Files.writeString(stat, " 2100 0 24000 5 450 0 12000 7 0 9 9\n");
-        assertThat(activity.look(stat, 2, 2 * SECOND_NS))
+        assertThat(activity.sample(stat, 2, 2 * SECOND_NS))
                 .contains(new DiskActivity.Load(500, 100, 2_048_000, 1_024_000));
-        assertThat(activity.look(stat, 2, 3 * SECOND_NS)).as("idle").contains(new DiskActivity.Load(0, 0, 0, 0));
+        assertThat(activity.sample(stat, 2, 3 * SECOND_NS)).as("idle").contains(new DiskActivity.Load(0, 0, 0, 0));
 
         Files.delete(stat);
-        assertThat(activity.look(stat, 2, 4 * SECOND_NS)).isEmpty();
+        assertThat(activity.sample(stat, 2, 4 * SECOND_NS)).isEmpty();
     }
 
     @Test
-    void shouldKnowNoLoadWithoutABlockDevice() {
-        activity.look(DiskActivity.countersOf("0:27"), 1, 0);
+    void shouldReportNoLoadWithoutABlockDevice() {
+        activity.sample(DiskActivity.countersOf("0:27"), 1, 0);
 
-        assertThat(activity.look(DiskActivity.countersOf("0:27"), 1, SECOND_NS)).isEmpty();
+        assertThat(activity.sample(DiskActivity.countersOf("0:27"), 1, SECOND_NS)).isEmpty();
     }
 }

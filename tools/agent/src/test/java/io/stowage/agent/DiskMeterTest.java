@@ -33,7 +33,7 @@ class DiskMeterTest {
 
     @ParameterizedTest
     @CsvSource({"EIO, true", "ENODATA, true", "EUCLEAN, true", "EINVAL, false", "EACCES, false", "EMFILE, false"})
-    void shouldReportAnIoErrorUntilReadsHaveLongSucceeded(final Errno errno, final boolean isOfTheDisk) {
+    void shouldReportAnIoErrorUntilEnoughReadsSucceed(final Errno errno, final boolean isDiskError) {
         final Path bad = Path.of("bad");
         final ReadTimer timer = new ReadTimer(file -> {
             if (file.equals(bad)) {
@@ -44,7 +44,7 @@ class DiskMeterTest {
 
         timer.measure(bad);
         for (int i = 0; i < ReadTimer.CLEAN_MEASUREMENTS; i++) {
-            assertThat(timer.hasIoErrors()).isEqualTo(isOfTheDisk);
+            assertThat(timer.hasIoErrors()).isEqualTo(isDiskError);
             timer.measure(Path.of("good"));
         }
 
@@ -52,7 +52,7 @@ class DiskMeterTest {
     }
 
     @Test
-    void shouldTellTheVerdictOfADiskThatHasNoWarningBits() {
+    void shouldUseTheOverallSmartStatusOfADiskWithoutWarningBits() {
         assertThat(DiskMeter.warnings(report(Reading.unavailable("ATA"), true)))
                 .isEqualTo(DiskHealthReport.RELIABILITY_DEGRADED);
         assertThat(DiskMeter.warnings(report(Reading.unavailable("ATA"), false)))
@@ -62,12 +62,12 @@ class DiskMeterTest {
     }
 
     @Test
-    void shouldTellALoadAnewOnlyWhenItHasMovedFar() {
-        assertThat(DiskActivity.steadied(0, 3, 8)).isZero();
-        assertThat(DiskActivity.steadied(0, 100, 8)).isEqualTo(100);
-        assertThat(DiskActivity.steadied(100, 120, 8)).isEqualTo(100);
-        assertThat(DiskActivity.steadied(100, 60, 8)).isEqualTo(60);
-        assertThat(DiskActivity.steadied(9, 8, 8)).isZero();
+    void shouldUpdateTheReportedLoadOnlyAfterALargeChange() {
+        assertThat(DiskActivity.withHysteresis(0, 3, 8)).isZero();
+        assertThat(DiskActivity.withHysteresis(0, 100, 8)).isEqualTo(100);
+        assertThat(DiskActivity.withHysteresis(100, 120, 8)).isEqualTo(100);
+        assertThat(DiskActivity.withHysteresis(100, 60, 8)).isEqualTo(60);
+        assertThat(DiskActivity.withHysteresis(9, 8, 8)).isZero();
     }
 
     private static DiskHealthReport report(final Reading<Integer> warning, final boolean isFailing) {

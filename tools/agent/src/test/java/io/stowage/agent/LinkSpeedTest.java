@@ -17,10 +17,10 @@ class LinkSpeedTest {
             the speed is not known any more  | 25 0     | false
             it never was faster              | 1 1      | false
             """)
-    void shouldJudgeByTheBestSpeed(final String what, final String gigabits, final boolean isSlow) {
+    void shouldCompareWithTheHighestSpeedSeen(final String what, final String gigabits, final boolean isSlow) {
         final LinkSpeed link = new LinkSpeed();
         for (final String speed : gigabits.split(" ", -1)) {
-            link.read(Long.parseLong(speed) * 1_000_000_000);
+            link.update(Long.parseLong(speed) * 1_000_000_000);
         }
 
         assertThat(link.isSlow()).as(what).isEqualTo(isSlow);

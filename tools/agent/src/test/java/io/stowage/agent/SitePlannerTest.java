@@ -23,16 +23,16 @@ class SitePlannerTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private SitePlanner planner = new SitePlanner(PatientProbe.ofFileSystems(), directory);
+    private SitePlanner planner = new SitePlanner(LongTimeoutProbe.ofFileSystems(), directory);
 
     @BeforeEach
     void plan() throws IOException {
         directory = directory.toRealPath();
-        planner = new SitePlanner(PatientProbe.ofFileSystems(), directory);
+        planner = new SitePlanner(LongTimeoutProbe.ofFileSystems(), directory);
     }
 
     @Test
-    void shouldKeepPortsAndPromisesOfNamedDirectories() {
+    void shouldKeepPortsAndCapacitiesOfNamedDirectories() {
         // given
         final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5);
         final ChunkSite b = new ChunkSite(10202, directory.resolve("b"), 6);
@@ -66,33 +66,33 @@ class SitePlannerTest {
 
     @Test
     void shouldFillGapsBetweenPorts() {
-        final ChunkSite there = new ChunkSite(10202, directory.resolve("chunks").resolve("chunk-10202"), 0);
+        final ChunkSite existing = new ChunkSite(10202, directory.resolve("chunks").resolve("chunk-10202"), 0);
 
         final List<ChunkSite> sites =
-                planner.named(List.of(directory.resolve("x"), directory.resolve("y")), node(there), 10201);
+                planner.named(List.of(directory.resolve("x"), directory.resolve("y")), node(existing), 10201);
 
         assertThat(sites).extracting(ChunkSite::port).containsExactly(10201, 10203);
     }
 
     @Test
-    void shouldPutChunksNowhereElseWhereTheFileSystemOfTheDataDirectoryDoesNotAnswer() {
+    void shouldRefuseNewChunksIfTheDataFileSystemIsUnreadable() {
         final Path gone = directory.resolve("gone");
-        final SitePlanner blind = new SitePlanner(PatientProbe.ofFileSystems(), gone);
+        final SitePlanner withoutDataDirectory = new SitePlanner(LongTimeoutProbe.ofFileSystems(), gone);
 
-        assertThatThrownBy(() -> blind.extend(node(), 3, 10201))
+        assertThatThrownBy(() -> withoutDataDirectory.extend(node(), 3, 10201))
                 .isInstanceOf(AgentException.class)
                 .hasMessageStartingWith("cannot choose directories for new chunks, because the file system of " + gone
                         + " could not be read: ");
         // Existing chunks need no probe of the file system.
         final List<ChunkSite> known = List.of(new ChunkSite(10201, directory.resolve("a"), 0));
-        assertThat(blind.extend(new AgentState(IP, known, 1), 1, 10201)).isEqualTo(known);
+        assertThat(withoutDataDirectory.extend(new AgentState(IP, known, 1), 1, 10201)).isEqualTo(known);
     }
 
     @Test
     void shouldWaitForTheFileSystemOfTheDataDirectoryHoweverSlowItIs() {
-        final FileSystemProbe forWhichAllAreTooSlow = new FileSystemProbe(KernelRoots.live(), 0);
+        final FileSystemProbe zeroTimeoutProbe = new FileSystemProbe(KernelRoots.live(), 0);
 
-        assertThat(new SitePlanner(forWhichAllAreTooSlow, directory).extend(node(), 1, 10201))
+        assertThat(new SitePlanner(zeroTimeoutProbe, directory).extend(node(), 1, 10201))
                 .containsExactly(
                         new ChunkSite(10201, directory.resolve("chunks").resolve("chunk-10201"), 0));
     }
@@ -108,19 +108,19 @@ class SitePlannerTest {
     }
 
     @Test
-    void shouldRefusePortsBeyondTheLast() {
+    void shouldRefusePortsAbove65535() {
         assertThatThrownBy(() -> planner.named(List.of(directory.resolve("x"), directory.resolve("y")), node(), 65_535))
                 .isInstanceOf(AgentException.class)
                 .hasMessage("port 65536 of a chunk is not between 1 and 65535; choose another --first-port");
     }
 
     @Test
-    void shouldKnowDisksByWhatIsWrittenOnThem() throws IOException {
+    void shouldRecogniseDisksByTheirIdentityFiles() throws IOException {
         // given two disks whose mount points have been swapped
         final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
         final ChunkSite b = new ChunkSite(10202, directory.resolve("b"), 6, 2, "/");
-        write(1, IP, 10201, "b");
-        write(2, IP, 10202, "a");
+        writeIdentity(1, IP, 10201, "b");
+        writeIdentity(2, IP, 10202, "a");
 
         final List<ChunkSite> sites = planner.named(List.of(a.directory(), b.directory()), node(a, b), 10201);
 
@@ -130,7 +130,7 @@ class SitePlannerTest {
     }
 
     @Test
-    void shouldLeaveAPlaceWithoutItsDiskAsItIs() {
+    void shouldNotRecreateTheDirectoryOfAMissingDisk() {
         final ChunkSite gone = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
 
         assertThat(planner.named(List.of(gone.directory()), node(gone), 10201)).containsExactly(gone);
@@ -139,7 +139,7 @@ class SitePlannerTest {
     }
 
     @Test
-    void shouldNeverGiveThePortOfAFormerChunkToAnother() {
+    void shouldNeverReuseThePortOfAFormerChunk() {
         final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
         final ChunkSite b = new ChunkSite(10202, directory.resolve("b"), 6, 2, "/");
         final AgentState before = node(a, b).with(List.of(b));
@@ -151,8 +151,8 @@ class SitePlannerTest {
 
     @Test
     void shouldRefuseACopiedDisk() throws IOException {
-        write(1, IP, 10201, "a");
-        write(1, IP, 10201, "b");
+        writeIdentity(1, IP, 10201, "a");
+        writeIdentity(1, IP, 10201, "b");
 
         assertThatThrownBy(() -> planner.named(List.of(directory.resolve("a"), directory.resolve("b")), node(), 10201))
                 .isInstanceOf(AgentException.class)
@@ -165,7 +165,7 @@ class SitePlannerTest {
     void shouldGiveTheDiskOfAnotherNodeAPortOfItsOwn() throws IOException {
         // given a disk from another node, mounted in place of a dead disk that had the same port
         final ChunkSite dead = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
-        write(9, "10.0.0.8", 10201, "a");
+        writeIdentity(9, "10.0.0.8", 10201, "a");
 
         assertThat(planner.named(List.of(dead.directory()), node(dead), 10201))
                 .containsExactly(new ChunkSite(10202, dead.directory(), 0, 9, ""));
@@ -175,7 +175,7 @@ class SitePlannerTest {
         return new AgentState(IP, List.of(sites), 1);
     }
 
-    private void write(final int chunk, final String ip, final int port, final String place) throws IOException {
-        new ChunkIdentity(CLUSTER, chunk, ip, port).write(Files.createDirectories(directory.resolve(place)));
+    private void writeIdentity(final int chunk, final String ip, final int port, final String directoryName) throws IOException {
+        new ChunkIdentity(CLUSTER, chunk, ip, port).write(Files.createDirectories(directory.resolve(directoryName)));
     }
 }

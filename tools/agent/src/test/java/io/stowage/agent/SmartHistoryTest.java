@@ -41,7 +41,7 @@ class SmartHistoryTest {
     }
 
     @Test
-    void shouldReportOnePendingSectorOnlyIfItStays() {
+    void shouldReportOnePendingSectorOnlyIfItPersists() {
         for (int i = 0; i < 100; i++) {
             assertThat(read(ata("sda", i % 2))).isEqualTo("sda 0");
         }

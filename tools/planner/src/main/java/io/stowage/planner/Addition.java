@@ -2,7 +2,7 @@ package io.stowage.planner;
 
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import io.stowage.engine.Limits;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param toEach whether the disks are added to every node in {@code place}.
  */
 record Addition(
-        Places.Kind kind,
+        TopologyResolver.Kind kind,
         int count,
         int nodesPerRack,
         int disksPerNode,
@@ -36,7 +36,7 @@ record Addition(
     private static final String NODE = "(?:node|host|server|datanode|machine)s?";
     private static final String SIZE = "\\d[\\d.,]* ?(?:[kmgtp]i?b?)?";
     private static final Pattern POOL = Pattern.compile("(?i) (?:(?:in|of|to) )?(?:pool|class) (\\S+)");
-    private static final Pattern WRITTEN =
+    private static final Pattern SYNTAX =
             Pattern.compile("(?i)(?:(?<count>\\d{1,9}) ?|an? |one )?(?:new |more )?(?<kind>[a-z]+)"
                     + "(?: (?:of|with) (?<nodes>\\d{1,9}) " + NODE + ")?"
                     + "(?:,? (?:each )?(?:of|with) (?:(?<disks>\\d{1,9})(?: ?[x*\u00D7] ?| " + DISK
@@ -44,32 +44,32 @@ record Addition(
                     + "(?: (?:to|in|into|on) (?:(?<each>(?:each|every|all) " + NODE
                     + ")(?: (?:in|of) |$))?(?<place>.*))?");
 
-    static Addition read(final String text) {
+    static Addition parse(final String text) {
         try {
-            final Matcher pool = POOL.matcher(Typed.value(text).replaceAll("[\\s\\p{Z}]+", " "));
+            final Matcher pool = POOL.matcher(UserInput.value(text).replaceAll("[\\s\\p{Z}]+", " "));
             final String poolName = pool.find() ? pool.group(1) : "";
-            final Matcher written = WRITTEN.matcher(pool.replaceFirst(""));
-            final Places.Kind kind = written.matches() ? Places.Kind.of(written.group("kind")) : null;
+            final Matcher matcher = SYNTAX.matcher(pool.replaceFirst(""));
+            final TopologyResolver.Kind kind = matcher.matches() ? TopologyResolver.Kind.of(matcher.group("kind")) : null;
             if (kind == null
-                    || kind == Places.Kind.ZONE
-                    || (kind != Places.Kind.RACK && written.group("nodes") != null)
-                    || (kind == Places.Kind.DISK ? written.group("disks") : written.group("each")) != null) {
+                    || kind == TopologyResolver.Kind.ZONE
+                    || (kind != TopologyResolver.Kind.RACK && matcher.group("nodes") != null)
+                    || (kind == TopologyResolver.Kind.DISK ? matcher.group("disks") : matcher.group("each")) != null) {
                 throw new IllegalArgumentException(
                         "write it like 'rack of 20 nodes', '4 nodes to rack2', '2 nodes with 12x8TB' or '2 disks of 8TB to each node'");
             }
-            final long bytes = written.group("size") == null ? 0 : Rate.size(written.group("size"));
+            final long bytes = matcher.group("size") == null ? 0 : Rate.size(matcher.group("size"));
             if (bytes > Limits.MAX_BYTES) {
                 throw new IllegalArgumentException("a disk has " + Text.bytes(Limits.MAX_BYTES) + " at most");
             }
             return new Addition(
                     kind,
-                    Math.max(1, count(written.group("count"))),
-                    count(written.group("nodes")),
-                    count(written.group("disks")),
+                    Math.max(1, count(matcher.group("count"))),
+                    count(matcher.group("nodes")),
+                    count(matcher.group("disks")),
                     bytes,
                     poolName,
-                    Objects.requireNonNullElse(written.group("place"), ""),
-                    written.group("each") != null);
+                    Objects.requireNonNullElse(matcher.group("place"), ""),
+                    matcher.group("each") != null);
         } catch (final IllegalArgumentException wrong) {
             throw new ToolException("--add '" + text + "' cannot be used: " + wrong.getMessage(), wrong);
         }

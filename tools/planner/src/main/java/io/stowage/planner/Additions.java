@@ -26,7 +26,7 @@ final class Additions {
     private final Sandbox sandbox;
     private final FleetBuilder builder;
     private final Fleet fleet;
-    private final Places places;
+    private final TopologyResolver topology;
     private final Vocabulary words;
     private final List<NodeRow> staying;
     private final Set<List<Object>> takenPorts = new HashSet<>();
@@ -51,17 +51,17 @@ final class Additions {
     Additions(
             final Sandbox sandbox,
             final Fleet fleet,
-            final Places places,
+            final TopologyResolver topology,
             final Vocabulary words,
-            final List<Places.Part> leaving) {
+            final List<TopologyResolver.Part> leaving) {
         this.sandbox = sandbox;
         this.fleet = fleet;
-        this.places = places;
+        this.topology = topology;
         this.words = words;
         builder = new FleetBuilder(sandbox);
-        final Set<NodeRow> nodesThatLeave = nodes(leaving.stream().filter(part -> part.kind() != Places.Kind.DISK));
+        final Set<NodeRow> nodesThatLeave = nodes(leaving.stream().filter(part -> part.kind() != TopologyResolver.Kind.DISK));
         final Set<NodeRow> inRacksThatLeave =
-                nodes(leaving.stream().filter(part -> part.kind().compareTo(Places.Kind.RACK) >= 0));
+                nodes(leaving.stream().filter(part -> part.kind().compareTo(TopologyResolver.Kind.RACK) >= 0));
         final List<NodeRow> all =
                 fleet.nodes().stream().filter(node -> node.chunks() > 0).toList();
         staying = all.stream().filter(node -> !nodesThatLeave.contains(node)).toList();
@@ -71,13 +71,13 @@ final class Additions {
         fleet.chunks().forEach(chunk -> takenPorts.add(List.of(IpAddresses.parse(chunk.ip()), chunk.port())));
     }
 
-    private Set<NodeRow> nodes(final Stream<Places.Part> parts) {
-        return parts.flatMap(part -> part.chunks().stream()).map(places::nodeOf).collect(Collectors.toSet());
+    private Set<NodeRow> nodes(final Stream<TopologyResolver.Part> parts) {
+        return parts.flatMap(part -> part.chunks().stream()).map(topology::nodeOf).collect(Collectors.toSet());
     }
 
     /** Applies an addition and returns a sentence that describes it. */
     String add(final Addition addition) {
-        final List<Places.Part> named = addition.place().isEmpty() ? List.of() : places.find(addition.place());
+        final List<TopologyResolver.Part> named = addition.place().isEmpty() ? List.of() : topology.find(addition.place());
         check(addition, named);
         final Set<NodeRow> within = named.isEmpty() ? Set.copyOf(fleet.nodes()) : nodes(named.stream());
         final List<DiskModel> disks = models(addition, within);
@@ -89,14 +89,14 @@ final class Additions {
         return "add " + added + (addition.diskBytes() == 0 ? "; sizes like the commonest today" : "");
     }
 
-    private void check(final Addition addition, final List<Places.Part> named) {
-        for (final Places.Part part : named) {
+    private void check(final Addition addition, final List<TopologyResolver.Part> named) {
+        for (final TopologyResolver.Part part : named) {
             if (part.kind().compareTo(addition.kind()) <= 0) {
-                throw new ToolException(places.word(addition.kind()) + "s cannot be added to " + places.title(part));
+                throw new ToolException(topology.word(addition.kind()) + "s cannot be added to " + topology.title(part));
             }
         }
-        final boolean namesNodes = !named.isEmpty() && named.stream().allMatch(part -> part.kind() == Places.Kind.NODE);
-        if (addition.kind() == Places.Kind.DISK && !addition.toEach() && !namesNodes) {
+        final boolean namesNodes = !named.isEmpty() && named.stream().allMatch(part -> part.kind() == TopologyResolver.Kind.NODE);
+        if (addition.kind() == TopologyResolver.Kind.DISK && !addition.toEach() && !namesNodes) {
             throw new ToolException("where do the new " + words.disk() + "s go? Write 'to' and the name of a "
                     + words.node() + ", or 'to each " + words.node()
                     + (named.isEmpty() ? "" : " in " + addition.place()) + "'");
@@ -108,7 +108,7 @@ final class Additions {
      * nodes have none.
      */
     private List<DiskModel> models(final Addition addition, final Set<NodeRow> within) {
-        final String pool = addition.pool().isEmpty() ? "" : places.pool(addition.pool());
+        final String pool = addition.pool().isEmpty() ? "" : topology.pool(addition.pool());
         final List<ChunkRow> all = fleet.chunks().stream()
                 .filter(chunk -> chunk.capacityBytes() + chunk.performanceBytes() > 0)
                 .filter(chunk -> pool.isEmpty() || pool.equals(fleet.poolName(chunk.pool())))
@@ -118,18 +118,18 @@ final class Additions {
                     + " has reported its size yet; for a cluster that does not exist, give a table with --of");
         }
         final List<ChunkRow> near = all.stream()
-                .filter(chunk -> within.contains(places.nodeOf(chunk)))
+                .filter(chunk -> within.contains(topology.nodeOf(chunk)))
                 .toList();
-        return DiskModel.like(near.isEmpty() ? all : near, fleet, addition, pool, words);
+        return DiskModel.modelledOn(near.isEmpty() ? all : near, fleet, addition, pool, words);
     }
 
     private String addDisks(final int count, final DiskModel disk, final Set<NodeRow> within) {
         final List<NodeRow> nodes = staying.stream().filter(within::contains).toList();
         if (nodes.isEmpty()) {
-            throw leaves();
+            throw targetIsLeaving();
         }
         final List<DiskModel> disks = Collections.nCopies(count, disk);
-        nodes.forEach(node -> plugIn(IpAddresses.parse(node.dataIp()), fleet.nodeName(node.node()), disks));
+        nodes.forEach(node -> registerDisks(IpAddresses.parse(node.dataIp()), fleet.nodeName(node.node()), disks));
         return DiskModel.describe(disks, words) + " to "
                 + (nodes.size() == 1
                         ? words.node() + ' ' + fleet.nodeName(nodes.getFirst().node())
@@ -142,7 +142,7 @@ final class Additions {
         final List<Rack> racks =
                 nodeCounts.keySet().stream().filter(named::contains).toList();
         if (racks.isEmpty()) {
-            throw leaves();
+            throw targetIsLeaving();
         }
         final Map<Rack, Integer> added = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
@@ -153,9 +153,9 @@ final class Additions {
         return words.nodes(count)
                 + (count == 1 ? " with " : ", each with ")
                 + DiskModel.describe(disks, words)
-                + (places.has(Places.Kind.RACK)
+                + (topology.has(TopologyResolver.Kind.RACK)
                         ? ": "
-                                + Places.listed(added.entrySet().stream()
+                                + TopologyResolver.listed(added.entrySet().stream()
                                         .map(each -> each.getValue() + " to rack "
                                                 + each.getKey().name())
                                         .toList())
@@ -166,7 +166,7 @@ final class Additions {
     private String addRacks(final Addition addition, final List<DiskModel> disks, final Set<NodeRow> within) {
         final int nodeCount = addition.nodesPerRack() > 0
                 ? addition.nodesPerRack()
-                : DiskModel.commonest(
+                : DiskModel.mostCommon(
                                 within.stream()
                                         .collect(Collectors.groupingBy(Rack::of, Collectors.counting()))
                                         .values()
@@ -189,8 +189,8 @@ final class Additions {
         }
         return Text.count(addition.count(), "rack") + " of " + words.nodes(nodeCount)
                 + (nodeCount == 1 ? " with " : ", each with ") + DiskModel.describe(disks, words)
-                + (places.has(Places.Kind.ZONE) ? ", to zone " + Places.listed(List.copyOf(used)) : "")
-                + (places.has(Places.Kind.RACK)
+                + (topology.has(TopologyResolver.Kind.ZONE) ? ", to zone " + TopologyResolver.listed(List.copyOf(used)) : "")
+                + (topology.has(TopologyResolver.Kind.RACK)
                         ? ""
                         : "; no racks are known, so all other " + words.node() + "s count as one rack");
     }
@@ -203,16 +203,16 @@ final class Additions {
     }
 
     private void addNode(final Rack rack, final List<DiskModel> disks) {
-        requireRoom(disks);
+        checkDiskLimit(disks);
         final IpAddresses.Words ip = new IpAddresses.Words(ADDRESS_PREFIX, ++newNodes);
         final String name = "(new " + words.node() + ' ' + newNodes + ')';
         builder.node(ip, name, rack.zone(), rack.name(), "");
         nodeCounts.merge(rack, 1, Integer::sum);
-        plugIn(ip, name, disks);
+        registerDisks(ip, name, disks);
     }
 
-    private void plugIn(final IpAddresses.Words ip, final String node, final List<DiskModel> disks) {
-        requireRoom(disks);
+    private void registerDisks(final IpAddresses.Words ip, final String node, final List<DiskModel> disks) {
+        checkDiskLimit(disks);
         newDisks += disks.size();
         int port = 1;
         for (final DiskModel disk : disks) {
@@ -225,13 +225,13 @@ final class Additions {
         }
     }
 
-    private void requireRoom(final List<DiskModel> disks) {
+    private void checkDiskLimit(final List<DiskModel> disks) {
         if (newDisks + disks.size() > Addition.MAX_DISKS) {
             throw new ToolException("a plan adds " + words.disks(Addition.MAX_DISKS) + " at most");
         }
     }
 
-    private static ToolException leaves() {
+    private static ToolException targetIsLeaving() {
         return new ToolException(
                 "--add names only what --drain or --lose takes away; name another place, or add a rack");
     }

@@ -17,11 +17,11 @@ final class Changes {
 
     /** Applies the losses, drains and additions, and returns one descriptive sentence for each change. */
     static List<String> apply(
-            final WhatIf asked, final Sandbox sandbox, final Fleet fleet, final Places places, final Vocabulary words) {
-        final List<Places.Part> lost = find(asked.losses(), places);
-        final List<Places.Part> drained = find(asked.drains(), places);
+            final WhatIf whatIf, final Sandbox sandbox, final Fleet fleet, final TopologyResolver topology, final Vocabulary words) {
+        final List<TopologyResolver.Part> lost = find(whatIf.losses(), topology);
+        final List<TopologyResolver.Part> drained = find(whatIf.drains(), topology);
         final FleetBuilder builder = new FleetBuilder(sandbox);
-        chunks(lost).forEach(chunk -> lose(builder, chunk, places.nodeOf(chunk)));
+        chunks(lost).forEach(chunk -> lose(builder, chunk, topology.nodeOf(chunk)));
         // Lost chunks are drained too, so that one drain query shows whether all displaced data fits.
         Stream.of(
                         chunks(lost),
@@ -35,15 +35,15 @@ final class Changes {
                 .forEach(chunk -> builder.drain(FleetBuilder.Chunk.of(chunk)));
 
         final List<String> sentences = new ArrayList<>();
-        tell("lose", lost, places, words, sentences);
-        tell("drain and take out", drained, places, words, sentences);
+        describe("lose", lost, topology, words, sentences);
+        describe("drain and take out", drained, topology, words, sentences);
         final Additions additions = new Additions(
                 sandbox,
                 fleet,
-                places,
+                topology,
                 words,
                 Stream.concat(lost.stream(), drained.stream()).toList());
-        asked.additions().forEach(text -> sentences.add(additions.add(Addition.read(text))));
+        whatIf.additions().forEach(text -> sentences.add(additions.add(Addition.parse(text))));
         final long leaving = fleet.chunks().stream()
                 .filter(chunk -> chunk.health() == Health.LOST || chunk.adminState() == AdminState.REMOVING)
                 .count();
@@ -54,14 +54,14 @@ final class Changes {
         return sentences;
     }
 
-    private static List<Places.Part> find(final List<String> typed, final Places places) {
+    private static List<TopologyResolver.Part> find(final List<String> typed, final TopologyResolver topology) {
         return typed.stream()
-                .flatMap(names -> places.find(names).stream())
+                .flatMap(names -> topology.find(names).stream())
                 .distinct()
                 .toList();
     }
 
-    private static List<ChunkRow> chunks(final List<Places.Part> parts) {
+    private static List<ChunkRow> chunks(final List<TopologyResolver.Part> parts) {
         return parts.stream().flatMap(part -> part.chunks().stream()).distinct().toList();
     }
 
@@ -78,16 +78,16 @@ final class Changes {
         }
     }
 
-    private static void tell(
+    private static void describe(
             final String verb,
-            final List<Places.Part> parts,
-            final Places places,
+            final List<TopologyResolver.Part> parts,
+            final TopologyResolver topology,
             final Vocabulary words,
             final List<String> sentences) {
         if (!parts.isEmpty()) {
             final List<ChunkRow> chunks = chunks(parts);
             sentences.add(verb + ' '
-                    + Places.listed(parts.stream().map(places::title).toList()) + ": " + words.disks(chunks.size())
+                    + TopologyResolver.listed(parts.stream().map(topology::title).toList()) + ": " + words.disks(chunks.size())
                     + " on "
                     + words.nodes(chunks.stream().map(ChunkRow::node).distinct().count()) + ", with "
                     + Text.bytes(chunks.stream()

@@ -25,20 +25,20 @@ record DiskModel(String pool, long capacityBytes, long performanceBytes) {
      * Returns the disks of one new node, or the single new disk. Any count or size that the addition omits is the most
      * common one among {@code chunks}.
      */
-    static List<DiskModel> like(
+    static List<DiskModel> modelledOn(
             final List<ChunkRow> chunks,
             final Fleet fleet,
             final Addition addition,
             final String pool,
             final Vocabulary words) {
-        final List<DiskModel> node = commonest(
+        final List<DiskModel> node = mostCommon(
                 chunks.stream().collect(Collectors.groupingBy(ChunkRow::node)).values().stream()
                         .map(own -> own.stream()
                                 .map(chunk -> of(chunk, fleet))
                                 .sorted(ORDER)
                                 .toList()),
                 disks -> disks.stream().mapToLong(DiskModel::bytes).sum());
-        final boolean isOneDisk = addition.kind() == Places.Kind.DISK;
+        final boolean isOneDisk = addition.kind() == TopologyResolver.Kind.DISK;
         if (!isOneDisk && addition.disksPerNode() == 0 && addition.diskBytes() == 0) {
             return node;
         }
@@ -49,18 +49,18 @@ record DiskModel(String pool, long capacityBytes, long performanceBytes) {
                 .toList();
         if (pool.isEmpty() && pools.size() > 1) {
             throw new ToolException("of which " + words.pool() + " are the new " + words.disk() + "s? Write one of "
-                    + Places.listed(pools.stream()
+                    + TopologyResolver.listed(pools.stream()
                             .map(name -> "'" + words.pool() + ' ' + name + "'")
                             .toList()) + " at the end of --add");
         }
-        final DiskModel usual = commonest(chunks.stream().map(chunk -> of(chunk, fleet)), DiskModel::bytes);
+        final DiskModel usual = mostCommon(chunks.stream().map(chunk -> of(chunk, fleet)), DiskModel::bytes);
         return Collections.nCopies(
                 isOneDisk ? 1 : addition.disksPerNode() == 0 ? node.size() : addition.disksPerNode(),
                 addition.diskBytes() == 0 ? usual : usual.sized(addition.diskBytes()));
     }
 
     /** Returns the most common element. Ties go to the largest, which is probably the most recent purchase. */
-    static <T> T commonest(final Stream<T> all, final ToLongFunction<T> size) {
+    static <T> T mostCommon(final Stream<T> all, final ToLongFunction<T> size) {
         return Collections.max(
                         all.collect(Collectors.groupingBy(one -> one, LinkedHashMap::new, Collectors.counting()))
                                 .entrySet(),
@@ -92,7 +92,7 @@ record DiskModel(String pool, long capacityBytes, long performanceBytes) {
 
     /** Describes disks, as in {@code 12 OSDs of 7.3 TiB (hdd), 2 OSDs of 1.7 TiB (ssd)}. */
     static String describe(final List<DiskModel> disks, final Vocabulary words) {
-        return Places.listed(disks.stream()
+        return TopologyResolver.listed(disks.stream()
                 .collect(Collectors.groupingBy(
                         disk -> Text.bytes(disk.bytes())
                                 + (disk.pool.equals(Vocabulary.DEFAULT_POOL) ? "" : " (" + disk.pool + ')'),

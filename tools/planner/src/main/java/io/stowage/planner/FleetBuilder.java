@@ -43,7 +43,7 @@ final class FleetBuilder {
 
     private final LocalEngine local;
     private final Sender operator;
-    private final Map<Long, List<Holding>> holdingsByWidths = new TreeMap<>();
+    private final Map<Long, List<UsageRow>> usageByWidths = new TreeMap<>();
 
     /** A chunk that was registered. */
     record Chunk(int id, int node, IpAddresses.Words ip, int port) {
@@ -52,7 +52,7 @@ final class FleetBuilder {
         }
     }
 
-    private record Holding(int chunk, int spaceClass, long segments, long bytes) {}
+    private record UsageRow(int chunk, int spaceClass, long segments, long bytes) {}
 
     FleetBuilder(final Sandbox sandbox) {
         local = sandbox.local();
@@ -63,7 +63,7 @@ final class FleetBuilder {
      * Returns a name that the engine accepts: printable and short enough. A truncated name ends in a hash of the full
      * name.
      */
-    static String fitting(final String name) {
+    static String validName(final String name) {
         final String printable = Printable.of(name);
         if (printable.getBytes(StandardCharsets.UTF_8).length <= Protocol.MAX_NAME_LENGTH) {
             return printable;
@@ -124,7 +124,7 @@ final class FleetBuilder {
      * Makes a chunk DISCONNECTED without waiting for a timeout, by reporting its disk as gone while its node is in
      * maintenance.
      */
-    void silence(final Chunk chunk) {
+    void disconnect(final Chunk chunk) {
         maintenance(chunk.node(), true);
         lose(chunk);
         maintenance(chunk.node(), false);
@@ -138,7 +138,7 @@ final class FleetBuilder {
         require(local.isolate(operator, chunk.id(), true), chunk);
     }
 
-    void leaveOut(final Chunk chunk) {
+    void excludeFromBalance(final Chunk chunk) {
         final LeaveOutOfBalanceEncoder command = local.begin(new LeaveOutOfBalanceEncoder(), operator);
         require(local.submit(command.chunk(chunk.id()).on(BooleanType.TRUE).encodedLength()), chunk);
     }
@@ -153,7 +153,7 @@ final class FleetBuilder {
      *
      * @param widths the widths of the pool's extents as a bit set (bit w means w segments), or 0 if unknown.
      */
-    void hold(
+    void addUsage(
             final Chunk chunk,
             final Tier tier,
             final Priority priority,
@@ -161,9 +161,9 @@ final class FleetBuilder {
             final long bytes,
             final long widths) {
         if (bytes > 0) {
-            holdingsByWidths
+            usageByWidths
                     .computeIfAbsent(widths, first -> new ArrayList<>())
-                    .add(new Holding(chunk.id(), SpaceClass.of(tier, Provision.THICK, priority), segments, bytes));
+                    .add(new UsageRow(chunk.id(), SpaceClass.of(tier, Provision.THICK, priority), segments, bytes));
         }
     }
 
@@ -181,19 +181,19 @@ final class FleetBuilder {
      */
     void report(final int firstId) {
         int id = firstId;
-        for (final Map.Entry<Long, List<Holding>> each : holdingsByWidths.entrySet()) {
+        for (final Map.Entry<Long, List<UsageRow>> each : usageByWidths.entrySet()) {
             report(new Sender(Role.EXTENT_MANAGER, id++, 1, SESSION_ID), each.getValue(), each.getKey());
         }
     }
 
-    private void report(final Sender em, final List<Holding> holdings, final long widths) {
+    private void report(final Sender em, final List<UsageRow> usage, final long widths) {
         final String what = "the report of what the disks hold";
         require(local.connectEm(em), what);
         require(local.reportBegin(em, 1), what);
         long checksum = 0;
-        for (int from = 0; from < holdings.size(); from += ROWS_PER_MESSAGE) {
+        for (int from = 0; from < usage.size(); from += ROWS_PER_MESSAGE) {
             final SpaceRowsWriter rows = local.reportRows(em, 1);
-            for (final Holding row : holdings.subList(from, Math.min(holdings.size(), from + ROWS_PER_MESSAGE))) {
+            for (final UsageRow row : usage.subList(from, Math.min(usage.size(), from + ROWS_PER_MESSAGE))) {
                 checksum += rows.row(row.chunk(), row.spaceClass(), row.segments(), row.bytes(), 0, 0);
             }
             require(local.submit(rows.encodedLength()), what);
@@ -201,7 +201,7 @@ final class FleetBuilder {
         final ReportSpaceEndEncoder end = local.begin(new ReportSpaceEndEncoder(), em)
                 .version(1)
                 .checksum(checksum)
-                .rowCount(holdings.size())
+                .rowCount(usage.size())
                 .widths(widths);
         require(local.submit(end.encodedLength()), what);
     }

@@ -26,50 +26,50 @@ import org.jspecify.annotations.Nullable;
 public record Forecast(
         List<String> changes, long bytesPerSecond, @Nullable Growth growth, LocalDate today, List<PoolOutcome> pools) {
     /** Computes the forecast on a copy of the sandbox, which is left unchanged. */
-    static Forecast of(final Sandbox sandbox, final PlanPage before, final WhatIf asked, final LocalDate today) {
-        final Understood understood = before.understood();
-        final long speed = asked.bytesPerSecond();
+    static Forecast of(final Sandbox sandbox, final PlanPage before, final WhatIf whatIf, final LocalDate today) {
+        final InventorySummary summary = before.summary();
+        final long speed = whatIf.bytesPerSecond();
         if (before.today().isEmpty()) {
             throw new ToolException(
                     "no disk has reported its size yet; for a cluster that does not exist, give a table with --of");
         }
-        final int furtherChunks = (asked.additions().isEmpty() ? 0 : Addition.MAX_DISKS)
-                + understood.undersized().stream()
+        final int extraChunks = (whatIf.additions().isEmpty() ? 0 : Addition.MAX_DISKS)
+                + summary.undersized().stream()
                         .mapToInt(pool -> pool.missingCopies() * pool.partCount())
                         .sum();
-        try (Sandbox changed = StateCopy.of(sandbox, furtherChunks, Set.of(), Map.of())) {
+        try (Sandbox changed = StateCopy.of(sandbox, extraChunks, Set.of(), Map.of())) {
             final Fleet fleet = Fleet.of(changed.queries());
-            final Places places = new Places(fleet, changed.diskNames(), understood);
+            final TopologyResolver topology = new TopologyResolver(fleet, changed.diskNames(), summary);
             final Growth growth =
-                    asked.growth() == null ? null : Growth.read(asked.growth(), understood.redundancy(), places);
+                    whatIf.growth() == null ? null : Growth.parse(whatIf.growth(), summary.redundancy(), topology);
             final List<String> changes =
-                    new ArrayList<>(Changes.apply(asked, changed, fleet, places, understood.words()));
-            InventoryLoader.addMissingCopies(changed, understood.undersized());
+                    new ArrayList<>(Changes.apply(whatIf, changed, fleet, topology, summary.words()));
+            InventoryLoader.addMissingCopies(changed, summary.undersized());
             for (final PoolFigures pool : before.today()) {
-                final Undersized lack = understood.undersized(pool.room().name());
-                if (lack != null) {
+                final Undersized undersized = summary.undersized(pool.headroom().name());
+                if (undersized != null) {
                     changes.add("make the copies that "
                             + (before.today().size() == 1
                                     ? "are missing"
-                                    : understood.words().title(pool.room()) + " lacks")
-                            + " today: " + lack.some(lack.missingCopies()));
+                                    : summary.words().title(pool.headroom()) + " lacks")
+                            + " today: " + undersized.describeCopies(undersized.missingCopies()));
                 }
             }
             if (growth != null) {
-                changes.add(growth.sentence(understood));
+                changes.add(growth.sentence(summary));
             }
-            final Map<List<Object>, Moves> moves = Moves.of(changed, Fleet.of(changed.queries()), understood);
-            final List<PoolFigures> after = settle(changed, moves.values());
+            final Map<List<Object>, Moves> moves = Moves.of(changed, Fleet.of(changed.queries()), summary);
+            final List<PoolFigures> after = figuresAfterMoves(changed, moves.values());
             final List<PoolOutcome> pools = new ArrayList<>();
             for (final PoolFigures pool : before.today()) {
                 final Moves own = Objects.requireNonNull(moves.get(
-                        List.<Object>of(pool.room().name(), pool.room().tier())));
-                final PoolFigures then = own.isFeasible() ? pool.in(after) : null;
+                        List.<Object>of(pool.headroom().name(), pool.headroom().tier())));
+                final PoolFigures then = own.isFeasible() ? pool.findIn(after) : null;
                 final Long days = then == null
                                 || growth == null
-                                || !growth.goesTo(pool.room().name())
+                                || !growth.appliesTo(pool.headroom().name())
                         ? null
-                        : newBytes(then, understood.redundancy()) / growth.rawBytesPerDay();
+                        : newBytes(then, summary.redundancy()) / growth.rawBytesPerDay();
                 pools.add(new PoolOutcome(pool, own, then, Math.ceilDiv(own.busiestBytes(), speed), days));
             }
             return new Forecast(changes, speed, growth, today, pools);
@@ -81,21 +81,21 @@ public record Forecast(
      * cannot detect this in an empty pool, because it infers the redundancy from the stored data.
      */
     static long newBytes(final PoolFigures pool, final @Nullable Redundancy redundancy) {
-        return redundancy != null && pool.places() < redundancy.segments()
+        return redundancy != null && pool.hostCount() < redundancy.segments()
                 ? 0
-                : pool.room().newBytes();
+                : pool.headroom().newBytes();
     }
 
     /**
      * Returns the pool figures after all moves, computed on a copy in which each chunk holds its final load and the
      * lost and drained chunks are removed.
      */
-    private static List<PoolFigures> settle(final Sandbox changed, final Collection<Moves> pools) {
+    private static List<PoolFigures> figuresAfterMoves(final Sandbox changed, final Collection<Moves> pools) {
         final Set<Integer> gone = new HashSet<>();
         final Map<List<Object>, Long> bytes = new HashMap<>();
         for (final Moves pool : pools) {
             if (pool.isFeasible()) {
-                pool.putEnd(bytes);
+                pool.putFinalLoads(bytes);
             }
             for (final TargetRow row : pool.targets()) {
                 if (row.role() == BalanceRole.LOST || row.role() == BalanceRole.LEAVES) {

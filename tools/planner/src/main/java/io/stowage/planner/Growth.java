@@ -2,7 +2,7 @@ package io.stowage.planner;
 
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import io.stowage.planner.inventory.Redundancy;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param pool the pool that grows. If empty, each pool is evaluated as if it received all the growth.
  */
 record Growth(@Nullable Long netBytesPerDay, long rawBytesPerDay, String pool) {
-    private static final Pattern WRITTEN =
+    private static final Pattern SYNTAX =
             Pattern.compile("(?i)(?:by\\s+)?(.+?)(?:\\s+(?:in|to)\\s+(?:(?:pool|class)\\s+)?(.+))?");
     private static final Pattern BASIS = Pattern.compile("(?i)[\\s,]+(raw|net)\\b");
 
@@ -24,16 +24,16 @@ record Growth(@Nullable Long netBytesPerDay, long rawBytesPerDay, String pool) {
      * Parses {@code RATE [raw|net] [in POOL]}. The default is {@code net} if the redundancy is known, and {@code raw}
      * otherwise.
      */
-    static Growth read(final String text, final @Nullable Redundancy redundancy, final Places places) {
+    static Growth parse(final String text, final @Nullable Redundancy redundancy, final TopologyResolver topology) {
         try {
-            final Matcher written = WRITTEN.matcher(Typed.value(text));
-            if (!written.matches()) {
+            final Matcher matcher = SYNTAX.matcher(UserInput.value(text));
+            if (!matcher.matches()) {
                 throw new IllegalArgumentException("it is empty");
             }
-            final Matcher basis = BASIS.matcher(written.group(1));
+            final Matcher basis = BASIS.matcher(matcher.group(1));
             final boolean isRaw = basis.find() ? basis.group(1).equalsIgnoreCase("raw") : redundancy == null;
-            final long bytes = Rate.read(basis.replaceFirst("")).bytesIn(Rate.DAY_SECONDS);
-            final String pool = written.group(2) == null ? "" : places.pool(written.group(2));
+            final long bytes = Rate.parse(basis.replaceFirst("")).bytesIn(Rate.DAY_SECONDS);
+            final String pool = matcher.group(2) == null ? "" : topology.pool(matcher.group(2));
             if (isRaw) {
                 return new Growth(redundancy == null ? null : redundancy.netBytes(bytes), bytes, pool);
             }
@@ -49,18 +49,18 @@ record Growth(@Nullable Long netBytesPerDay, long rawBytesPerDay, String pool) {
         }
     }
 
-    boolean goesTo(final String name) {
+    boolean appliesTo(final String name) {
         return pool.isEmpty() || pool.equals(name);
     }
 
-    String sentence(final Understood understood) {
+    String sentence(final InventorySummary summary) {
         final String raw = Text.bytes(rawBytesPerDay) + " a day on the "
-                + understood.words().disk() + 's';
+                + summary.words().disk() + 's';
         return "grow by "
                 + (netBytesPerDay == null
                         ? raw + ", all copies counted"
                         : Text.bytes(netBytesPerDay) + " of data a day before redundancy, which is " + raw + " with "
-                                + understood.redundancy())
-                + (pool.isEmpty() ? "" : ", in " + understood.words().pool() + ' ' + pool);
+                                + summary.redundancy())
+                + (pool.isEmpty() ? "" : ", in " + summary.words().pool() + ' ' + pool);
     }
 }

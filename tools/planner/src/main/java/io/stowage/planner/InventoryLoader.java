@@ -63,7 +63,7 @@ public final class InventoryLoader {
                 disks.stream().mapToInt(InventoryLoader::partCount).sum(),
                 pools.size());
         try {
-            new InventoryLoader(sandbox, Objects.requireNonNullElse(inventory.redundancy(), Redundancy.USUAL))
+            new InventoryLoader(sandbox, Objects.requireNonNullElse(inventory.redundancy(), Redundancy.DEFAULT))
                     .load(pools, nodes);
             return sandbox;
         } catch (final RuntimeException e) {
@@ -86,14 +86,14 @@ public final class InventoryLoader {
                 fleet.node(
                         ip,
                         "(missing copy " + number + ')',
-                        FleetBuilder.fitting(pool.place().zone()),
-                        FleetBuilder.fitting(pool.place().rack()),
+                        FleetBuilder.validName(pool.place().zone()),
+                        FleetBuilder.validName(pool.place().rack()),
                         "");
                 for (int part = 0; part < pool.partCount(); part++) {
                     final FleetBuilder.Chunk chunk = fleet.chunk(0, ip, part + 1, pool.pool());
                     final long bytes = share(pool.copyBytes(), pool.partCount(), part);
                     fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, bytes), false);
-                    hold(fleet, chunk, bytes, pool.redundancy());
+                    addUsage(fleet, chunk, bytes, pool.redundancy());
                     chunks.add(chunk);
                 }
             }
@@ -104,11 +104,11 @@ public final class InventoryLoader {
         chunks.forEach(fleet::drain);
     }
 
-    private static void hold(
+    private static void addUsage(
             final FleetBuilder fleet, final FleetBuilder.Chunk chunk, final long bytes, final Redundancy redundancy) {
 
         final long segmentBytes = Setting.EXTENT_BYTES.defaultValue() / redundancy.dataSegments();
-        fleet.hold(
+        fleet.addUsage(
                 chunk,
                 Tier.CAPACITY,
                 Priority.NORMAL,
@@ -139,9 +139,9 @@ public final class InventoryLoader {
         }
         fleet.node(
                 ip,
-                FleetBuilder.fitting(place.node()),
-                FleetBuilder.fitting(place.zone()),
-                FleetBuilder.fitting(place.rack()),
+                FleetBuilder.validName(place.node()),
+                FleetBuilder.validName(place.zone()),
+                FleetBuilder.validName(place.rack()),
                 "");
         int port = 0;
         for (final Disk disk : disks) {
@@ -155,7 +155,7 @@ public final class InventoryLoader {
         sandbox.diskNames().put(chunk.id(), disk.title());
         fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, share(disk.capacityBytes(), partCount(disk), part)), false);
         final long used = share(Math.max(0, disk.usedBytes()), partCount(disk), part);
-        hold(fleet, chunk, used, redundancy);
+        addUsage(fleet, chunk, used, redundancy);
         switch (disk.state()) {
             case UP, OUT -> {}
             case MAINTENANCE -> inMaintenance.add(chunk.node());
@@ -171,7 +171,7 @@ public final class InventoryLoader {
     static String pool(final String name) {
         return name.isEmpty() || name.equalsIgnoreCase(Vocabulary.DEFAULT_POOL)
                 ? Vocabulary.DEFAULT_POOL
-                : FleetBuilder.fitting(name);
+                : FleetBuilder.validName(name);
     }
 
     /**

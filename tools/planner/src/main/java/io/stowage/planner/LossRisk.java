@@ -58,10 +58,10 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
             final List<TargetRow> rows,
             final Fleet fleet,
             final long widths,
-            final Understood understood,
+            final InventorySummary summary,
             final String pool,
             final boolean nodesApart) {
-        final Undersized undersized = understood.undersized(pool);
+        final Undersized undersized = summary.undersized(pool);
         final List<TargetRow> holding =
                 rows.stream().filter(row -> row.loadBytes() > 0).toList();
         final List<TargetRow> lost =
@@ -72,8 +72,8 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
         }
         final long total = holding.stream().mapToLong(TargetRow::loadBytes).sum();
         final double share = (double) lostBytes / total;
-        final Redundancy told = understood.redundancy();
-        final Redundancy known = told != null && (widths == 0 || widths == 1L << told.segments()) ? told : null;
+        final Redundancy declared = summary.redundancy();
+        final Redundancy known = declared != null && (widths == 0 || widths == 1L << declared.segments()) ? declared : null;
         final int widest = known != null
                 ? known.segments()
                 : widths == 0 ? Limits.MAX_SEGMENTS_PER_EXTENT : Long.SIZE - 1 - Long.numberOfLeadingZeros(widths);
@@ -82,25 +82,25 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
         final int leastSpare =
                 known != null ? widest - known.dataSegments() : widths == 0 || (widths & 1L << 1) != 0 ? 0 : 1;
         final int mostSpare = known != null ? leastSpare : widest - 1;
-        final double data = understood.dataShare(pool) * (known == null ? total : known.netBytes(total));
+        final double data = summary.dataShare(pool) * (known == null ? total : known.netBytes(total));
         final double average = share * widest;
 
-        final List<NodeRow> hit = places(lost, fleet, nodesApart);
-        final List<NodeRow> all = places(holding, fleet, nodesApart);
+        final List<NodeRow> hit = hosts(lost, fleet, nodesApart);
+        final List<NodeRow> all = hosts(holding, fleet, nodesApart);
         final Verdict verdict;
         if (average > mostSpare * TOLERANCE || lostBytes == total) {
-            verdict = understood.isAllGuessed(pool) ? Verdict.POSSIBLE : Verdict.CERTAIN;
-        } else if (understood.hasMissingData() || (known != null && all.size() < widest)) {
+            verdict = summary.isAllDownAndEstimated(pool) ? Verdict.POSSIBLE : Verdict.CERTAIN;
+        } else if (summary.hasMissingData() || (known != null && all.size() < widest)) {
             // Data is missing already, or there are too few nodes to keep the segments of an extent apart.
             verdict = Verdict.POSSIBLE;
         } else if (hit.size() <= leastSpare) {
             verdict = Verdict.NONE;
         } else if (average > leastSpare * TOLERANCE) {
             verdict = Verdict.POSSIBLE;
-        } else if (mostHit(hit, all, widest, node -> List.of(node.zone(), node.rack())) <= leastSpare) {
+        } else if (maxLostSegments(hit, all, widest, node -> List.of(node.zone(), node.rack())) <= leastSpare) {
             verdict = Verdict.NONE_IF_SPREAD_OVER_RACKS;
         } else {
-            verdict = mostHit(hit, all, widest, NodeRow::zone) <= leastSpare
+            verdict = maxLostSegments(hit, all, widest, NodeRow::zone) <= leastSpare
                     ? Verdict.NONE_IF_SPREAD_OVER_ZONES
                     : Verdict.POSSIBLE;
         }
@@ -116,7 +116,7 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
      * Returns the nodes of the given chunks, with one entry for each placement host: per node if {@code nodesApart},
      * otherwise per chunk.
      */
-    private static List<NodeRow> places(final List<TargetRow> rows, final Fleet fleet, final boolean nodesApart) {
+    private static List<NodeRow> hosts(final List<TargetRow> rows, final Fleet fleet, final boolean nodesApart) {
         final Stream<NodeRow> nodes =
                 rows.stream().map(row -> Objects.requireNonNull(fleet.node(fleet.nodeOf(row.chunk()))));
         return (nodesApart ? nodes.distinct() : nodes).toList();
@@ -126,7 +126,7 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
      * Returns the most segments that one extent can lose, assuming that its segments are spread over the failure
      * domains as evenly as the domains' host counts allow.
      */
-    private static long mostHit(
+    private static long maxLostSegments(
             final List<NodeRow> hit, final List<NodeRow> all, final int width, final Function<NodeRow, Object> domain) {
         final Collection<Long> sizes = all.stream()
                 .collect(Collectors.groupingBy(domain, Collectors.counting()))

@@ -35,7 +35,7 @@ record Moves(
         @Nullable Undersized undersized,
         double dataShare) {
     /** Returns the moves, keyed by pool name and tier. The sandbox's lost chunks must also be REMOVING. */
-    static Map<List<Object>, Moves> of(final Sandbox sandbox, final Fleet fleet, final Understood understood) {
+    static Map<List<Object>, Moves> of(final Sandbox sandbox, final Fleet fleet, final InventorySummary summary) {
         final BlockingQueries queries = sandbox.queries();
         final List<DrainRow> drains = queries.moves().drain(List.of());
         final List<DrainShortfallRow> tight = queries.moves().drainShortfall(List.of()).stream()
@@ -62,11 +62,11 @@ record Moves(
                                     targets,
                                     fleet,
                                     widths.getOrDefault(List.<Object>of(pool.pool(), pool.tier()), 0L),
-                                    understood,
+                                    summary,
                                     name,
                                     nodesApart),
-                            understood.undersized(name),
-                            understood.dataShare(name)));
+                            summary.undersized(name),
+                            summary.dataShare(name)));
         }
         return all;
     }
@@ -93,7 +93,7 @@ record Moves(
     }
 
     /** Returns the bytes needed to create the copies that were missing before the changes. */
-    long completedBytes() {
+    long missingCopyBytes() {
         return data(undersizedBytes());
     }
 
@@ -106,15 +106,15 @@ record Moves(
     }
 
     long balancedBytes() {
-        return isBalanced() ? data(balance.toMoveBytes()) : 0;
+        return willRebalance() ? data(balance.toMoveBytes()) : 0;
     }
 
     long totalBytes() {
-        return completedBytes() + rebuiltBytes() + drainedBytes() + balancedBytes();
+        return missingCopyBytes() + rebuiltBytes() + drainedBytes() + balancedBytes();
     }
 
     long busiestBytes() {
-        return data(Math.round(balance.busiestBytes() * shareOfWay()));
+        return data(Math.round(balance.busiestBytes() * progressToTargets()));
     }
 
     /** Converts used disk space to data bytes by subtracting the share of metadata. */
@@ -130,7 +130,7 @@ record Moves(
      * Returns whether the engine would rebalance. It ignores small differences in fill, although it computes targets
      * for them.
      */
-    private boolean isBalanced() {
+    private boolean willRebalance() {
         return balance.state() != BalanceState.EVEN;
     }
 
@@ -138,17 +138,17 @@ record Moves(
      * Returns the fraction of the gap to their targets that underfilled chunks close: 1 with rebalancing, otherwise
      * only what they receive from lost and drained chunks.
      */
-    private double shareOfWay() {
+    private double progressToTargets() {
         final long leaving = load(BalanceRole.LOST) + load(BalanceRole.LEAVES);
-        return isBalanced() ? 1 : (double) leaving / Math.max(1, leaving + balance.toMoveBytes());
+        return willRebalance() ? 1 : (double) leaving / Math.max(1, leaving + balance.toMoveBytes());
     }
 
     /** Puts each chunk's load after all moves into {@code bytes}, keyed by chunk ID and tier. */
-    void putEnd(final Map<List<Object>, Long> bytes) {
-        final double share = shareOfWay();
+    void putFinalLoads(final Map<List<Object>, Long> bytes) {
+        final double share = progressToTargets();
         for (final TargetRow row : targets) {
-            final long lack = row.targetBytes() - row.loadBytes();
-            final long gain = isBalanced() ? lack : Math.round(Math.max(0, lack) * share);
+            final long gap = row.targetBytes() - row.loadBytes();
+            final long gain = willRebalance() ? gap : Math.round(Math.max(0, gap) * share);
             bytes.put(List.of(row.chunk(), balance.tier()), row.loadBytes() + gain);
         }
     }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     change.
  */
 record PoolFigures(
-        HeadroomRow room,
+        HeadroomRow headroom,
         int diskCount,
         long fullestPpm,
         String fullestName,
@@ -53,22 +53,22 @@ record PoolFigures(
         final Map<List<Object>, List<SpaceRow>> rowsByPoolAndTier = queries.space().stream()
                 .filter(row -> row.capacity() > 0)
                 .collect(Collectors.groupingBy(row -> List.of(fleet.poolOf(row.chunk()), row.tier())));
-        final List<HeadroomRow> rooms = queries.ignoringLicence().headroom();
+        final List<HeadroomRow> headrooms = queries.ignoringLicence().headroom();
         final List<LossRow> losses = queries.worstLosses();
         final boolean areNodesApart = MinSpread.isNode(queries.config());
         final List<PoolFigures> pools = new ArrayList<>();
-        for (int i = 0; i < rooms.size(); i++) {
+        for (int i = 0; i < headrooms.size(); i++) {
             final PoolSafety reported = sandbox.reported().pools().stream()
-                    .filter(sameAs(rooms.get(i)))
+                    .filter(sameAs(headrooms.get(i)))
                     .findFirst()
                     .orElse(null);
-            final HeadroomRow room = reported == null ? rooms.get(i) : reported.limit(rooms.get(i));
+            final HeadroomRow headroom = reported == null ? headrooms.get(i) : reported.limit(headrooms.get(i));
             final List<SpaceRow> rows =
-                    Objects.requireNonNull(rowsByPoolAndTier.get(List.<Object>of(room.pool(), room.tier())));
+                    Objects.requireNonNull(rowsByPoolAndTier.get(List.<Object>of(headroom.pool(), headroom.tier())));
             final SpaceRow row = Collections.max(rows, Comparator.comparingLong(PoolFigures::ppm));
             final LossRow worst = losses.get(i);
             pools.add(new PoolFigures(
-                    room,
+                    headroom,
                     rows.size(),
                     ppm(row),
                     name(sandbox, fleet, row.chunk()),
@@ -82,18 +82,18 @@ record PoolFigures(
     }
 
     /** Returns the number of placement hosts in service: nodes, or disks if copies may share a node. */
-    int places() {
-        return areNodesApart ? room.nodes() : room.chunks();
+    int hostCount() {
+        return areNodesApart ? headroom.nodes() : headroom.chunks();
     }
 
     /** Returns the noun for a placement host, such as {@code node} or {@code disk}. */
-    String place(final Vocabulary words) {
+    String hostNoun(final Vocabulary words) {
         return areNodesApart ? words.node() : words.disk();
     }
 
     /** Matches by pool name and tier, because pool IDs differ in a copied state. */
-    private static Predicate<PoolSafety> sameAs(final HeadroomRow room) {
-        return pool -> pool.name().equals(room.name()) && pool.row().tier() == room.tier();
+    private static Predicate<PoolSafety> sameAs(final HeadroomRow headroom) {
+        return pool -> pool.name().equals(headroom.name()) && pool.row().tier() == headroom.tier();
     }
 
     /** Returns whether a current spread report counts an extent that survives no failure. */
@@ -114,9 +114,9 @@ record PoolFigures(
      * there.
      */
     @Nullable
-    PoolFigures in(final List<PoolFigures> others) {
+    PoolFigures findIn(final List<PoolFigures> others) {
         return others.stream()
-                .filter(other -> other.room.name().equals(room.name()) && other.room.tier() == room.tier())
+                .filter(other -> other.headroom.name().equals(headroom.name()) && other.headroom.tier() == headroom.tier())
                 .findFirst()
                 .orElse(null);
     }
@@ -133,15 +133,15 @@ record PoolFigures(
     Map<String, @Nullable Object> json(final @Nullable Redundancy redundancy) {
         return Json.object(
                 "pool",
-                room.name(),
+                headroom.name(),
                 "tier",
-                room.tier(),
+                headroom.tier(),
                 "diskCount",
                 diskCount,
                 "capacityBytes",
-                room.capacityBytes(),
+                headroom.capacityBytes(),
                 "usedBytes",
-                room.allocatedBytes(),
+                headroom.allocatedBytes(),
                 "fullestPpm",
                 fullestPpm,
                 "fullest",
@@ -149,32 +149,32 @@ record PoolFigures(
                 "emptiestPpm",
                 emptiestPpm,
                 "newBytes",
-                room.newBytes(),
+                headroom.newBytes(),
                 "newNetBytes",
-                redundancy == null ? null : redundancy.netBytes(room.newBytes()),
+                redundancy == null ? null : redundancy.netBytes(headroom.newBytes()),
                 "keptBytes",
-                room.keptBytes(),
+                headroom.keptBytes(),
                 "taking",
                 Json.object(
-                        "disks", room.chunks(), "nodes", room.nodes(), "racks", room.racks(), "zones", room.zones()),
+                        "disks", headroom.chunks(), "nodes", headroom.nodes(), "racks", headroom.racks(), "zones", headroom.zones()),
                 "losable",
                 Json.object(
                         "disks",
-                        room.losableChunks(),
+                        headroom.losableChunks(),
                         "nodes",
-                        room.losableNodes(),
+                        headroom.losableNodes(),
                         "racks",
-                        room.losableRacks(),
+                        headroom.losableRacks(),
                         "zones",
-                        room.losableZones()),
+                        headroom.losableZones()),
                 "assumedSpread",
                 Json.object(
                         "nodes",
-                        room.nodes(),
+                        headroom.nodes(),
                         "racks",
-                        room.racks(),
+                        headroom.racks(),
                         "zones",
-                        room.zones(),
+                        headroom.zones(),
                         "contradicted",
                         contradictsAssumption()),
                 "survival",

@@ -20,20 +20,20 @@ record PoolOutcome(
         long seconds,
         @Nullable Long days) {
     /** 100 years. No date is given for free space that lasts longer. */
-    static final long MOST_DAYS = 36_525;
+    static final long MAX_DAYS = 36_525;
 
     @Nullable
     LocalDate until(final LocalDate today) {
-        return days == null || days > MOST_DAYS ? null : today.plusDays(days);
+        return days == null || days > MAX_DAYS ? null : today.plusDays(days);
     }
 
     Map<String, @Nullable Object> json(final @Nullable Redundancy redundancy, final LocalDate today) {
         final LossRisk risk = moves.risk();
         return Json.object(
                 "pool",
-                before.room().name(),
+                before.headroom().name(),
                 "tier",
-                before.room().tier(),
+                before.headroom().tier(),
                 "feasible",
                 moves.isFeasible(),
                 "tight",
@@ -45,7 +45,7 @@ record PoolOutcome(
                 "lessSpread",
                 moves.isLessSpread(),
                 "completedBytes",
-                moves.completedBytes(),
+                moves.missingCopyBytes(),
                 "rebuiltBytes",
                 moves.rebuiltBytes(),
                 "drainedBytes",

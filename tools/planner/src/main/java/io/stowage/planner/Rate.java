@@ -1,7 +1,7 @@
 package io.stowage.planner;
 
 import io.stowage.common.text.Quantity;
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +15,7 @@ record Rate(long bytes, long seconds) {
     /** A year of 365.25 days. A month counts as a twelfth of it. */
     private static final long YEAR_SECONDS = DAY_SECONDS * 1_461 / 4;
 
-    private static final Pattern WRITTEN =
+    private static final Pattern SYNTAX =
             Pattern.compile("(?i)(.+?)(?:\\s*/\\s*|\\s+(?:per|an?|each|every)\\s+|\\s+(?=[a-z]+ly$))([a-z]+)");
     private static final Pattern BITS = Pattern.compile("(?i)(.*[kmgt])bits?");
 
@@ -24,15 +24,15 @@ record Rate(long bytes, long seconds) {
      *
      * @throws IllegalArgumentException if the text is not a rate; the message is a clause that begins with "it".
      */
-    static Rate read(final String text) {
-        final Matcher written =
-                WRITTEN.matcher(Typed.value(text).replaceFirst("bps$", "bit/s").replaceFirst("Bps$", "B/s"));
-        if (!written.matches()) {
+    static Rate parse(final String text) {
+        final Matcher matcher =
+                SYNTAX.matcher(UserInput.value(text).replaceFirst("bps$", "bit/s").replaceFirst("Bps$", "B/s"));
+        if (!matcher.matches()) {
             throw new IllegalArgumentException("it must give a size and a time");
         }
-        final Matcher bits = BITS.matcher(written.group(1));
-        final long bytes = bits.matches() ? size(bits.group(1) + 'B') / Byte.SIZE : size(written.group(1));
-        return new Rate(bytes, seconds(written.group(2)));
+        final Matcher bits = BITS.matcher(matcher.group(1));
+        final long bytes = bits.matches() ? size(bits.group(1) + 'B') / Byte.SIZE : size(matcher.group(1));
+        return new Rate(bytes, seconds(matcher.group(2)));
     }
 
     /**

@@ -8,7 +8,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.DataSafety;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ public final class Sandbox implements AutoCloseable {
 
     private final LocalEngine local;
     private final Sender operator = new Sender(Role.OPERATOR, 0, 0, SESSION_ID);
-    private final BlockingQueries queries = BlockingQueries.over(this::ask);
+    private final BlockingQueries queries = BlockingQueries.over(this::sendQuery);
     private final Map<Integer, String> diskNames = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
     private DataSafety reported = DataSafety.NONE;
@@ -56,7 +56,7 @@ public final class Sandbox implements AutoCloseable {
                 rows,
                 rows,
                 1);
-        return new Sandbox(new LocalEngine(new Engine(limits, RulesLevel.NEWEST), START_MS).start(1, 1, 1));
+        return new Sandbox(new LocalEngine(new Engine(limits, FeatureLevel.NEWEST), START_MS).start(1, 1, 1));
     }
 
     /** Returns the engine, for commands and for queries that the SDK does not offer. */
@@ -101,7 +101,7 @@ public final class Sandbox implements AutoCloseable {
         reported = safety;
     }
 
-    private DirectBuffer ask(final MutableDirectBuffer frame, final int length) {
+    private DirectBuffer sendQuery(final MutableDirectBuffer frame, final int length) {
         local.address(new CommandHeaderEncoder().wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH), operator);
         local.send(operator.sessionId(), frame, length);
         return local.reply();

@@ -19,7 +19,7 @@ import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.common.text.Text;
 import io.stowage.engine.Engine;
 import io.stowage.engine.local.LocalEngine;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
@@ -42,35 +42,35 @@ public final class StateCopy {
     private final List<ConfigRow> settings;
     private final Map<Integer, List<SpaceRow>> spaceByChunk;
     private final Map<List<Object>, Long> widthsByPoolAndTier = new HashMap<>();
-    private final Set<Integer> leftOut = new HashSet<>();
-    private final RulesStatus rules;
-    private final Set<Integer> gone;
-    private final Map<List<Object>, Long> otherBytes;
+    private final Set<Integer> excludedFromBalance = new HashSet<>();
+    private final RulesStatus featureLevels;
+    private final Set<Integer> omittedChunks;
+    private final Map<List<Object>, Long> byteOverrides;
 
-    private StateCopy(final BlockingQueries server, final Set<Integer> gone, final Map<List<Object>, Long> otherBytes) {
-        this.gone = gone;
-        this.otherBytes = otherBytes;
+    private StateCopy(final BlockingQueries server, final Set<Integer> omittedChunks, final Map<List<Object>, Long> byteOverrides) {
+        this.omittedChunks = omittedChunks;
+        this.byteOverrides = byteOverrides;
         original = Fleet.of(server);
         settings = server.config();
         spaceByChunk = server.space().stream().collect(Collectors.groupingBy(SpaceRow::chunk));
-        rules = server.rules();
-        if (rules.level() >= RulesLevel.V0_3) {
+        featureLevels = server.rules();
+        if (featureLevels.level() >= FeatureLevel.V0_3) {
             server.extentWidths()
                     .forEach(row -> widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), row.widths()));
             server.moves().balance().pools().stream()
                     .filter(pool -> pool.leftOutChunks() > 0)
                     .flatMap(pool -> server.moves().targets(pool.pool(), pool.tier()).stream())
                     .filter(row -> row.role() == BalanceRole.LEFT_OUT && row.capacityBytes() > 0)
-                    .forEach(row -> leftOut.add(row.chunk()));
-        } else if (tellsWidths()) {
+                    .forEach(row -> excludedFromBalance.add(row.chunk()));
+        } else if (reportsWidths()) {
             server.worstLosses().stream()
                     .filter(row -> row.widest() > 0)
                     .forEach(row -> widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), 1L << row.widest()));
         }
     }
 
-    private boolean tellsWidths() {
-        return rules.newestLevel() >= RulesLevel.V0_3;
+    private boolean reportsWidths() {
+        return featureLevels.newestLevel() >= FeatureLevel.V0_3;
     }
 
     /**
@@ -82,7 +82,7 @@ public final class StateCopy {
         noteLevel(engine.level(), sandbox.notes());
         noteLicence(sandbox.queries(), sandbox.notes());
         sandbox.reported(DataSafety.of(sandbox.queries()));
-        for (int level = engine.level() + 1; level <= RulesLevel.NEWEST; level++) {
+        for (int level = engine.level() + 1; level <= FeatureLevel.NEWEST; level++) {
             sandbox.local().raiseLevel(level);
         }
         return sandbox;
@@ -95,13 +95,13 @@ public final class StateCopy {
      */
     public static Sandbox ofServer(final BlockingQueries server) {
         final StateCopy copy = new StateCopy(server, Set.of(), Map.of());
-        final List<HeadroomRow> rooms =
-                copy.tellsWidths() ? server.ignoringLicence().headroom() : List.of();
+        final List<HeadroomRow> headrooms =
+                copy.reportsWidths() ? server.ignoringLicence().headroom() : List.of();
         final Sandbox sandbox = copy.build(0);
         sandbox.reported(DataSafety.of(server));
         copy.note(sandbox.notes());
         noteLicence(server, sandbox.notes());
-        copy.noteOtherRoom(rooms, sandbox);
+        copy.noteFreeSpaceMismatch(headrooms, sandbox);
         return sandbox;
     }
 
@@ -110,12 +110,12 @@ public final class StateCopy {
      * the result.
      *
      * @param spare how many nodes, and how many chunks, can be added to the copy.
-     * @param gone the IDs of the chunks to omit.
+     * @param omittedChunks the IDs of the chunks to omit.
      * @param bytes replacement values for the chunks' allocated bytes, keyed by chunk ID and tier.
      */
     static Sandbox of(
-            final Sandbox original, final int spare, final Set<Integer> gone, final Map<List<Object>, Long> bytes) {
-        final Sandbox sandbox = new StateCopy(original.queries(), gone, bytes).build(spare);
+            final Sandbox original, final int spare, final Set<Integer> omittedChunks, final Map<List<Object>, Long> bytes) {
+        final Sandbox sandbox = new StateCopy(original.queries(), omittedChunks, bytes).build(spare);
         sandbox.diskNames().putAll(original.diskNames());
         return sandbox;
     }
@@ -146,7 +146,7 @@ public final class StateCopy {
         original.chunks().forEach(row -> addresses.add(row.ip() + ' ' + row.port()));
         final Set<Integer> inMaintenance = new TreeSet<>();
         for (final ChunkRow row : original.chunks()) {
-            if (gone.contains(row.chunk())) {
+            if (omittedChunks.contains(row.chunk())) {
                 continue;
             }
             final FleetBuilder.Chunk chunk = fleet.chunk(
@@ -187,7 +187,7 @@ public final class StateCopy {
         final Map<Tier, Long> capacities = new EnumMap<>(Tier.class);
         for (final SpaceRow space : spaceByChunk.getOrDefault(row.chunk(), List.of())) {
             capacities.put(space.tier(), space.capacity());
-            final long bytes = otherBytes.getOrDefault(
+            final long bytes = byteOverrides.getOrDefault(
                     List.<Object>of(row.chunk(), space.tier()), space.allocated() - space.prefetched());
             final long prioritized = Math.min(
                     bytes,
@@ -201,8 +201,8 @@ public final class StateCopy {
                             + space.thinRxPrioritized());
             final long widths = widthsByPoolAndTier.getOrDefault(List.<Object>of(row.pool(), space.tier()), 0L);
             final long normal = bytes - prioritized;
-            fleet.hold(chunk, space.tier(), Priority.NORMAL, segments(space, normal), normal, widths);
-            fleet.hold(chunk, space.tier(), Priority.PRIORITIZED, segments(space, prioritized), prioritized, widths);
+            fleet.addUsage(chunk, space.tier(), Priority.NORMAL, segments(space, normal), normal, widths);
+            fleet.addUsage(chunk, space.tier(), Priority.PRIORITIZED, segments(space, prioritized), prioritized, widths);
         }
         if (row.health() != Health.INITIALIZING) {
             fleet.keepAlive(chunk, capacities, row.health() == Health.WARNING);
@@ -218,8 +218,8 @@ public final class StateCopy {
     }
 
     private void copyState(final FleetBuilder fleet, final ChunkRow row, final FleetBuilder.Chunk chunk) {
-        if (leftOut.contains(row.chunk())) {
-            fleet.leaveOut(chunk);
+        if (excludedFromBalance.contains(row.chunk())) {
+            fleet.excludeFromBalance(chunk);
         }
         if (row.adminState() == AdminState.REMOVING) {
             fleet.drain(chunk);
@@ -230,7 +230,7 @@ public final class StateCopy {
         if (row.health() == Health.LOST) {
             fleet.lose(chunk);
         } else if (row.health() == Health.DISCONNECTED) {
-            fleet.silence(chunk);
+            fleet.disconnect(chunk);
         }
     }
 
@@ -241,11 +241,11 @@ public final class StateCopy {
             notes.add(
                     "Thin and reserved space counts as thick, with the bytes that it takes now; plan on the data directory for the exact state.");
         }
-        if (!tellsWidths()) {
+        if (!reportsWidths()) {
             notes.add(
                     "The server is too old to report how many segments its extents have, so the answers may be optimistic; plan on the data directory instead.");
         }
-        noteLevel(rules.level(), notes);
+        noteLevel(featureLevels.level(), notes);
     }
 
     /**
@@ -253,14 +253,14 @@ public final class StateCopy {
      * capacity. Below feature level 3 a server reports only its widest extents, and it may account for thin data
      * differently.
      */
-    private void noteOtherRoom(final List<HeadroomRow> rooms, final Sandbox sandbox) {
+    private void noteFreeSpaceMismatch(final List<HeadroomRow> headrooms, final Sandbox sandbox) {
         for (final HeadroomRow copied : sandbox.queries().headroom()) {
-            rooms.stream()
-                    .filter(room -> room.name().equals(copied.name()) && room.tier() == copied.tier())
-                    .filter(room -> Math.abs(room.newBytes() - copied.newBytes()) > room.capacityBytes() / 100)
-                    .forEach(room -> sandbox.notes()
-                            .add("In pool " + room.name() + ", " + room.tier() + ", the server lets new data take "
-                                    + Text.bytes(room.newBytes()) + ", and the copy " + Text.bytes(copied.newBytes())
+            headrooms.stream()
+                    .filter(headroom -> headroom.name().equals(copied.name()) && headroom.tier() == copied.tier())
+                    .filter(headroom -> Math.abs(headroom.newBytes() - copied.newBytes()) > headroom.capacityBytes() / 100)
+                    .forEach(headroom -> sandbox.notes()
+                            .add("In pool " + headroom.name() + ", " + headroom.tier() + ", the server lets new data take "
+                                    + Text.bytes(headroom.newBytes()) + ", and the copy " + Text.bytes(copied.newBytes())
                                     + '.'));
         }
     }
@@ -277,8 +277,8 @@ public final class StateCopy {
     }
 
     private static void noteLevel(final int level, final List<String> notes) {
-        if (level < RulesLevel.NEWEST) {
-            notes.add("The cluster is at feature level " + level + ", but the plan uses level " + RulesLevel.NEWEST
+        if (level < FeatureLevel.NEWEST) {
+            notes.add("The cluster is at feature level " + level + ", but the plan uses level " + FeatureLevel.NEWEST
                     + '.');
         }
     }

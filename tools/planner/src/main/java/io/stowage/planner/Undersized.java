@@ -81,7 +81,7 @@ record Undersized(String pool, Redundancy redundancy, int heldCopies, long copyB
     }
 
     /** Formats a number of copies, as in {@code 2 of the 3 replicas}. */
-    String some(final int count) {
+    String describeCopies(final int count) {
         return Text.count(count) + " of the "
                 + (redundancy.dataSegments() == 1
                         ? redundancy.toString()
@@ -89,7 +89,7 @@ record Undersized(String pool, Redundancy redundancy, int heldCopies, long copyB
     }
 
     String sentence(final Vocabulary words) {
-        return "undersized: only " + some(heldCopies) + (heldCopies == 1 ? " exists" : " exist")
+        return "undersized: only " + describeCopies(heldCopies) + (heldCopies == 1 ? " exists" : " exist")
                 + ", as the data is on " + words.nodes(heldCopies) + " and a " + words.node()
                 + " is taken to hold one at most";
     }

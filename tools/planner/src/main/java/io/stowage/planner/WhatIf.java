@@ -41,29 +41,29 @@ public record WhatIf(
      *
      * @throws ToolException if an option cannot be parsed or resolved.
      */
-    public Object answer(final BlockingQueries state) {
+    public Object evaluate(final BlockingQueries state) {
         try (Sandbox sandbox = StateCopy.ofServer(state)) {
-            return page(sandbox, Understood.of("this server", sandbox, null), Instant.now())
+            return page(sandbox, InventorySummary.of("this server", sandbox, null), Instant.now())
                     .json();
         }
     }
 
     /** Returns the forecast, or only the current figures if no what-if option is set. */
-    public Page page(final Sandbox sandbox, final Understood understood, final Instant now) {
-        final PlanPage today = new PlanPage(understood, PoolFigures.of(sandbox));
-        return isAsked()
+    public Page page(final Sandbox sandbox, final InventorySummary summary, final Instant now) {
+        final PlanPage today = new PlanPage(summary, PoolFigures.of(sandbox));
+        return hasOptions()
                 ? new WhatIfPage(
                         today, Forecast.of(sandbox, today, this, LocalDate.ofInstant(now, ZoneId.systemDefault())))
                 : today;
     }
 
-    public boolean isAsked() {
+    public boolean hasOptions() {
         return balances || growth != null || !additions.isEmpty() || !drains.isEmpty() || !losses.isEmpty();
     }
 
     long bytesPerSecond() {
         try {
-            return Rate.read(speed == null ? "50MiB/s" : speed).bytesIn(1);
+            return Rate.parse(speed == null ? "50MiB/s" : speed).bytesIn(1);
         } catch (final IllegalArgumentException wrong) {
             throw new ToolException(
                     "--speed '" + speed + "' cannot be used: " + wrong.getMessage() + "; an example is 100MB/s", wrong);

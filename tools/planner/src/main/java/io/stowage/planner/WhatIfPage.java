@@ -1,7 +1,7 @@
 package io.stowage.planner;
 
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.planner.inventory.Redundancy;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
     @Override
     public Object json() {
-        final Redundancy redundancy = today.understood().redundancy();
+        final Redundancy redundancy = today.summary().redundancy();
         final Growth growth = forecast.growth();
         final Map<String, @Nullable Object> json = Json.object(
                 "whatIf",
@@ -47,25 +47,25 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
     }
 
     @Override
-    public String text(final Look look) {
-        final int width = PlanPage.width(look);
-        final Understood understood = today.understood();
+    public String text(final OutputStyle style) {
+        final int width = PlanPage.width(style);
+        final InventorySummary summary = today.summary();
         final List<String> lines = new ArrayList<>(List.of(Text.wrap("", verdict(), width), "", "What if you"));
         forecast.changes().forEach(change -> lines.add(Text.wrap("  - ", change, width)));
         for (final PoolOutcome pool : forecast.pools()) {
             lines.add("");
-            lines.add("For " + understood.words().title(pool.before().room()) + understood.caveat());
-            lines.addAll(new OutcomeWords(understood, forecast).lines(pool, width));
+            lines.add("For " + summary.words().title(pool.before().headroom()) + summary.caveat());
+            lines.addAll(new OutcomeText(summary, forecast).lines(pool, width));
         }
         lines.add("");
         lines.add("Input");
-        lines.addAll(understood.lines(width));
+        lines.addAll(summary.lines(width));
         return String.join("\n", lines);
     }
 
     /** Returns the opening paragraph, with the most serious result first. */
     private String verdict() {
-        final OutcomeWords words = new OutcomeWords(today.understood(), forecast);
+        final OutcomeText words = new OutcomeText(today.summary(), forecast);
         final List<String> sentences = new ArrayList<>();
         final PoolOutcome worst = Collections.max(
                 forecast.pools(),
@@ -74,19 +74,19 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         final LossRisk risk = worst.moves().risk();
         final boolean losesData = loss(worst).compareTo(LossRisk.Verdict.POSSIBLE) >= 0;
         if (risk != null && losesData) {
-            sentences.add((risk.verdict() == LossRisk.Verdict.CERTAIN ? "Data is lost" : "Data may be lost") + in(worst)
+            sentences.add((risk.verdict() == LossRisk.Verdict.CERTAIN ? "Data is lost" : "Data may be lost") + poolSuffix(worst)
                     + ": " + words.lost(risk) + '.');
         }
         forecast.pools().stream()
                 .filter(pool -> !pool.moves().fits())
                 .forEach(pool ->
-                        sentences.add("It does not fit" + in(pool) + ". It takes " + words.missing(pool) + '.'));
+                        sentences.add("It does not fit" + poolSuffix(pool) + ". It takes " + words.missing(pool) + '.'));
         if (forecast.isFeasible()) {
             sentences.add(
                     forecast.movedBytes() == 0
                             ? "Nothing has to move."
                             : (losesData ? "The rest fits: " : "It fits: ") + Text.bytes(forecast.movedBytes())
-                                    + " to move, in " + OutcomeWords.about(forecast.seconds()) + " (an estimate).");
+                                    + " to move, in " + OutcomeText.approximateDuration(forecast.seconds()) + " (an estimate).");
             final long balanced = forecast.pools().stream()
                     .mapToLong(pool -> pool.moves().balancedBytes())
                     .sum();
@@ -102,40 +102,40 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         }
         forecast.pools().stream()
                 .filter(pool -> pool.moves().risk() != null && pool.before().contradictsAssumption())
-                .forEach(pool -> sentences.add("But extents" + in(pool)
+                .forEach(pool -> sentences.add("But extents" + poolSuffix(pool)
                         + " are degraded or poorly spread today, so you may lose more. What they survive: "
-                        + PoolWords.survives(pool.before()) + '.'));
+                        + PoolText.survives(pool.before()) + '.'));
         if (forecast.isFeasible()) {
             warn(words, sentences);
         } else if (forecast.growth() != null) {
             forecast.pools().stream()
                     .filter(pool -> !pool.moves().fits()
-                            && forecast.growth().goesTo(pool.before().room().name()))
-                    .forEach(pool -> sentences.add("Until then there is no space to grow" + in(pool) + '.'));
+                            && forecast.growth().appliesTo(pool.before().headroom().name()))
+                    .forEach(pool -> sentences.add("Until then there is no space to grow" + poolSuffix(pool) + '.'));
         }
         for (final PoolOutcome pool : forecast.pools()) {
-            final Undersized lack = pool.moves().undersized();
-            if (lack != null) {
-                sentences.add("Today the data" + in(pool) + " has only " + lack.some(lack.heldCopies())
-                        + "; the plan counts all " + lack.redundancy().segments() + '.');
+            final Undersized undersized = pool.moves().undersized();
+            if (undersized != null) {
+                sentences.add("Today the data" + poolSuffix(pool) + " has only " + undersized.describeCopies(undersized.heldCopies())
+                        + "; the plan counts all " + undersized.redundancy().segments() + '.');
             }
         }
-        sentences.addAll(today.understood().warnings());
+        sentences.addAll(today.summary().warnings());
         return String.join(" ", sentences);
     }
 
-    private void warn(final OutcomeWords words, final List<String> sentences) {
+    private void warn(final OutcomeText words, final List<String> sentences) {
         forecast.pools().stream()
                 .filter(pool -> pool.moves().isTight())
                 .forEach(pool -> sentences.add(
-                        "Free space" + in(pool) + " is so tight that the last segments may find no place."));
+                        "Free space" + poolSuffix(pool) + " is so tight that the last segments may find no place."));
         if (forecast.pools().stream().anyMatch(pool -> pool.moves().isLessSpread())) {
             sentences.add("Copies end up in fewer racks or zones than now.");
         }
         for (final PoolOutcome pool : forecast.pools()) {
             final PoolFigures after = pool.after();
-            if (after != null && Forecast.newBytes(after, today.understood().redundancy()) == 0) {
-                sentences.add("No space is left for new data" + in(pool) + '.');
+            if (after != null && Forecast.newBytes(after, today.summary().redundancy()) == 0) {
+                sentences.add("No space is left for new data" + poolSuffix(pool) + '.');
             } else if (pool.days() != null) {
                 sentences.add("The free space " + words.lasts(pool) + '.');
             }
@@ -147,9 +147,9 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         return risk == null ? LossRisk.Verdict.NONE : risk.verdict();
     }
 
-    private String in(final PoolOutcome pool) {
+    private String poolSuffix(final PoolOutcome pool) {
         return forecast.pools().size() == 1
                 ? ""
-                : " in " + today.understood().words().title(pool.before().room());
+                : " in " + today.summary().words().title(pool.before().headroom());
     }
 }

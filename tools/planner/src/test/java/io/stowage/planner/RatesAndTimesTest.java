@@ -19,12 +19,12 @@ class RatesAndTimesTest {
                         "7.5 GB per minute",
                         "450GB an hour",
                         "10,8 TB daily"))
-                .allMatch(text -> Rate.read(text).bytesIn(1) == 125_000_000);
+                .allMatch(text -> Rate.parse(text).bytesIn(1) == 125_000_000);
     }
 
     @Test
-    void shouldRoundATimeToTheNearest() {
-        assertThat(LongStream.of(14, 61, 100).mapToObj(OutcomeWords::about))
+    void shouldRoundADurationToTheNearestMinute() {
+        assertThat(LongStream.of(14, 61, 100).mapToObj(OutcomeText::approximateDuration))
                 .containsExactly("less than a minute", "about 1 minute", "about 2 minutes");
     }
 }

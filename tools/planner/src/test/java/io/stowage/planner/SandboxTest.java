@@ -13,14 +13,14 @@ import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.Hints;
 import io.stowage.planner.inventory.Inventories;
 import io.stowage.planner.inventory.Inventory;
 import io.stowage.planner.inventory.Place;
 import io.stowage.server.health.DataSafety;
-import io.stowage.server.health.SurvivalWords;
+import io.stowage.server.health.SurvivalText;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ class SandboxTest {
     private Path scratch;
 
     @Test
-    void shouldLoadEachStateAndWhatTheEngineWouldRefuse() throws IOException {
+    void shouldLoadEveryDiskStateAndOversizedNamesAndDisks() throws IOException {
         final String longName = "\u00FC".repeat(40);
         final String file = table(
                 "node,size,used,state,class",
@@ -63,7 +63,7 @@ class SandboxTest {
                             "HEALTHY REMOVING NONE",
                             "HEALTHY IN_USE MAINTENANCE");
             assertThat(PoolFigures.of(sandbox))
-                    .map(pool -> pool.room().allocatedBytes())
+                    .map(pool -> pool.headroom().allocatedBytes())
                     .containsExactly(2 * TIB, 300 * TIB, TIB / 2);
         }
     }
@@ -92,7 +92,7 @@ class SandboxTest {
     }
 
     @Test
-    void shouldCopyByQueriesWhatTheOriginalAnswers() {
+    void shouldCopyAServersStateThroughQueries() {
         try (Sandbox original = Sandbox.empty(12, 12, 2)) {
             final FleetBuilder fleet = new FleetBuilder(original);
             fleet.setting(ConfigKey.REBUILD_HEADROOM, 2);
@@ -105,16 +105,16 @@ class SandboxTest {
                 chunks.add(chunk);
                 if (i > 0) {
                     fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, (i + 4) * TIB, Tier.PERFORMANCE, TIB), i == 1);
-                    fleet.hold(chunk, Tier.CAPACITY, Priority.NORMAL, 4_096, TIB, i < 9 ? 1 << 3 | 1 << 9 : 1 << 2);
-                    fleet.hold(chunk, Tier.PERFORMANCE, Priority.PRIORITIZED, 4, 1L << 30, 1 << 2);
+                    fleet.addUsage(chunk, Tier.CAPACITY, Priority.NORMAL, 4_096, TIB, i < 9 ? 1 << 3 | 1 << 9 : 1 << 2);
+                    fleet.addUsage(chunk, Tier.PERFORMANCE, Priority.PRIORITIZED, 4, 1L << 30, 1 << 2);
                 }
             }
             fleet.lose(chunks.get(2));
-            fleet.silence(chunks.get(3));
+            fleet.disconnect(chunks.get(3));
             fleet.drain(chunks.get(4));
             fleet.isolate(chunks.get(5));
             fleet.maintenance(chunks.get(9).node(), true);
-            fleet.leaveOut(chunks.get(6));
+            fleet.excludeFromBalance(chunks.get(6));
             fleet.report();
             final BlockingQueries server = original.queries();
             assertThat(server.chunks())
@@ -148,12 +148,12 @@ class SandboxTest {
             for (int id = 1; id <= 3; id++) {
                 final FleetBuilder.Chunk chunk = fleet.chunk(id, ip, 10_200 + id, "default");
                 fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, 4 * TIB), false);
-                fleet.hold(chunk, Tier.CAPACITY, Priority.NORMAL, 4_096, TIB, 1 << 3);
+                fleet.addUsage(chunk, Tier.CAPACITY, Priority.NORMAL, 4_096, TIB, 1 << 3);
             }
             fleet.report();
 
             final List<String> lines =
-                    PoolWords.of(PoolFigures.of(sandbox).getFirst(), Understood.of("it", sandbox, null), 200);
+                    PoolText.of(PoolFigures.of(sandbox).getFirst(), InventorySummary.of("it", sandbox, null), 200);
 
             assertThat(String.join("\n", lines))
                     .contains(
@@ -163,19 +163,19 @@ class SandboxTest {
     }
 
     @Test
-    void shouldNotKnowWhatTheDataSurvivesBelowFeatureLevel4() {
+    void shouldReportUnknownFaultToleranceBelowFeatureLevel4() {
         try (Sandbox old =
-                new Sandbox(new LocalEngine(new Engine(Limits.small(), RulesLevel.V0_3), 1).start(1, 1, 1))) {
+                new Sandbox(new LocalEngine(new Engine(Limits.small(), FeatureLevel.V0_3), 1).start(1, 1, 1))) {
             final FleetBuilder fleet = new FleetBuilder(old);
             final FleetBuilder.Chunk chunk = fleet.chunk(1, IpAddresses.parse("10.0.0.1"), 10_201, "default");
             fleet.keepAlive(chunk, Map.of(Tier.CAPACITY, 1L << 40), false);
-            fleet.hold(chunk, Tier.CAPACITY, Priority.NORMAL, 4, 1L << 30, 1L << 1);
+            fleet.addUsage(chunk, Tier.CAPACITY, Priority.NORMAL, 4, 1L << 30, 1L << 1);
             fleet.report();
 
             final DataSafety safety = DataSafety.of(old.queries());
 
             assertThat(safety.pools())
-                    .map(SurvivalWords::statement)
+                    .map(SurvivalText::statement)
                     .containsExactly("not known: spread reports need feature level 4");
             assertThat(safety.unreported()).isEmpty();
         }

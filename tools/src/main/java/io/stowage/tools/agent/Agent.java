@@ -49,16 +49,16 @@ public final class Agent implements Runnable {
         try (Running running = Running.until(seconds, spec.commandLine());
                 ServerConnection connection = connect.open();
                 NodeAgent agent = options.start(settings, directory, connection)) {
-            connection.atLeisure();
+            connection.enableIdleBackoff();
             terminal.line("agent of node " + agent.dataIp() + " with "
                     + agent.chunks().size() + " chunks at " + connection.serverName());
             terminal.flush();
-            while (running.goesOn()) {
+            while (running.shouldContinue()) {
                 if (hangup.take()) {
                     agent.reload(() -> options.over(settings(directory)));
                 }
                 if (agent.poll() == 0) {
-                    running.rest(agent.pauseNs());
+                    running.sleep(agent.pauseNs());
                 }
             }
         }
@@ -68,7 +68,7 @@ public final class Agent implements Runnable {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(directory),
                 Invocation.of(spec).overrides());
-        settings.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));
+        settings.unitWarnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
         return settings;
     }
 }

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 final class Hangup {
     private static final Logger LOGGER = LoggerFactory.getLogger(Hangup.class);
 
-    private final AtomicBoolean hasCome = new AtomicBoolean();
+    private final AtomicBoolean isReceived = new AtomicBoolean();
 
     private Hangup() {}
 
@@ -28,7 +28,7 @@ final class Hangup {
                         if (method.getDeclaringClass() == Object.class) {
                             return method.invoke(hangup, arguments);
                         }
-                        hangup.hasCome.set(true);
+                        hangup.isReceived.set(true);
                         return null;
                     });
             final Method handle = signal.getMethod("handle", signal, handler);
@@ -45,6 +45,6 @@ final class Hangup {
 
     /** Returns whether SIGHUP was received since the last call. */
     boolean take() {
-        return hasCome.getAndSet(false);
+        return isReceived.getAndSet(false);
     }
 }

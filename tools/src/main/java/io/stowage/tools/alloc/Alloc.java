@@ -19,7 +19,7 @@ import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Table;
 import io.stowage.tools.connect.ClientCommand;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -51,7 +51,7 @@ public final class Alloc extends ClientCommand {
     private Resiliency resiliency = new Resiliency();
 
     @Mixin
-    private ClassOptions spaceClass = new ClassOptions();
+    private SpaceClassOptions spaceClass = new SpaceClassOptions();
 
     @Option(
             names = {"-n", "--count"},
@@ -69,23 +69,23 @@ public final class Alloc extends ClientCommand {
             names = "--pool",
             paramLabel = "POOL",
             description = "Storage pool, by name or id. Default: the default pool.")
-    private Named pool = Named.NONE;
+    private IdOrName pool = IdOrName.NONE;
 
     @Option(
             names = "--prefer",
             paramLabel = "CHUNK",
             description = "Preferred chunk for the first segment, if its load allows.")
-    private Named prefer = Named.NONE;
+    private IdOrName prefer = IdOrName.NONE;
 
     @Option(names = "--exclude", split = ",", paramLabel = "CHUNK", description = "Chunks to exclude.")
-    private List<Named> exclude = List.of();
+    private List<IdOrName> exclude = List.of();
 
     @Option(
             names = "--existing",
             split = ",",
             paramLabel = "CHUNK",
             description = "Chunks that hold segments of the extent already.")
-    private List<Named> existing = List.of();
+    private List<IdOrName> existing = List.of();
 
     @Option(names = "--partial", description = "Reserve as many extents as fit. Default: all or none.")
     private boolean partial;
@@ -108,7 +108,7 @@ public final class Alloc extends ClientCommand {
         if (count < 1) {
             throw new ParameterException(spec().commandLine(), "--count must be at least 1, not " + count);
         }
-        final int segments = resiliency.told().segments();
+        final int segments = resiliency.scheme().segments();
         if ((long) count * segments > Locations.MAX_SEGMENTS) {
             throw new ParameterException(
                     spec().commandLine(),
@@ -122,7 +122,7 @@ public final class Alloc extends ClientCommand {
         purpose();
     }
 
-    private void checkList(final String option, final List<Named> chunks, final int most) {
+    private void checkList(final String option, final List<IdOrName> chunks, final int most) {
         if (chunks.size() > most) {
             throw new ParameterException(
                     spec().commandLine(), option + " takes at most " + most + " chunks, not " + chunks.size());
@@ -133,18 +133,18 @@ public final class Alloc extends ClientCommand {
     protected int run(final BlockingOperator operator) {
         final int poolId = pool.pool(operator);
         preferred = prefer.chunk(operator);
-        excluded = Named.chunks(exclude, operator);
-        held = Named.chunks(existing, operator);
+        excluded = IdOrName.chunks(exclude, operator);
+        held = IdOrName.chunks(existing, operator);
         final EmOptions.Sender sender = em.connect(operator);
-        final Resiliency.Told told = resiliency.told();
-        final int perRequest = Math.max(1, SEGMENTS_PER_REQUEST / told.segments());
+        final Resiliency.Scheme scheme = resiliency.scheme();
+        final int perRequest = Math.max(1, SEGMENTS_PER_REQUEST / scheme.segments());
         Reserved reserved = Reserved.nothing(sender, spaceClass);
         while (reserved.extents().size() < count) {
-            final int asked = Math.min(perRequest, count - reserved.extents().size());
+            final int requested = Math.min(perRequest, count - reserved.extents().size());
             final Allocation allocation;
             try {
                 allocation = operator.reserve(
-                        request(told, poolId, asked), sender.em(), sender.incarnation(), sender.version());
+                        request(scheme, poolId, requested), sender.em(), sender.incarnation(), sender.version());
                 if (allocation.outcome().reason() == Reason.REPORTS_MISSING
                         && reserved.extents().isEmpty()
                         && operator.emsThatOweReports().isEmpty()) {
@@ -157,16 +157,16 @@ public final class Alloc extends ClientCommand {
                 }
             } catch (final StowageException failed) {
                 final boolean isUnknown = failed.result() == ResultCode.NULL_VAL;
-                throw refused(operator, reserved, null, String.valueOf(failed.getMessage()), isUnknown ? asked : 0);
+                throw refused(operator, reserved, null, String.valueOf(failed.getMessage()), isUnknown ? requested : 0);
             }
             final AllocatedItem item = allocation.items().getFirst();
-            reserved = reserved.and(item);
+            reserved = reserved.append(item);
             if (item.result() != ResultCode.OK) {
                 final RefusalText text = new RefusalText(
                         operator,
                         poolId,
                         spaceClass,
-                        told,
+                        scheme,
                         purpose(),
                         count,
                         partial,
@@ -178,7 +178,7 @@ public final class Alloc extends ClientCommand {
                         text.why(
                                 allocation.outcome(),
                                 item,
-                                asked,
+                                requested,
                                 reserved.extents().size()),
                         0);
             }
@@ -205,17 +205,17 @@ public final class Alloc extends ClientCommand {
                 .anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED && row.reason() == Reason.REPORTS_MISSING);
     }
 
-    private ReserveRequest request(final Resiliency.Told told, final int poolId, final int extents) {
+    private ReserveRequest request(final Resiliency.Scheme scheme, final int poolId, final int extents) {
         final ReserveRequest request = new ReserveRequest()
                 .item(spaceClass.number(), purpose(), extents)
                 .segmentBytes(spaceClass.segmentBytes())
                 .pool(poolId)
                 .prefer(preferred)
                 .partial(partial);
-        if (told.replicas() > 0) {
-            request.replicas(told.replicas());
+        if (scheme.replicas() > 0) {
+            request.replicas(scheme.replicas());
         } else {
-            request.erasureCode(told.data(), told.parity());
+            request.erasureCode(scheme.data(), scheme.parity());
         }
         excluded.forEach(request::exclude);
         held.forEach(request::existing);
@@ -230,19 +230,19 @@ public final class Alloc extends ClientCommand {
      */
     private ToolException refused(
             final BlockingOperator operator,
-            final Reserved got,
+            final Reserved granted,
             final @Nullable AllocatedItem item,
             final String why,
             final int unknown) {
-        final GiveBack given =
-                partial ? GiveBack.NOTHING : GiveBack.of(operator, got.sender().incarnation(), got.locations());
-        final Reserved kept = got.without(given.segments());
+        final ReleaseResult release =
+                partial ? ReleaseResult.NOTHING : ReleaseResult.release(operator, granted.sender().incarnation(), granted.locations());
+        final Reserved kept = granted.without(release.segments());
         if ((item != null && json) || !kept.extents().isEmpty()) {
             show(kept, item == null ? ResultCode.PARTIAL : item.result(), item == null ? null : item.funnel());
         }
         final int left = partial ? 0 : kept.extents().size();
         return new ToolException(
-                new Shortfall(got.sender(), count, got.extents().size(), partial, given, left, unknown, why).text());
+                new Shortfall(granted.sender(), count, granted.extents().size(), partial, release, left, unknown, why).text());
     }
 
     private void show(final Reserved reserved, final ResultCode result, final @Nullable Funnel funnel) {
@@ -268,7 +268,7 @@ public final class Alloc extends ClientCommand {
         }
         terminal()
                 .line(Text.count(extents.size()) + (extents.size() == 1 ? " extent of " : " extents of ")
-                        + resiliency.told().text()
+                        + resiliency.scheme().text()
                         + ", " + Text.bytes(reserved.segmentBytes()) + " each, " + reserved.provision() + ' '
                         + reserved.tier() + ": " + Text.bytes(reserved.bytes())
                         + " reserved for extent manager " + reserved.sender().em() + " under space version "
@@ -276,7 +276,7 @@ public final class Alloc extends ClientCommand {
     }
 
     private Purpose purpose() {
-        return ClassOptions.choose(
+        return SpaceClassOptions.choose(
                 spec(), "--purpose", purpose, List.of(Purpose.NEW, Purpose.SINK, Purpose.ELEVATE, Purpose.TEMPORARY));
     }
 }

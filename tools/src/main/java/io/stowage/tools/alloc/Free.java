@@ -9,7 +9,7 @@ import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.connect.ClientCommand;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,7 +33,7 @@ public final class Free extends ClientCommand {
             split = ",",
             paramLabel = "CHUNK",
             description = "Release one segment on each of these chunks; repeat a chunk to release more.")
-    private List<Named> chunks = List.of();
+    private List<IdOrName> chunks = List.of();
 
     @Option(
             names = "--from",
@@ -42,7 +42,7 @@ public final class Free extends ClientCommand {
     private @Nullable String from;
 
     @Mixin
-    private ClassOptions spaceClass = new ClassOptions();
+    private SpaceClassOptions spaceClass = new SpaceClassOptions();
 
     @Mixin
     private EmOptions em = new EmOptions();
@@ -74,7 +74,7 @@ public final class Free extends ClientCommand {
                     spaceClass.provision(),
                     spaceClass.priority(),
                     segmentBytes(operator),
-                    Named.chunks(chunks, operator));
+                    IdOrName.chunks(chunks, operator));
         } else {
             locations = Locations.read(from, terminal().in());
         }
@@ -84,28 +84,28 @@ public final class Free extends ClientCommand {
                 .orElseThrow(() ->
                         new ToolException("no extent manager " + locations.em() + "; 'stowage em list' shows all"))
                 .incarnation();
-        final GiveBack given = GiveBack.of(operator, incarnation, locations);
-        if (!given.isWhole()) {
-            throw new ToolException(given.failure()
-                    + (given.segments() == 0
+        final ReleaseResult released = ReleaseResult.release(operator, incarnation, locations);
+        if (!released.isComplete()) {
+            throw new ToolException(released.failure()
+                    + (released.segments() == 0
                             ? ""
-                            : "; the first " + Text.count(given.segments()) + " of "
+                            : "; the first " + Text.count(released.segments()) + " of "
                                     + Text.count(locations.chunks().size()) + " segments were already released"));
         }
-        show(operator, locations, given.position());
+        show(operator, locations, released.position());
         return ExitCode.OK;
     }
 
-    private void show(final BlockingOperator operator, final Locations given, final long position) {
-        final List<ReservationRow> left = operator.reservations(given.em());
-        final long freedBytes = given.segmentBytes() * given.chunks().size();
+    private void show(final BlockingOperator operator, final Locations released, final long position) {
+        final List<ReservationRow> left = operator.reservations(released.em());
+        final long freedBytes = released.segmentBytes() * released.chunks().size();
         if (json) {
             terminal()
                     .line(Json.line(Json.object(
                             "result", "OK",
-                            "em", given.em(),
-                            "version", given.version(),
-                            "segments", given.chunks().size(),
+                            "em", released.em(),
+                            "version", released.version(),
+                            "segments", released.chunks().size(),
                             "freedBytes", freedBytes,
                             "position", position,
                             "left", left.stream().map(Rows::reservation).toList())));
@@ -113,9 +113,9 @@ public final class Free extends ClientCommand {
         }
         final long leftBytes = left.stream().mapToLong(ReservationRow::bytes).sum();
         terminal()
-                .line(Text.count(given.chunks().size()) + (given.chunks().size() == 1 ? " segment, " : " segments, ")
+                .line(Text.count(released.chunks().size()) + (released.chunks().size() == 1 ? " segment, " : " segments, ")
                         + Text.bytes(freedBytes) + ", released; " + Text.bytes(leftBytes)
-                        + " remain reserved for extent manager " + given.em());
+                        + " remain reserved for extent manager " + released.em());
     }
 
     private long segmentBytes(final BlockingOperator operator) {

@@ -5,7 +5,7 @@ import io.stowage.client.blocking.Funnel;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Tier;
-import io.stowage.common.explain.MissingWords;
+import io.stowage.common.explain.ShortfallText;
 import io.stowage.common.explain.UnusableChunks;
 import io.stowage.common.text.Text;
 import io.stowage.engine.explain.Explanation.HeldBack;
@@ -30,31 +30,31 @@ record MissingChunks(
     /**
      * Returns the explanation as clauses without a final full stop.
      *
-     * @param withRoom a phrase that describes the free space that each segment needs.
+     * @param spaceNeeded a phrase that describes the free space that each segment needs.
      */
-    String why(final String withRoom) {
+    String why(final String spaceNeeded) {
         final List<String> clauses = new ArrayList<>();
         if (funnel.notIsolated() == 0) {
             clauses.add(unusable().why(funnel.registered()));
         } else {
-            clauses.add("an extent needs " + Text.count(segments, nodesApart ? "node" : "chunk") + ' ' + withRoom);
-            clauses.add(have());
+            clauses.add("an extent needs " + Text.count(segments, nodesApart ? "node" : "chunk") + ' ' + spaceNeeded);
+            clauses.add(describeAvailable());
             if (funnel.space() < funnel.tier()) {
                 clauses.add("out of space: " + Text.count(funnel.tier() - funnel.space(), "chunk"));
             }
         }
         final List<HeldBack> held = heldBack();
         if (!held.isEmpty()) {
-            clauses.add(MissingWords.heldBack(held));
+            clauses.add(ShortfallText.unavailable(held));
         }
         return String.join("; ", clauses);
     }
 
     /** Returns the suggested remedy. A version 0.2 server sends no reason, so it is then inferred from the funnel. */
     String remedy(final Reason reason) {
-        final boolean isUntold = reason == Reason.NONE;
+        final boolean isReasonMissing = reason == Reason.NONE;
         final boolean isHeldBack = !heldBack().isEmpty();
-        if (funnel.notIsolated() == 0 || (isHeldBack && (reason == Reason.CHUNKS_UNUSABLE || isUntold))) {
+        if (funnel.notIsolated() == 0 || (isHeldBack && (reason == Reason.CHUNKS_UNUSABLE || isReasonMissing))) {
             return unusable().remedy(funnel.registered());
         }
         if (reason == Reason.OVERSUBSCRIBED) {
@@ -63,7 +63,7 @@ record MissingChunks(
         if (funnel.tier() == 0) {
             return "no chunk offers the tier " + tier + ": choose the other --tier";
         }
-        if (reason == Reason.CHUNKS_FULL || (isUntold && funnel.space() < funnel.tier())) {
+        if (reason == Reason.CHUNKS_FULL || (isReasonMissing && funnel.space() < funnel.tier())) {
             return "request less, release space, or add chunks";
         }
         return "add " + (nodesApart ? "nodes" : "chunks") + (hasExclusions ? ", exclude fewer" : "")
@@ -77,12 +77,12 @@ record MissingChunks(
      * Describes how many nodes or chunks have enough free space. The funnel counts only chunks, so the number of nodes
      * is known only if all usable chunks have the space.
      */
-    private String have() {
+    private String describeAvailable() {
         if (funnel.space() == 0 || (!nodesApart && funnel.space() < segments)) {
-            return MissingWords.have(funnel.space());
+            return ShortfallText.have(funnel.space());
         }
         if (nodesApart && !hasExclusions && funnel.space() == funnel.tier()) {
-            return MissingWords.have(inPool().filter(Fill::takesNewData)
+            return ShortfallText.have(inPool().filter(Fill::takesNewData)
                     .filter(chunk -> (tier == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes()) > 0)
                     .mapToInt(ChunkRow::node)
                     .distinct()

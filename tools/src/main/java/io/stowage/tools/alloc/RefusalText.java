@@ -13,9 +13,9 @@ import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Refusals;
-import io.stowage.common.explain.MissingWords;
+import io.stowage.common.explain.ShortfallText;
 import io.stowage.common.text.Text;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.WorstLoss;
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 record RefusalText(
         BlockingOperator operator,
         int pool,
-        ClassOptions spaceClass,
-        Resiliency.Told resiliency,
+        SpaceClassOptions spaceClass,
+        Resiliency.Scheme resiliency,
         Purpose purpose,
         int count,
         boolean isPartial,
@@ -41,21 +41,21 @@ record RefusalText(
     /**
      * Returns the explanation as one line.
      *
-     * @param asked the number of extents in the refused request.
-     * @param had the number of extents granted so far.
+     * @param requested the number of extents in the refused request.
+     * @param granted the number of extents granted so far.
      */
-    String why(final Outcome outcome, final AllocatedItem item, final int asked, final int had) {
-        final String tellsMore = outcome.position() > 0
+    String why(final Outcome outcome, final AllocatedItem item, final int requested, final int granted) {
+        final String explainHint = outcome.position() > 0
                 ? "; for details, run 'stowage explain --position " + outcome.position() + "' on the server's machine"
                 : "";
-        final boolean passes = Refusals.passes(item.reason());
+        final boolean isTransient = Refusals.passes(item.reason());
         final String missing;
         final String remedy;
         if (outcome.reason() == Reason.REBUILD_HEADROOM) {
-            missing = (asked > 1 ? "after the preceding extents, " : "") + "an extent "
-                    + MissingWords.beyondHeadroom(outcome.found(), outcome.expected()) + headroom();
+            missing = (requested > 1 ? "after the preceding extents, " : "") + "an extent "
+                    + ShortfallText.beyondHeadroom(outcome.found(), outcome.expected()) + headroom();
             remedy = "free or add space, or lower "
-                    + (operator.rules().level() >= RulesLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
+                    + (operator.rules().level() >= FeatureLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
                     + "REBUILD_HEADROOM";
         } else if (isExplainedByFunnel(item.result(), outcome.reason())) {
             final List<ConfigRow> config = operator.config();
@@ -68,24 +68,24 @@ record RefusalText(
                     MinSpread.isNode(config),
                     hasExcluded);
             final boolean isBehindOthers =
-                    asked > 1 && item.funnel().space() < item.funnel().tier();
-            missing = (isBehindOthers ? "after the preceding extents, " : "") + chunks.why(withRoom(config, item));
+                    requested > 1 && item.funnel().space() < item.funnel().tier();
+            missing = (isBehindOthers ? "after the preceding extents, " : "") + chunks.why(spaceNeeded(config, item));
             remedy = chunks.remedy(item.reason());
         } else {
             return item.result() + ": "
                     + ResultText.of(outcome.result(), outcome.reason(), outcome.expected(), outcome.found())
-                    + allOrNone(item, had)
-                    + tellsMore;
+                    + allOrNone(item, granted)
+                    + explainHint;
         }
         // If no chunk is usable, the result code is omitted: it would wrongly suggest a lack of space.
         return (item.funnel().notIsolated() == 0 && outcome.reason() == Reason.NONE ? "" : item.result() + ": ")
                 + missing + "; "
-                + (passes ? ResultText.of(item.result(), item.reason(), 0, 0) : remedy + allOrNone(item, had))
-                + tellsMore;
+                + (isTransient ? ResultText.of(item.result(), item.reason(), 0, 0) : remedy + allOrNone(item, granted))
+                + explainHint;
     }
 
-    private String withRoom(final List<ConfigRow> config, final AllocatedItem item) {
-        return MissingWords.withRoom(
+    private String spaceNeeded(final List<ConfigRow> config, final AllocatedItem item) {
+        return ShortfallText.withFreeSpace(
                 item.segmentBytes(),
                 value(
                         config,
@@ -100,13 +100,13 @@ record RefusalText(
                 .sum();
     }
 
-    private String allOrNone(final AllocatedItem item, final int had) {
+    private String allOrNone(final AllocatedItem item, final int granted) {
         return count > 1
                         && !isPartial
                         && item.result() == ResultCode.NO_SPACE
                         && item.funnel().notIsolated() > 0
                 ? "; the " + Text.count(count) + " extents of a request are granted all or nothing: ask for fewer"
-                        + fitting(had) + ", or accept what fits with --partial"
+                        + fitting(granted) + ", or accept what fits with --partial"
                 : "";
     }
 
@@ -114,7 +114,7 @@ record RefusalText(
      * Returns a suffix with the number of extents that fit, including those already granted. It is empty unless the
      * request is for 2 or 3 replicas of the default size, without exclusions.
      */
-    private String fitting(final int had) {
+    private String fitting(final int granted) {
         final int replicas = resiliency.replicas();
         if (spaceClass.segmentBytes() != 0 || hasExcluded || (replicas != 2 && replicas != 3)) {
             return "";
@@ -123,7 +123,7 @@ record RefusalText(
         return operator.usableRoom().stream()
                 .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
                 .map(row ->
-                        " (" + Text.count(had + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree())) + " fit)")
+                        " (" + Text.count(granted + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree())) + " fit)")
                 .findFirst()
                 .orElse("");
     }
@@ -140,11 +140,11 @@ record RefusalText(
     }
 
     private static String kept(final HeadroomRow row) {
-        return row.keptBytes() == 0 ? "; the rest is reserved for rebuilds" : "; " + MissingWords.kept(row.keptBytes());
+        return row.keptBytes() == 0 ? "; the rest is reserved for rebuilds" : "; " + ShortfallText.reservedForRebuilds(row.keptBytes());
     }
 
     private static String loss(final @Nullable WorstLoss loss) {
-        return loss == null || loss.isWhole() ? "" : "; " + loss.text(false);
+        return loss == null || loss.isFullyRebuildable() ? "" : "; " + loss.text(false);
     }
 
     /**

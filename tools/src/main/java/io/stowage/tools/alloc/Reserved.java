@@ -26,7 +26,7 @@ record Reserved(
         Priority priority,
         long segmentBytes,
         List<List<Integer>> extents) {
-    static Reserved nothing(final EmOptions.Sender sender, final ClassOptions spaceClass) {
+    static Reserved nothing(final EmOptions.Sender sender, final SpaceClassOptions spaceClass) {
         return new Reserved(
                 sender,
                 spaceClass.tier(),
@@ -37,7 +37,7 @@ record Reserved(
     }
 
     /** Appends the extents of another reply to the shared list, and returns a record with the reply's segment size. */
-    Reserved and(final AllocatedItem item) {
+    Reserved append(final AllocatedItem item) {
         extents.addAll(item.locations());
         return new Reserved(sender, tier, provision, priority, item.segmentBytes(), extents);
     }
@@ -74,7 +74,7 @@ record Reserved(
     }
 
     /** Returns the JSON output, which {@code free --from} can read. */
-    Map<String, @Nullable Object> asJson(final ResultCode result, final int asked, final @Nullable Funnel funnel) {
+    Map<String, @Nullable Object> asJson(final ResultCode result, final int requested, final @Nullable Funnel funnel) {
         final Map<String, @Nullable Object> json = Json.object(
                 "result", result,
                 "em", sender.em(),
@@ -84,7 +84,7 @@ record Reserved(
                 "priority", priority,
                 "segmentBytes", segmentBytes,
                 "reservedBytes", bytes(),
-                "asked", asked,
+                "asked", requested,
                 "granted", extents.size(),
                 "extents", extents);
         if (funnel != null) {

@@ -43,7 +43,7 @@ public final class Resiliency {
      * @param data the number of data shards.
      * @param parity the number of parity shards.
      */
-    record Told(int replicas, int data, int parity) {
+    record Scheme(int replicas, int data, int parity) {
         int segments() {
             return replicas + data + parity;
         }
@@ -56,7 +56,7 @@ public final class Resiliency {
         }
     }
 
-    Told told() {
+    Scheme scheme() {
         final String code = choice.code;
         if (code == null) {
             final int replicas = choice.replicas == null ? REPLICAS_DEFAULT : choice.replicas;
@@ -65,12 +65,12 @@ public final class Resiliency {
                         spec.commandLine(),
                         "--replicas must be between 1 and " + Limits.MAX_SEGMENTS_PER_EXTENT + ", not " + replicas);
             }
-            return new Told(replicas, 0, 0);
+            return new Scheme(replicas, 0, 0);
         }
         final Matcher matcher = CODE.matcher(code);
         if (!matcher.matches()) {
             throw new ParameterException(spec.commandLine(), "--ec must look like 4+2, not '" + code + "'");
         }
-        return new Told(0, Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
+        return new Scheme(0, Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
     }
 }

@@ -8,7 +8,7 @@ import io.stowage.common.text.Text;
  * @param sender the extent manager that the allocation was for.
  * @param fitted the number of extents granted.
  * @param isPartial whether the granted extents are kept.
- * @param givenBack the result of releasing them.
+ * @param release the result of releasing them.
  * @param left the number of extents that remain reserved because the release failed.
  * @param unknown the number of extents in a request that got no reply.
  * @param why the reason for the refusal.
@@ -18,7 +18,7 @@ record Shortfall(
         int wanted,
         int fitted,
         boolean isPartial,
-        GiveBack givenBack,
+        ReleaseResult release,
         int left,
         int unknown,
         String why) {
@@ -27,7 +27,7 @@ record Shortfall(
      * reservations.
      */
     String text() {
-        return outcome() + why + stays();
+        return outcome() + why + leftoverAdvice();
     }
 
     private String outcome() {
@@ -35,15 +35,15 @@ record Shortfall(
         if (isPartial && fitted > 0) {
             return "only " + some + "were reserved, ";
         }
-        if (!givenBack.isWhole()) {
+        if (!release.isComplete()) {
             return "the request was only partly reserved (" + some + "fitted and could not be released"
-                    + (givenBack.failure().equals(why) ? "" : ": " + givenBack.failure()) + "), ";
+                    + (release.failure().equals(why) ? "" : ": " + release.failure()) + "), ";
         }
         return (unknown == 0 ? "nothing was reserved" : "the request was only partly reserved")
                 + (fitted == 0 ? ", " : " (" + some + "fitted and were released), ");
     }
 
-    private String stays() {
+    private String leftoverAdvice() {
         if (left + unknown == 0) {
             return "";
         }

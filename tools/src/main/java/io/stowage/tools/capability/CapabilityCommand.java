@@ -37,11 +37,11 @@ public final class CapabilityCommand extends Group {
 
     /** The state of one capability of chunks or of extent managers. */
     private record Row(int number, String of, String state, int having, List<Integer> lacking) {
-        private static final int NAMED = 8;
+        private static final int MAX_LISTED = 8;
 
         private String lackingNames() {
-            return lacking.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "))
-                    + (lacking.size() > NAMED ? " and " + (lacking.size() - NAMED) + " more" : "");
+            return lacking.stream().limit(MAX_LISTED).map(String::valueOf).collect(Collectors.joining(", "))
+                    + (lacking.size() > MAX_LISTED ? " and " + (lacking.size() - MAX_LISTED) + " more" : "");
         }
     }
 
@@ -121,7 +121,7 @@ public final class CapabilityCommand extends Group {
         private boolean ofExtentManagers;
 
         final int hold(final BlockingOperator operator, final boolean isHeld, final String done) {
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().holdCapability(bits, isHeld, ofExtentManagers)),
                     done,
                     "capabilities",

@@ -36,7 +36,7 @@ public record ClientDirectory(Path root, MachineSecrets role) {
 
     void write(final Map<Key, String> settings, final Secrets secrets) {
         try {
-            OwnerOnly.createFolder(path());
+            OwnerOnly.createDirectory(path());
             DurableFiles.write(
                     path().resolve(Settings.FILE), ConfigurationFile.text(settings), StandardOpenOption.CREATE_NEW);
         } catch (final IOException e) {

@@ -38,9 +38,9 @@ public final class OldCertificates {
      *
      * @param settings the settings of the old server, or of one old member.
      */
-    public OldCertificates(final Settings settings, final List<Path> places) {
+    public OldCertificates(final Settings settings, final List<Path> searchDirectories) {
         this.settings = settings;
-        this.directories = places.stream()
+        this.directories = searchDirectories.stream()
                 .map(place -> place.toAbsolutePath().normalize())
                 .flatMap(place -> MemberFiles.isMemberDirectory(place)
                         ? Stream.of(place, place.resolve("..").normalize())
@@ -102,7 +102,7 @@ public final class OldCertificates {
     private static void copyClient(
             final Path old, final ClientDirectory target, final String connect, final Secrets secrets) {
         final Map<Key, String> values =
-                Settings.ofFile(old.resolve(Settings.FILE)).told();
+                Settings.ofFile(old.resolve(Settings.FILE)).explicitValues();
         if (!connect.isEmpty()) {
             values.put(Key.CLIENT_CONNECT, connect);
         }
@@ -115,7 +115,7 @@ public final class OldCertificates {
     private void copyOrIssuePair(final Path target, final MemberEndpoints.@Nullable Member member) {
         final Optional<Path> source = member == null
                 ? withValidPair(_ -> true)
-                : withValidPair(directory -> wasOf(directory, member))
+                : withValidPair(directory -> belongedTo(directory, member))
                         .or(() -> withValidPair(
                                 directory -> PemFiles.isFor(certificate(directory), TlsSetup.name(member.host()))));
         if (source.isPresent()) {
@@ -154,7 +154,7 @@ public final class OldCertificates {
      * Returns whether a directory belonged to a member with the same ID and host. Its certificate is then kept
      * regardless of the names in it, because clients may use other names than the members do.
      */
-    private boolean wasOf(final Path directory, final MemberEndpoints.Member member) {
+    private boolean belongedTo(final Path directory, final MemberEndpoints.Member member) {
         final String old = settings.string(Key.CLUSTER_MEMBERS);
         return !old.isEmpty()
                 && MemberFiles.configuredMember(directory).orElse(-1) == member.id()

@@ -134,7 +134,7 @@ public final class PemFiles {
     }
 
     private static void createParent(final Path file) throws IOException {
-        OwnerOnly.createFolder(file.toAbsolutePath().resolve("..").normalize());
+        OwnerOnly.createDirectory(file.toAbsolutePath().resolve("..").normalize());
     }
 
     private static String block(final String label, final byte[] der) {

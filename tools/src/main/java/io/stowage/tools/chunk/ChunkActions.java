@@ -6,13 +6,13 @@ import io.stowage.client.blocking.Created;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.status.FleetSearch;
-import io.stowage.common.status.PoolWithout;
+import io.stowage.common.status.PoolAfterRemoval;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Candidates;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.connect.ActionCommand;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.drain.Drain;
 import io.stowage.tools.drain.DrainOptions;
 import java.util.Comparator;
@@ -32,7 +32,7 @@ final class ChunkActions {
     /** The base of the commands that act on one chunk. */
     abstract static class OneChunk extends ActionCommand {
         @Parameters(index = "0", paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         private int chunk;
 
@@ -75,7 +75,7 @@ final class ChunkActions {
             // Query the cluster again, because the drain may have taken a long time.
             final String done =
                     subject + " is removed: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
-            return tell(
+            return printOutcome(
                     drain.outcome(),
                     drain.isDone() ? done : drain.unfinished(subject + " is not empty yet"),
                     drain.json("chunk", chunk));
@@ -83,7 +83,7 @@ final class ChunkActions {
 
         /** Returns the chunk's name for confirmation prompts. */
         final String label() {
-            return "chunk " + named.with(chunk);
+            return "chunk " + named.label(chunk);
         }
     }
 
@@ -107,7 +107,7 @@ final class ChunkActions {
                 paramLabel = "ID",
                 description =
                         "Previous id of the chunk, if the cluster has lost it or has it at another address and the chunk does not report it.")
-        private int had;
+        private int previousId;
 
         private String ip = "";
         private int port;
@@ -129,16 +129,16 @@ final class ChunkActions {
         @Override
         protected int run(final BlockingOperator operator) {
             final Supplier<Created> registration =
-                    () -> operator.registerChunk(had, ip, port, pool, Text.bytes(rawCapacity), 0);
-            final FormerId former = had == 0 ? null : new FormerId(operator, had, ip, port);
+                    () -> operator.registerChunk(previousId, ip, port, pool, Text.bytes(rawCapacity), 0);
+            final FormerId former = previousId == 0 ? null : new FormerId(operator, previousId, ip, port);
             final Created created = former == null ? registration.get() : former.register(registration);
             if (created.outcome().isOk() && former != null && former.displaced() != 0) {
                 terminal()
                         .error("warning: chunk " + former.displaced()
-                                + " had that address and is empty; restart its daemon as chunk " + had
+                                + " had that address and is empty; restart its daemon as chunk " + previousId
                                 + " (docs/operating/backup.md), then: stowage chunk remove " + former.displaced());
             }
-            return tell(created.outcome(), "chunk " + created.id() + " is registered", "chunk", created.id());
+            return printOutcome(created.outcome(), "chunk " + created.id() + " is registered", "chunk", created.id());
         }
     }
 
@@ -146,12 +146,12 @@ final class ChunkActions {
     @Command(name = "move", description = "Move a chunk without segments to another pool.")
     static final class Move extends OneChunk {
         @Option(names = "--pool", required = true, paramLabel = "ID", description = "Pool: its id or name.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Override
         int act(final BlockingOperator operator) {
             final int pool = named.pool(operator);
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().moveChunk(chunk(), pool)),
                     "chunk " + chunk() + " is in pool " + pool,
                     "chunk",
@@ -226,7 +226,7 @@ final class ChunkActions {
                     new Drain(operator, terminal(), fleet, List.of(FleetSearch.chunk(fleet, chunk())), true);
             drain.warn();
             confirmation.require("Remove " + label() + '?' + drain.brief());
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().removeChunk(chunk())),
                     "chunk " + chunk() + " is being removed; once it is empty, run: stowage chunk complete-removal "
                             + chunk(),
@@ -240,7 +240,7 @@ final class ChunkActions {
     static final class CancelRemoval extends OneChunk {
         @Override
         int act(final BlockingOperator operator) {
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().cancelRemoval(chunk())),
                     "chunk " + chunk() + " is in use again",
                     "chunk",
@@ -259,10 +259,10 @@ final class ChunkActions {
 
         @Override
         int act(final BlockingOperator operator) {
-            warnOf(PoolWithout.warnings(operator, chunk()));
+            warnOf(PoolAfterRemoval.warnings(operator, chunk()));
             confirmation.require(
                     "Unregister " + label() + (removeNode ? " and its node if it was the last" : "") + "?");
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().completeRemoval(chunk(), removeNode)),
                     "chunk " + chunk() + " is removed",
                     "chunk",
@@ -290,7 +290,7 @@ final class ChunkActions {
         @Override
         int act(final BlockingOperator operator) {
             final boolean on = switched.equals("on");
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().isolate(chunk(), on)),
                     "chunk " + chunk() + (on ? " is isolated: it receives no new segments" : " is no longer isolated"),
                     "chunk",
@@ -307,7 +307,7 @@ final class ChunkActions {
         @Override
         int act(final BlockingOperator operator) {
             confirmation.require("Declare " + label() + " lost, so that all its segments count as missing?");
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().declareLost(chunk())),
                     "chunk " + chunk() + " is lost",
                     "chunk",

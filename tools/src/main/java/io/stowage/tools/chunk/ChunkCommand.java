@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
             ChunkLists.Peers.class,
             ChunkActions.Register.class,
             ChunkActions.Move.class,
-            DrainCommands.OfChunks.class,
+            DrainCommands.DrainChunks.class,
             ChunkActions.Replace.class,
             ChunkActions.Remove.class,
             ChunkActions.CancelRemoval.class,

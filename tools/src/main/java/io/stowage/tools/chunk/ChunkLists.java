@@ -18,7 +18,7 @@ import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.ListOptions;
 import io.stowage.tools.cli.Listing;
 import io.stowage.tools.connect.ListCommand;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.connect.TableCommand;
 import io.stowage.tools.load.LoadText;
 import java.util.ArrayList;
@@ -42,40 +42,40 @@ public final class ChunkLists {
     public static Listing<ChunkRow> listing(
             final List<ChunkRow> rows, final Fleet fleet, final ChunkLoads loads, final BlockingOperator operator) {
         final long nowMs = operator.status().timeMs();
-        final Map<Integer, SilentChunk> silent = rows.stream().anyMatch(row -> row.health() == Health.DISCONNECTED)
+        final Map<Integer, SilentChunk> unresponsive = rows.stream().anyMatch(row -> row.health() == Health.DISCONNECTED)
                 ? operator.silentChunks().stream().collect(Collectors.toMap(SilentChunk::chunk, Function.identity()))
                 : Map.of();
         final List<Column<ChunkRow>> columns = new ArrayList<>(List.of(
                 Column.figure("CHUNK", ChunkRow::chunk),
-                PlaceColumns.node(fleet, ChunkRow::node),
+                LocationColumns.node(fleet, ChunkRow::node),
                 Column.<ChunkRow>word("ADDRESS", row -> Text.address(row.ip(), row.port()))
-                        .minor(2),
-                PlaceColumns.pool(fleet, ChunkRow::pool).minor(1),
+                        .optional(2),
+                LocationColumns.pool(fleet, ChunkRow::pool).optional(1),
                 Column.word("STATE", Usage::state),
-                Column.ago("HEARD", ChunkRow::lastKeepAliveMs, nowMs).minor(3),
+                Column.ago("HEARD", ChunkRow::lastKeepAliveMs, nowMs).optional(3),
                 Column.size("CAPACITY", ChunkRow::capacityBytes),
                 Column.size("ALLOCATED", ChunkRow::capacityAllocated),
                 Column.share("FULL", ChunkRow::capacityAllocated, ChunkRow::capacityBytes),
-                Column.difference("VS MEAN", loads::fromMeanPpm).minor(1),
-                Column.count("SEGMENTS", loads::segments).minor(1)));
+                Column.difference("VS MEAN", loads::fromMeanPpm).optional(1),
+                Column.count("SEGMENTS", loads::segments).optional(1)));
         if (rows.stream().anyMatch(row -> row.performanceBytes() > 0)) {
-            columns.add(Column.size("PERFORMANCE", ChunkRow::performanceBytes).minor(4));
+            columns.add(Column.size("PERFORMANCE", ChunkRow::performanceBytes).optional(4));
             columns.add(Column.size("PERFORMANCE ALLOCATED", ChunkRow::performanceAllocated)
-                    .minor(5));
+                    .optional(5));
         }
-        if (!silent.isEmpty()) {
-            columns.add(Column.word("TAKEN FOR LOST", row -> lost(silent.get(row.chunk()), nowMs)));
+        if (!unresponsive.isEmpty()) {
+            columns.add(Column.word("TAKEN FOR LOST", row -> lost(unresponsive.get(row.chunk()), nowMs)));
         }
-        columns.addAll(PlaceColumns.domains(fleet, ChunkRow::node));
+        columns.addAll(LocationColumns.domains(fleet, ChunkRow::node));
         // The server lists chunks in the order in which they registered, which need not be that of their IDs.
         final List<ChunkRow> byId =
                 rows.stream().sorted(Comparator.comparingInt(ChunkRow::chunk)).toList();
-        return new Listing<>(byId, row -> json(row, silent.get(row.chunk()), fleet, loads), columns, NONE);
+        return new Listing<>(byId, row -> json(row, unresponsive.get(row.chunk()), fleet, loads), columns, NONE);
     }
 
     private static Map<String, @Nullable Object> json(
-            final ChunkRow row, final @Nullable SilentChunk silent, final Fleet fleet, final ChunkLoads loads) {
-        final Map<String, @Nullable Object> json = Rows.chunk(row, silent);
+            final ChunkRow row, final @Nullable SilentChunk unresponsive, final Fleet fleet, final ChunkLoads loads) {
+        final Map<String, @Nullable Object> json = Rows.chunk(row, unresponsive);
         json.put("nodeName", fleet.nodeName(row.node()));
         json.put("poolName", fleet.poolName(row.pool()));
         json.put("segments", loads.segments(row));
@@ -87,12 +87,12 @@ public final class ChunkLists {
      * Describes when an unresponsive chunk will be declared lost, and what delays that. Returns an empty string for
      * other chunks.
      */
-    private static String lost(final @Nullable SilentChunk silent, final long nowMs) {
-        if (silent == null || silent.hold() == SilenceHold.NULL_VAL) {
+    private static String lost(final @Nullable SilentChunk unresponsive, final long nowMs) {
+        if (unresponsive == null || unresponsive.hold() == SilenceHold.NULL_VAL) {
             return "";
         }
-        final String when = silent.lostAtMs() == 0 ? "when declared" : "in " + Text.duration(silent.lostAtMs() - nowMs);
-        return switch (silent.hold()) {
+        final String when = unresponsive.lostAtMs() == 0 ? "when declared" : "in " + Text.duration(unresponsive.lostAtMs() - nowMs);
+        return switch (unresponsive.hold()) {
             case MASS_FAILURE -> when + ", many are unresponsive";
             case MAINTENANCE -> when + ", in maintenance";
             default -> when;
@@ -102,28 +102,28 @@ public final class ChunkLists {
     private static Listing<SpaceRow> space(final List<SpaceRow> rows, final Fleet fleet) {
         final List<Column<SpaceRow>> columns = new ArrayList<>(List.of(
                 Column.figure("CHUNK", SpaceRow::chunk),
-                PlaceColumns.<SpaceRow>node(fleet, row -> fleet.nodeOf(row.chunk()))
-                        .minor(5),
-                PlaceColumns.<SpaceRow>pool(fleet, row -> fleet.poolOf(row.chunk()))
-                        .minor(6),
+                LocationColumns.<SpaceRow>node(fleet, row -> fleet.nodeOf(row.chunk()))
+                        .optional(5),
+                LocationColumns.<SpaceRow>pool(fleet, row -> fleet.poolOf(row.chunk()))
+                        .optional(6),
                 Column.word("TIER", SpaceRow::tier),
                 Column.size("CAPACITY", SpaceRow::capacity),
                 Column.size("ALLOCATED", SpaceRow::allocated),
                 Column.size("FREE", SpaceRow::free),
-                Column.share("FULL", SpaceRow::allocated, SpaceRow::capacity).minor(4),
-                Column.size("THICK", SpaceRow::thick).minor(1),
-                Column.size("THICK PENDING", SpaceRow::thickPending).minor(2),
-                Column.size("THICK RX", SpaceRow::thickRx).minor(3),
-                Column.size("THIN USED", SpaceRow::thinUsed).minor(1),
+                Column.share("FULL", SpaceRow::allocated, SpaceRow::capacity).optional(4),
+                Column.size("THICK", SpaceRow::thick).optional(1),
+                Column.size("THICK PENDING", SpaceRow::thickPending).optional(2),
+                Column.size("THICK RX", SpaceRow::thickRx).optional(3),
+                Column.size("THIN USED", SpaceRow::thinUsed).optional(1),
                 Column.<SpaceRow>size("THIN NEW", row -> row.thinNewFresh() + row.thinNewAging())
-                        .minor(2),
-                Column.size("THIN PENDING", SpaceRow::thinPending).minor(2),
-                Column.size("THIN RX", SpaceRow::thinRx).minor(3),
-                Column.size("THIN NOMINAL", SpaceRow::thinNominal).minor(3)));
+                        .optional(2),
+                Column.size("THIN PENDING", SpaceRow::thinPending).optional(2),
+                Column.size("THIN RX", SpaceRow::thinRx).optional(3),
+                Column.size("THIN NOMINAL", SpaceRow::thinNominal).optional(3)));
         if (rows.stream().anyMatch(row -> row.prefetched() > 0)) {
-            columns.add(Column.size("PREFETCHED", SpaceRow::prefetched).minor(2));
+            columns.add(Column.size("PREFETCHED", SpaceRow::prefetched).optional(2));
         }
-        columns.addAll(PlaceColumns.domains(fleet, row -> fleet.nodeOf(row.chunk())));
+        columns.addAll(LocationColumns.domains(fleet, row -> fleet.nodeOf(row.chunk())));
         return new Listing<>(rows, Rows::space, columns, "no space known yet: no chunk has sent a keepalive");
     }
 
@@ -143,7 +143,7 @@ public final class ChunkLists {
             final Listing<ChunkRow> shown = chosen.apply(listing(fleet.chunks(), fleet, loads, operator));
             return shown.rows().isEmpty()
                     ? shown
-                    : Page.of(shown.json(), look -> shown.text(look) + "\ntotal: " + loads.total(shown.rows()));
+                    : Page.of(shown.json(), style -> shown.text(style) + "\ntotal: " + loads.total(shown.rows()));
         }
     }
 
@@ -151,7 +151,7 @@ public final class ChunkLists {
     @Command(name = "space", description = "Show the space breakdown of all chunks, or of one.")
     static final class Space extends TableCommand {
         @Parameters(arity = "0..1", paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT; all if left out.")
-        private Named chunk = Named.NONE;
+        private IdOrName chunk = IdOrName.NONE;
 
         @Override
         protected Listing<?> listing(final BlockingOperator operator) {
@@ -163,7 +163,7 @@ public final class ChunkLists {
     @Command(name = "show", description = "Show one chunk: state, space breakdown, and the cost of removing it.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Override
         protected Page page(final BlockingOperator operator) {
@@ -171,7 +171,7 @@ public final class ChunkLists {
             final int chunk = named.chunk(operator);
             final ChunkRow found = FleetSearch.chunk(fleet, chunk);
             final List<SpaceRow> spaceRows = operator.space(chunk);
-            final Removal removal = Removal.of(operator, chunk);
+            final RemovalCost removal = RemovalCost.of(operator, chunk);
             final ChunkLoads loads = new ChunkLoads(fleet.chunks(), spaceRows);
             final Map<String, @Nullable Object> json = json(found, null, fleet, loads);
             json.put("space", spaceRows.stream().map(Rows::space).toList());
@@ -183,7 +183,7 @@ public final class ChunkLists {
             final Listing<ChunkRow> state = listing(List.of(found), fleet, loads, operator);
             return Page.of(
                     json,
-                    look -> state.text(look) + "\n\n" + space(spaceRows, fleet).text(look) + "\n\nLoad: "
+                    style -> state.text(style) + "\n\n" + space(spaceRows, fleet).text(style) + "\n\nLoad: "
                             + LoadText.line(load) + "\nRemoval: " + removal.text() + health.text());
         }
     }
@@ -192,7 +192,7 @@ public final class ChunkLists {
     @Command(name = "peers", description = "Show the nodes that a chunk's node probes, and which paths are degraded.")
     static final class Peers extends TableCommand {
         @Parameters(paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Override
         protected Listing<?> listing(final BlockingOperator operator) {

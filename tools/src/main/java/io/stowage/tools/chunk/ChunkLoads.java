@@ -22,11 +22,11 @@ public final class ChunkLoads {
     /** Computes the pool means from {@code all}, which must include the chunks that a filter hides. */
     public ChunkLoads(final List<ChunkRow> all, final List<SpaceRow> space) {
         segments = space.stream().collect(Collectors.toMap(SpaceRow::chunk, SpaceRow::segments, Long::sum));
-        pools = Usage.by(all.stream().filter(ChunkLoads::counts).toList(), ChunkRow::pool);
+        pools = Usage.by(all.stream().filter(ChunkLoads::countsTowardsMean).toList(), ChunkRow::pool);
     }
 
     /** Returns whether a chunk counts towards its pool's mean. Lost and draining chunks would distort it. */
-    private static boolean counts(final ChunkRow chunk) {
+    private static boolean countsTowardsMean(final ChunkRow chunk) {
         return chunk.capacityBytes() > 0 && chunk.health() != Health.LOST && chunk.adminState() == AdminState.IN_USE;
     }
 
@@ -41,7 +41,7 @@ public final class ChunkLoads {
      */
     OptionalLong fromMeanPpm(final ChunkRow chunk) {
         final Usage pool = pools.get(chunk.pool());
-        if (pool == null || !counts(chunk)) {
+        if (pool == null || !countsTowardsMean(chunk)) {
             return OptionalLong.empty();
         }
         return OptionalLong.of(Math.round(PPM * chunk.capacityAllocated() / chunk.capacityBytes()
@@ -55,10 +55,10 @@ public final class ChunkLoads {
     public String total(final List<ChunkRow> chunks) {
         final Map<Boolean, List<ChunkRow>> byLoss =
                 chunks.stream().collect(Collectors.partitioningBy(chunk -> chunk.health() == Health.LOST));
-        final List<ChunkRow> there = byLoss.getOrDefault(false, List.of());
+        final List<ChunkRow> notLost = byLoss.getOrDefault(false, List.of());
         final List<ChunkRow> lost = byLoss.getOrDefault(true, List.of());
-        return Text.count(chunks.size(), "chunk") + ", " + segments(there) + ", "
-                + bytes(there, ChunkRow::capacityAllocated) + " allocated of " + bytes(chunks, ChunkRow::capacityBytes)
+        return Text.count(chunks.size(), "chunk") + ", " + segments(notLost) + ", "
+                + bytes(notLost, ChunkRow::capacityAllocated) + " allocated of " + bytes(chunks, ChunkRow::capacityBytes)
                 + " raw"
                 + (lost.isEmpty()
                         ? ""

@@ -4,7 +4,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.DiskRow;
 import io.stowage.codecs.Ailment;
 import io.stowage.common.text.Json;
-import io.stowage.server.health.DiskWords;
+import io.stowage.server.health.DiskHealthText;
 import io.stowage.server.health.Fleet;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ public record DiskLines(List<DiskRow> disks, Fleet fleet) {
     }
 
     private String text(final DiskRow disk) {
-        return "chunk " + disk.chunk() + ", " + DiskWords.of(disk, fleet)
-                + (disk.ailment() == Ailment.NONE ? "" : "\n  do: " + DiskWords.advice(disk, fleet));
+        return "chunk " + disk.chunk() + ", " + DiskHealthText.of(disk, fleet)
+                + (disk.ailment() == Ailment.NONE ? "" : "\n  do: " + DiskHealthText.advice(disk, fleet));
     }
 
     public List<Map<String, @Nullable Object>> json() {
@@ -49,7 +49,7 @@ public record DiskLines(List<DiskRow> disks, Fleet fleet) {
                         "kelvin", disk.kelvin(),
                         "linkMegabits", disk.linkMegabits(),
                         "linkBestMegabits", disk.linkBestMegabits(),
-                        "text", DiskWords.of(disk, fleet)))
+                        "text", DiskHealthText.of(disk, fleet)))
                 .toList();
     }
 }

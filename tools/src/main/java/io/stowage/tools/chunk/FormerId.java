@@ -6,7 +6,7 @@ import io.stowage.client.blocking.Created;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.common.text.ToolException;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -50,8 +50,8 @@ final class FormerId {
                     + ", and nothing was changed; remove that chunk first, or choose a free port");
         }
         // Older feature levels assign a different ID instead of refusing the requested one.
-        takeBack(created.id(), nodes);
-        throw new ToolException("nothing was registered: below feature level " + RulesLevel.V0_3 + " "
+        undoRegistration(created.id(), nodes);
+        throw new ToolException("nothing was registered: below feature level " + FeatureLevel.V0_3 + " "
                 + (isKnown(id)
                         ? "chunk " + id + " keeps its address"
                         : "a chunk gets its former id only after 'serve --afresh'")
@@ -67,14 +67,14 @@ final class FormerId {
      * in use.
      */
     private void requireEmpty(final int chunk) {
-        final Removal held = Removal.of(operator, chunk);
+        final RemovalCost held = RemovalCost.of(operator, chunk);
         if (held.segments() > 0 || held.pendingBytes() > 0) {
             throw new ToolException("that is the address of chunk " + chunk
                     + ", which holds data, and nothing was changed; choose a free port");
         }
     }
 
-    private void takeBack(final int chunk, final Set<Integer> nodesBefore) {
+    private void undoRegistration(final int chunk, final Set<Integer> nodesBefore) {
         final boolean isNodeNew =
                 operator.chunks().stream().anyMatch(row -> row.chunk() == chunk && !nodesBefore.contains(row.node()));
         final boolean isGone =

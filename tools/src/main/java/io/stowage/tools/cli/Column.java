@@ -99,12 +99,12 @@ public record Column<T>(
     }
 
     /** Returns a copy whose filters also match alternative names, such as a node's address. */
-    public Column<T> or(final Function<T, List<String>> others) {
+    public Column<T> withAliases(final Function<T, List<String>> others) {
         return new Column<>(title, isFigure, quantity, value, text, others, rank);
     }
 
     /** Returns a copy that may be dropped on a narrow screen. The highest {@code order} is dropped first. */
-    public Column<T> minor(final int order) {
+    public Column<T> optional(final int order) {
         return new Column<>(title, isFigure, quantity, value, text, names, order);
     }
 
@@ -112,11 +112,11 @@ public record Column<T>(
      * Returns whether {@code name} matches the title, ignoring case and the difference between spaces, hyphens and
      * underscores.
      */
-    boolean isCalled(final String name) {
-        return plain(title).equals(plain(name));
+    boolean hasName(final String name) {
+        return normalize(title).equals(normalize(name));
     }
 
-    static String plain(final String name) {
+    static String normalize(final String name) {
         return name.strip().replaceAll("[ _-]+", "-").toLowerCase(Locale.ROOT);
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record Condition(String column, String sign, String wanted) {
     private static final Pattern FORM = Pattern.compile("\\s*([^=!<>]+?)\\s*(!=|<=|>=|=|<|>)\\s*(.*?)\\s*");
 
-    private static final Map<Quantity, Long> USUAL =
+    private static final Map<Quantity, Long> TYPICAL_VALUES =
             Map.of(Quantity.SHARE, 500_000L, Quantity.SIZE, 1L << 40, Quantity.TIME, TimeUnit.MINUTES.toNanos(1));
 
     /**
@@ -28,7 +28,7 @@ record Condition(String column, String sign, String wanted) {
      *
      * @throws IllegalArgumentException if the text is not a condition; the message shows the syntax.
      */
-    static Condition read(final String text) {
+    static Condition parse(final String text) {
         final Matcher form = FORM.matcher(text);
         if (!form.matches() || form.group(3).isEmpty()) {
             throw new IllegalArgumentException(
@@ -42,24 +42,24 @@ record Condition(String column, String sign, String wanted) {
      *
      * @throws IllegalArgumentException if the value or operator does not suit the column's type.
      */
-    <T> Predicate<T> on(final Column<T> in) {
+    <T> Predicate<T> toPredicate(final Column<T> in) {
         final Quantity quantity = in.quantity();
         final boolean isEquality = sign.equals("=") || sign.equals("!=");
         if (quantity != null) {
-            final long value = read(quantity);
+            final long value = parse(quantity);
             return row ->
                     in.value().apply(row) instanceof Number number && holds(Long.compare(number.longValue(), value));
         }
         if (isEquality) {
             final List<Pattern> patterns =
                     Stream.of(wanted.split(",", -1)).map(Condition::pattern).toList();
-            return row -> sign.equals("=") == isNamed(in, row, patterns);
+            return row -> sign.equals("=") == matchesText(in, row, patterns);
         }
         if (!in.isFigure()) {
             throw new IllegalArgumentException(
                     "'" + in.title() + "' is a text column; write '" + in.title() + '=' + wanted + "'");
         }
-        final long value = read(Quantity.COUNT);
+        final long value = parse(Quantity.COUNT);
         return row -> in.value().apply(row) instanceof Number number && holds(Long.compare(number.longValue(), value));
     }
 
@@ -67,16 +67,16 @@ record Condition(String column, String sign, String wanted) {
      * Parses the value, and rejects a number that has probably lost its unit: 80 is not 80 %, and would match almost
      * every row.
      */
-    private long read(final Quantity quantity) {
+    private long parse(final Quantity quantity) {
         try {
             final long value = quantity.read(wanted);
-            final String likelier = quantity.likelier(wanted, USUAL.getOrDefault(quantity, 0L));
-            if (!likelier.isEmpty()) {
-                throw new IllegalArgumentException("it has no unit; write " + likelier);
+            final String suggestion = quantity.suggestUnit(wanted, TYPICAL_VALUES.getOrDefault(quantity, 0L));
+            if (!suggestion.isEmpty()) {
+                throw new IllegalArgumentException("it has no unit; write " + suggestion);
             }
             return value;
-        } catch (final IllegalArgumentException notOne) {
-            throw new IllegalArgumentException("'" + wanted + "' cannot be used: " + notOne.getMessage(), notOne);
+        } catch (final IllegalArgumentException invalid) {
+            throw new IllegalArgumentException("'" + wanted + "' cannot be used: " + invalid.getMessage(), invalid);
         }
     }
 
@@ -92,7 +92,7 @@ record Condition(String column, String sign, String wanted) {
     }
 
     /** Returns whether a pattern matches the whole cell, one of its words, or one of its aliases. */
-    private static <T> boolean isNamed(final Column<T> in, final T row, final List<Pattern> patterns) {
+    private static <T> boolean matchesText(final Column<T> in, final T row, final List<Pattern> patterns) {
         final String cell = String.valueOf(in.value().apply(row));
         return Stream.of(Stream.of(cell), Stream.of(cell.split(" ", -1)), in.names().apply(row).stream())
                 .flatMap(names -> names)

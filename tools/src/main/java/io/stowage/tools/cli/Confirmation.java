@@ -35,7 +35,7 @@ public final class Confirmation {
             if (!Invocation.of(spec).terminal().confirm(question)) {
                 throw new ToolException("nothing was done");
             }
-        } catch (final Missing missing) {
+        } catch (final NoTerminalException missing) {
             throw new ParameterException(
                     spec.commandLine(),
                     missing.getMessage() + " Cannot ask for confirmation without a terminal; add --yes to proceed",
@@ -44,11 +44,11 @@ public final class Confirmation {
     }
 
     /** Thrown when confirmation is needed but standard input is not a terminal. */
-    static final class Missing extends RuntimeException {
+    static final class NoTerminalException extends RuntimeException {
         @Serial
         private static final long serialVersionUID = 1L;
 
-        Missing(final String question) {
+        NoTerminalException(final String question) {
             super(question);
         }
     }

@@ -68,13 +68,13 @@ public final class ListOptions {
 
     /** Returns the listing filtered, sorted and limited. */
     public <T> Listing<T> apply(final Listing<T> all) {
-        final Listing<T> chosen = choose(all);
+        final Listing<T> chosen = filter(all);
         return new Listing<>(
-                first(sort(chosen.rows(), all.columns())), all.member(), all.columns(), chosen.whenEmpty());
+                first(sort(chosen.rows(), all.columns())), all.toJson(), all.columns(), chosen.whenEmpty());
     }
 
     /** Returns the listing with only the rows that match the filters. */
-    public <T> Listing<T> choose(final Listing<T> all) {
+    public <T> Listing<T> filter(final Listing<T> all) {
         final List<Predicate<T>> tests = conditions().stream()
                 .map(condition -> test(condition, all.columns()))
                 .toList();
@@ -82,7 +82,7 @@ public final class ListOptions {
                 all.rows().stream()
                         .filter(row -> tests.stream().allMatch(test -> test.test(row)))
                         .toList(),
-                all.member(),
+                all.toJson(),
                 all.columns(),
                 all.rows().isEmpty()
                         ? all.whenEmpty()
@@ -106,7 +106,7 @@ public final class ListOptions {
             return rows;
         }
         if (limit < 1) {
-            throw wrong("--limit must be at least 1, not " + limit);
+            throw usageError("--limit must be at least 1, not " + limit);
         }
         return rows.subList(0, Math.min(limit, rows.size()));
     }
@@ -121,9 +121,9 @@ public final class ListOptions {
         add(conditions, "FULL", ">=", full);
         for (final String text : where) {
             try {
-                conditions.add(Condition.read(text));
-            } catch (final IllegalArgumentException notOne) {
-                throw wrong("--where: " + notOne.getMessage());
+                conditions.add(Condition.parse(text));
+            } catch (final IllegalArgumentException invalid) {
+                throw usageError("--where: " + invalid.getMessage());
             }
         }
         return conditions;
@@ -139,15 +139,15 @@ public final class ListOptions {
     private <T> Predicate<T> test(final Condition condition, final List<Column<T>> columns) {
         final Column<T> in = column(condition.column(), columns);
         try {
-            return condition.on(in);
+            return condition.toPredicate(in);
         } catch (final IllegalArgumentException other) {
-            throw wrong(in.title() + ": " + other.getMessage());
+            throw usageError(in.title() + ": " + other.getMessage());
         }
     }
 
     private <T> Column<T> column(final String name, final List<Column<T>> columns) {
         return columns.stream()
-                .filter(column -> column.isCalled(name))
+                .filter(column -> column.hasName(name))
                 .findFirst()
                 .orElseThrow(
                         () -> unknown(name, columns.stream().map(Column::title).toList()));
@@ -157,13 +157,13 @@ public final class ListOptions {
         final List<String> known =
                 titles.stream().filter(title -> !title.isEmpty()).toList();
         final String nearest = NearestName.near(
-                Column.plain(name), known.stream().map(Column::plain).toList());
-        return wrong("this list has no column '" + name + "', but "
-                + known.stream().map(Column::plain).collect(Collectors.joining(", "))
+                Column.normalize(name), known.stream().map(Column::normalize).toList());
+        return usageError("this list has no column '" + name + "', but "
+                + known.stream().map(Column::normalize).collect(Collectors.joining(", "))
                 + (nearest.isEmpty() ? "" : "; did you mean '" + nearest + "'?"));
     }
 
-    private ParameterException wrong(final String message) {
+    private ParameterException usageError(final String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -1,7 +1,7 @@
 package io.stowage.tools.cli;
 
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -35,7 +35,7 @@ public final class OutputOptions {
     public OutputOptions() {}
 
     /** Sets a default refresh interval for text output on a terminal. An explicit {@code --watch} takes precedence. */
-    public void live(final double seconds) {
+    public void watchByDefault(final double seconds) {
         if (watchSeconds == 0 && !json && Invocation.of(spec).terminal().isScreen()) {
             watchSeconds = seconds;
         }
@@ -60,11 +60,11 @@ public final class OutputOptions {
     /** Prints one page. With {@code --watch}, it first clears the screen. */
     public void showOnce(final Page page) {
         final Terminal terminal = Invocation.of(spec).terminal();
-        final Look look = json ? Look.PLAIN : wide ? terminal.look().wide() : terminal.look();
+        final OutputStyle style = json ? OutputStyle.PLAIN : wide ? terminal.style().wide() : terminal.style();
         if (watchSeconds > 0) {
             terminal.clear();
         }
-        terminal.line(json ? watchSeconds > 0 ? Json.line(page.json()) : Json.page(page.json()) : page.text(look));
+        terminal.line(json ? watchSeconds > 0 ? Json.line(page.json()) : Json.page(page.json()) : page.text(style));
         terminal.flush();
     }
 

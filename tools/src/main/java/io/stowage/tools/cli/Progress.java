@@ -21,7 +21,7 @@ public final class Progress {
     }
 
     /** Prints a progress line immediately. */
-    public void say(final String line) {
+    public void print(final String line) {
         if (terminal.isScreen()) {
             terminal.err().print("\r\033[K" + line);
             terminal.err().flush();
@@ -35,18 +35,18 @@ public final class Progress {
      *
      * @param line supplies the text, without a line ending; called only if it is printed.
      */
-    public void sayIfDue(final Supplier<String> line) {
+    public void printIfDue(final Supplier<String> line) {
         final long nowNs = System.nanoTime();
         if (nowNs - dueNs >= 0) {
             dueNs = nowNs + (terminal.isScreen() ? SCREEN_INTERVAL_NS : LINE_INTERVAL_NS);
-            say(line.get());
+            print(line.get());
         }
     }
 
     /** Erases the progress line on a terminal. */
     public void clear() {
         if (terminal.isScreen()) {
-            say("");
+            print("");
         }
     }
 

@@ -18,13 +18,13 @@ public final class Running implements AutoCloseable {
     private static final long CLOSE_LIMIT_SECONDS = 20;
     private static final long IDLE_MS = 5;
 
-    private final AtomicBoolean isAsked = new AtomicBoolean();
+    private final AtomicBoolean isStopRequested = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread hook = new Thread(this::onShutdown, "stowage-shutdown");
     private final IdleStrategy idle = new SleepingMillisIdleStrategy(IDLE_MS);
     private final double seconds;
     private final long startNs;
-    private volatile @Nullable Thread resting;
+    private volatile @Nullable Thread sleepingThread;
 
     private Running(final double seconds) {
         this.seconds = seconds;
@@ -52,25 +52,25 @@ public final class Running implements AutoCloseable {
     }
 
     /** Sleeps for the given time, or until the command should stop. */
-    public void rest(final long ns) {
+    public void sleep(final long ns) {
         final double leftNs = (seconds - elapsedSeconds()) * TimeUnit.SECONDS.toNanos(1);
-        resting = Thread.currentThread();
-        if (!isAsked.get()) {
+        sleepingThread = Thread.currentThread();
+        if (!isStopRequested.get()) {
             LockSupport.parkNanos((long) Math.min((double) ns, leftNs));
         }
     }
 
     /** Returns false once a stop was requested, the time limit has passed, or the thread is interrupted. */
-    public boolean goesOn() {
-        return !isAsked.get()
+    public boolean shouldContinue() {
+        return !isStopRequested.get()
                 && elapsedSeconds() < seconds
                 && !Thread.currentThread().isInterrupted();
     }
 
     /** Requests a stop, as a signal would. */
-    public void end() {
-        isAsked.set(true);
-        LockSupport.unpark(resting);
+    public void requestStop() {
+        isStopRequested.set(true);
+        LockSupport.unpark(sleepingThread);
     }
 
     public double elapsedSeconds() {
@@ -81,17 +81,17 @@ public final class Running implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
-        if (!isAsked.get()) {
+        if (!isStopRequested.get()) {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (final IllegalStateException shuttingDown) {
-                isAsked.set(true);
+                isStopRequested.set(true);
             }
         }
     }
 
     private void onShutdown() {
-        end();
+        requestStop();
         try {
             if (!closed.await(CLOSE_LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 System.err.println(

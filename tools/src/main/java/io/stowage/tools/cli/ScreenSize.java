@@ -13,33 +13,33 @@ public record ScreenSize(int width, int height) {
     public static final int PAGE = 60;
 
     /** The size assumed for a terminal that does not report one. */
-    static final ScreenSize USUAL = new ScreenSize(80, 24);
+    static final ScreenSize DEFAULT = new ScreenSize(80, 24);
 
     private static final Pattern ROWS_AND_COLUMNS = Pattern.compile("([0-9]{1,4}) ([0-9]{1,4})\\s*");
-    private static final int LEAST_WIDTH = 40;
-    private static final int LEAST_HEIGHT = 10;
+    private static final int MIN_WIDTH = 40;
+    private static final int MIN_HEIGHT = 10;
 
     /**
      * Queries the current size of this process's terminal. It is not cached, because the user may resize the window.
      */
     static ScreenSize ofTerminal() {
         try {
-            final Process asked = new ProcessBuilder("stty", "size")
+            final Process stty = new ProcessBuilder("stty", "size")
                     .redirectInput(new File("/dev/tty"))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
-                return asked.waitFor(1, TimeUnit.SECONDS)
-                        ? read(new String(asked.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
-                        : USUAL;
+                return stty.waitFor(1, TimeUnit.SECONDS)
+                        ? read(new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                        : DEFAULT;
             } finally {
-                asked.destroy();
+                stty.destroy();
             }
         } catch (final IOException noTerminal) {
-            return USUAL;
+            return DEFAULT;
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            return USUAL;
+            return DEFAULT;
         }
     }
 
@@ -47,12 +47,12 @@ public record ScreenSize(int width, int height) {
     static ScreenSize read(final String rowsAndColumns) {
         final Matcher size = ROWS_AND_COLUMNS.matcher(rowsAndColumns);
         if (!size.matches()) {
-            return USUAL;
+            return DEFAULT;
         }
         final int height = Integer.parseInt(size.group(1));
         final int width = Integer.parseInt(size.group(2));
         return new ScreenSize(
-                width == 0 ? USUAL.width : Math.max(LEAST_WIDTH, width),
-                height == 0 ? USUAL.height : Math.max(LEAST_HEIGHT, height));
+                width == 0 ? DEFAULT.width : Math.max(MIN_WIDTH, width),
+                height == 0 ? DEFAULT.height : Math.max(MIN_HEIGHT, height));
     }
 }

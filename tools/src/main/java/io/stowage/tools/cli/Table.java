@@ -1,7 +1,7 @@
 package io.stowage.tools.cli;
 
 import io.stowage.common.text.DisplayWidth;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,18 +24,18 @@ public final class Table {
 
     /** Formats a table with all its columns, regardless of width. */
     public static <T> String of(final List<T> rows, final List<Column<T>> columns, final boolean hasColour) {
-        return of(rows, columns, new Look(hasColour, Integer.MAX_VALUE));
+        return of(rows, columns, new OutputStyle(hasColour, Integer.MAX_VALUE));
     }
 
     /**
      * Formats a table, dropping optional columns as needed to fit the screen.
      *
-     * @param look the width and colour support of the output.
+     * @param style the width and colour support of the output.
      * @return the lines, without a final line ending. If columns were dropped, the last line names them.
      */
-    public static <T> String of(final List<T> rows, final List<Column<T>> columns, final Look look) {
-        final List<Drawn> all = columns.stream()
-                .map(column -> new Drawn(
+    public static <T> String of(final List<T> rows, final List<Column<T>> columns, final OutputStyle style) {
+        final List<RenderedColumn> all = columns.stream()
+                .map(column -> new RenderedColumn(
                         column.title(),
                         column.isFigure(),
                         column.rank(),
@@ -43,27 +43,27 @@ public final class Table {
                                 .map(row -> String.valueOf(column.text().apply(row)))
                                 .toList()))
                 .toList();
-        final List<Drawn> shown = new ArrayList<>(all);
-        while (shown.stream().mapToInt(Drawn::width).sum() - 1 > look.width()) {
-            final Drawn least = Collections.max(shown, Comparator.comparingInt(Drawn::rank));
+        final List<RenderedColumn> shown = new ArrayList<>(all);
+        while (shown.stream().mapToInt(RenderedColumn::width).sum() - 1 > style.width()) {
+            final RenderedColumn least = Collections.max(shown, Comparator.comparingInt(RenderedColumn::rank));
             if (least.rank() == 0) {
                 break;
             }
             shown.remove(least);
         }
-        final String table = draw(shown, rows.size(), look.hasColour());
+        final String table = draw(shown, rows.size(), style.hasColour());
         return shown.size() == all.size()
                 ? table
                 : table + "\nnot shown: "
                         + all.stream()
                                 .filter(column -> !shown.contains(column))
-                                .map(Drawn::title)
+                                .map(RenderedColumn::title)
                                 .collect(Collectors.joining(", "))
                         + "; --wide shows all";
     }
 
     /** A column whose cells have been converted to text. */
-    private record Drawn(String title, boolean isFigure, int rank, List<String> cells) {
+    private record RenderedColumn(String title, boolean isFigure, int rank, List<String> cells) {
         /** Returns the column's width, including one space on each side. */
         private int width() {
             return 2
@@ -75,10 +75,10 @@ public final class Table {
         }
     }
 
-    private static String draw(final List<Drawn> columns, final int rowCount, final boolean hasColour) {
-        final int[] widths = columns.stream().mapToInt(Drawn::width).toArray();
+    private static String draw(final List<RenderedColumn> columns, final int rowCount, final boolean hasColour) {
+        final int[] widths = columns.stream().mapToInt(RenderedColumn::width).toArray();
         final List<String> lines = new ArrayList<>();
-        addRow(lines, columns, widths, Drawn::title);
+        addRow(lines, columns, widths, RenderedColumn::title);
         IntStream.range(0, rowCount)
                 .forEach(row ->
                         addRow(lines, columns, widths, column -> column.cells().get(row)));
@@ -89,9 +89,9 @@ public final class Table {
     /** Appends a row, which takes as many lines as its tallest cell. */
     private static void addRow(
             final List<String> lines,
-            final List<Drawn> columns,
+            final List<RenderedColumn> columns,
             final int[] widths,
-            final Function<Drawn, String> cell) {
+            final Function<RenderedColumn, String> cell) {
         final List<List<String>> cells = columns.stream()
                 .map(column -> cell.apply(column).lines().toList())
                 .toList();

@@ -1,7 +1,7 @@
 package io.stowage.tools.cli;
 
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Printable;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -27,7 +27,7 @@ public final class Terminal {
     private final PrintWriter err;
     private final BufferedReader in;
     private final boolean isScreen;
-    private final boolean canAsk;
+    private final boolean canPrompt;
     private final boolean hasColour;
     private final Supplier<ScreenSize> size;
 
@@ -41,9 +41,9 @@ public final class Terminal {
             final PrintWriter err,
             final Reader in,
             final boolean isScreen,
-            final boolean canAsk,
+            final boolean canPrompt,
             final boolean hasColour) {
-        this(out, err, in, isScreen, canAsk, hasColour, () -> ScreenSize.USUAL);
+        this(out, err, in, isScreen, canPrompt, hasColour, () -> ScreenSize.DEFAULT);
     }
 
     /**
@@ -57,14 +57,14 @@ public final class Terminal {
             final PrintWriter err,
             final Reader in,
             final boolean isScreen,
-            final boolean canAsk,
+            final boolean canPrompt,
             final boolean hasColour,
             final Supplier<ScreenSize> size) {
         this.out = out;
         this.err = err;
         this.in = new BufferedReader(in);
         this.isScreen = isScreen;
-        this.canAsk = canAsk;
+        this.canPrompt = canPrompt;
         this.hasColour = hasColour;
         this.size = size;
     }
@@ -110,8 +110,8 @@ public final class Terminal {
      * Returns the colour support and line width for output. The width is unlimited for a file or pipe, so that nothing
      * is omitted there.
      */
-    public Look look() {
-        return new Look(hasColour, isScreen ? size().width() : Integer.MAX_VALUE);
+    public OutputStyle style() {
+        return new OutputStyle(hasColour, isScreen ? size().width() : Integer.MAX_VALUE);
     }
 
     /** Returns the current screen size. */
@@ -164,11 +164,11 @@ public final class Terminal {
      *
      * @param question the prompt, which describes the action.
      * @return true only if the answer is yes.
-     * @throws Confirmation.Missing if standard input is not a terminal.
+     * @throws Confirmation.NoTerminalException if standard input is not a terminal.
      */
     public boolean confirm(final String question) {
-        if (!canAsk) {
-            throw new Confirmation.Missing(question);
+        if (!canPrompt) {
+            throw new Confirmation.NoTerminalException(question);
         }
         out.flush();
         err.print(question + " [y/N] ");

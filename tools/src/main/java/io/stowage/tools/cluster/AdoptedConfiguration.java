@@ -29,7 +29,7 @@ record AdoptedConfiguration(
     private static final Set<Key> IDENTITY =
             EnumSet.of(Key.SERVER_CLUSTER_ID, Key.SERVER_SECRETS_FILE, Key.CLUSTER_MEMBERS, Key.CLUSTER_MEMBER);
 
-    private static final Set<Key> OF_THE_PLACE = EnumSet.of(
+    private static final Set<Key> MACHINE_SPECIFIC = EnumSet.of(
             Key.SERVER_ENDPOINT,
             Key.SERVER_DATAGRAM_PORT,
             Key.MEDIA_AERON_DIRECTORY,
@@ -60,7 +60,7 @@ record AdoptedConfiguration(
 
     /** The value of {@code client.connect} that reaches the new servers over TLS; empty if it does not change, or TLS is off. */
     String tlsConnect() {
-        if (isSameSet() || old.string(Key.TLS_ENDPOINT).isBlank()) {
+        if (hasSameMembers() || old.string(Key.TLS_ENDPOINT).isBlank()) {
             return "";
         }
         final int port = TlsEndpoint.parse(old.string(Key.TLS_ENDPOINT)).port();
@@ -79,13 +79,13 @@ record AdoptedConfiguration(
                 .map(directory -> Settings.ofFile(directory.resolve(Settings.FILE)))
                 .toList();
         return unmoved().keySet().stream()
-                .filter(key -> written.stream().anyMatch(each -> !each.isTold(key)))
+                .filter(key -> written.stream().anyMatch(each -> !each.isSet(key)))
                 .map(Key::path)
                 .toList();
     }
 
     private Map<Key, String> unmoved() {
-        final Map<Key, String> values = old.told();
+        final Map<Key, String> values = old.explicitValues();
         values.keySet().removeAll(IDENTITY);
         return values;
     }
@@ -93,26 +93,26 @@ record AdoptedConfiguration(
     private Map<Key, String> moved(
             final String host, final String tlsHost, final boolean isHostShared, final int portShift) {
         final Map<Key, String> values = unmoved();
-        values.keySet().removeAll(OF_THE_PLACE);
+        values.keySet().removeAll(MACHINE_SPECIFIC);
         values.computeIfPresent(Key.ADMIN_ENDPOINT, (_, _) -> AdminEndpoint.movedTo(old, host, isHostShared));
-        values.computeIfPresent(Key.TLS_ENDPOINT, (_, told) -> told.isBlank() ? told : tlsAt(told, tlsHost, portShift));
+        values.computeIfPresent(Key.TLS_ENDPOINT, (_, configured) -> configured.isBlank() ? configured : tlsAt(configured, tlsHost, portShift));
         return withConnect(values);
     }
 
     private Map<Key, String> withConnect(final Map<Key, String> values) {
-        if (!isSameSet()) {
+        if (!hasSameMembers()) {
             values.computeIfPresent(
                     Key.CLIENT_CONNECT,
-                    (_, told) -> Target.isTls(told) && !tlsConnect().isEmpty() ? tlsConnect() : null);
+                    (_, configured) -> Target.isTls(configured) && !tlsConnect().isEmpty() ? tlsConnect() : null);
         }
         return values;
     }
 
-    private String tlsAt(final String told, final String host, final int portShift) {
-        final TlsEndpoint listener = TlsEndpoint.parse(told);
+    private String tlsAt(final String configured, final String host, final int portShift) {
+        final TlsEndpoint listener = TlsEndpoint.parse(configured);
         final int port = listener.port() == 0 ? 0 : listener.port() + portShift;
         if (port < 0 || port > HostPort.MAX_PORT) {
-            throw old.bad(
+            throw old.invalidValue(
                     Key.TLS_ENDPOINT,
                     "it would be port " + port + " on " + host + "; choose another with -D tls.endpoint=HOST:PORT");
         }
@@ -124,12 +124,12 @@ record AdoptedConfiguration(
      * base port on all members. The old member, or else the first, keeps its TLS port.
      */
     private int portShift(final MemberEndpoints all, final MemberEndpoints.Member member) {
-        final MemberEndpoints.Member was = oldMember();
-        final int anchor = was == null ? 0 : Math.max(0, all.indexOf(was.id()));
+        final MemberEndpoints.Member previous = oldMember();
+        final int anchor = previous == null ? 0 : Math.max(0, all.indexOf(previous.id()));
         return member.port() - all.members().get(anchor).port();
     }
 
-    private boolean isSameSet() {
+    private boolean hasSameMembers() {
         final String list = old.string(Key.CLUSTER_MEMBERS);
         return members == null
                 ? !wasCluster
@@ -137,8 +137,8 @@ record AdoptedConfiguration(
     }
 
     private String oldHost() {
-        final MemberEndpoints.Member was = oldMember();
-        return was == null ? "localhost" : TlsEndpoint.parse(was.ingress()).host();
+        final MemberEndpoints.Member previous = oldMember();
+        return previous == null ? "localhost" : TlsEndpoint.parse(previous.ingress()).host();
     }
 
     /**

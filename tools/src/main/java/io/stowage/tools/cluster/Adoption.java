@@ -71,8 +71,8 @@ final class Adoption {
     static final String LOCK = "journal.lock";
     private static final String JOURNAL = "journal";
     private static final String SNAPSHOTS = "snapshots";
-    private static final List<String> OF_SERVER = List.of(JOURNAL, SNAPSHOTS, "limits.conf");
-    private static final List<String> OF_MEMBERS = List.of(LogCopy.CLUSTER, LogCopy.ARCHIVE);
+    private static final List<String> SERVER_FILES = List.of(JOURNAL, SNAPSHOTS, "limits.conf");
+    private static final List<String> MEMBER_FILES = List.of(LogCopy.CLUSTER, LogCopy.ARCHIVE);
 
     /** The kind of source directory. */
     enum Source {
@@ -125,7 +125,7 @@ final class Adoption {
         }
 
         /** Returns the text output: what was created, and how to start it. */
-        List<String> lines(final boolean isOfMembers) {
+        List<String> lines(final boolean isCluster) {
             final List<String> lines = new ArrayList<>();
             lines.add("cluster        " + clusterId);
             lines.add("state          at position " + position + ", hash " + stateHash
@@ -139,7 +139,7 @@ final class Adoption {
                 lines.add(
                         "TLS is enabled: before the start, add those files, with a certificate and key for each server's name.");
             }
-            if (isOfMembers) {
+            if (isCluster) {
                 lines.add("Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir DIR");
             } else {
                 lines.add("Start it: stowage serve --dir " + directories.getFirst());
@@ -203,7 +203,7 @@ final class Adoption {
     Adopted run(final Consumer<String> warnings) {
         final Path work = to.resolve(WORK);
         try {
-            OwnerOnly.createFolder(to);
+            OwnerOnly.createDirectory(to);
             if (!Files.exists(work.resolve(RESULT))) {
                 requireState();
                 for (final Path target : Stream.of(targets(), MachineSecrets.existing(to), tlsTargets())
@@ -215,7 +215,7 @@ final class Adoption {
                     }
                 }
                 IoUtil.delete(work.toFile(), true);
-                OwnerOnly.createFolder(work);
+                OwnerOnly.createDirectory(work);
                 prepare(work, warnings);
             }
             return moveIntoPlace(work);
@@ -225,16 +225,16 @@ final class Adoption {
     }
 
     private void requireState() {
-        final boolean isOfMembers = HostDirectory.hasClusterState(from);
-        if (!isOfMembers && !HostDirectory.hasServerState(from)) {
+        final boolean isCluster = HostDirectory.hasClusterState(from);
+        if (!isCluster && !HostDirectory.hasServerState(from)) {
             throw new ToolException(from
                     + " holds no state: name the data directory of a server or of a member, or a backup, by --from");
         }
         if (Backup.isSnapshotOnly(from)) {
-            Backup.requireWholeSnapshot(from);
+            Backup.requireIntactSnapshot(from);
         } else if (source == Source.BACKUP) {
-            Backup.requireAtRest(from);
-        } else if (!isOfMembers && members == null) {
+            Backup.requireNotInUse(from);
+        } else if (!isCluster && members == null) {
             throw new ToolException(
                     from + " already belongs to a standalone server; list the new members with --members");
         }
@@ -245,7 +245,7 @@ final class Adoption {
 
     private List<Path> targets() {
         return members == null
-                ? Stream.concat(OF_SERVER.stream(), Stream.of(Settings.FILE, MemberFiles.SECRETS))
+                ? Stream.concat(SERVER_FILES.stream(), Stream.of(Settings.FILE, MemberFiles.SECRETS))
                         .map(to::resolve)
                         .toList()
                 : members.ids().stream()
@@ -264,7 +264,7 @@ final class Adoption {
         final JournalDirectoryLock lock =
                 isOwned ? JournalDirectoryLock.acquire(from, SystemEpochClock.INSTANCE) : null;
         try (lock) {
-            final Path prepared = OwnerOnly.createFolder(work.resolve(PREPARED));
+            final Path prepared = OwnerOnly.createDirectory(work.resolve(PREPARED));
             final Path server;
             if (HostDirectory.hasClusterState(from)) {
                 server = serverOf(work.resolve("merged"), warnings);
@@ -277,7 +277,7 @@ final class Adoption {
             final String result;
             if (members == null) {
                 result = result(server, limits);
-                for (final String name : OF_SERVER) {
+                for (final String name : SERVER_FILES) {
                     // Before the first snapshot, the journal holds the whole state.
                     if (name.equals(JOURNAL) || Files.exists(server.resolve(name))) {
                         Files.move(server.resolve(name), prepared.resolve(name));
@@ -292,7 +292,7 @@ final class Adoption {
             copySecretsOfRoles(prepared);
             DurableFiles.forceTree(prepared);
             if (isOwned) {
-                HostDirectory.giveAway(from, "to " + to);
+                HostDirectory.markHandedOver(from, "to " + to);
             }
             DurableFiles.write(work.resolve(RESULT), result, StandardOpenOption.CREATE_NEW);
         }
@@ -303,8 +303,8 @@ final class Adoption {
      * copy, and skips far ahead when it assigns new chunk IDs.
      */
     private Path copyOfServer(final Path copied) throws IOException {
-        OwnerOnly.createFolder(copied);
-        for (final String name : OF_SERVER) {
+        OwnerOnly.createDirectory(copied);
+        for (final String name : SERVER_FILES) {
             if (Files.exists(from.resolve(name))) {
                 copy(from.resolve(name), copied.resolve(name));
             }
@@ -320,7 +320,7 @@ final class Adoption {
         final Limits limits = limits(from);
         final UUID clusterId =
                 UUID.fromString(result(from, limits).lines().findFirst().orElseThrow());
-        FirstMember.saveState(OwnerOnly.createFolder(loaded), settings.with(limitsOf(limits)), clusterId, from, true);
+        TemporaryMember.saveState(OwnerOnly.createDirectory(loaded), settings.with(limitsOf(limits)), clusterId, from, true);
         return loaded;
     }
 
@@ -334,8 +334,8 @@ final class Adoption {
             throw new ToolException("the cluster UUID of " + from
                     + " is in its members' configuration; pass one member's file with --config");
         }
-        OwnerOnly.createFolder(merged);
-        for (final String name : OF_MEMBERS) {
+        OwnerOnly.createDirectory(merged);
+        for (final String name : MEMBER_FILES) {
             copy(from.resolve(name), merged.resolve(name));
         }
         if (source == Source.BACKUP && LogRecovery.run(merged, null).condition() == LogState.Condition.UNUSABLE) {
@@ -350,7 +350,7 @@ final class Adoption {
         if (log.condition() == LogState.Condition.INCOMPLETE) {
             warnings.accept("the newest commands may be missing from " + from + ": " + log.cause());
         }
-        FirstMember.saveState(merged, settings, UUID.fromString(clusterId), null, false);
+        TemporaryMember.saveState(merged, settings, UUID.fromString(clusterId), null, false);
         return merged;
     }
 
@@ -365,8 +365,8 @@ final class Adoption {
         final String result = result(server, limits);
         final List<String> lines = result.lines().toList();
         final UUID clusterId = UUID.fromString(lines.getFirst());
-        final Path first = OwnerOnly.createFolder(work.resolve("first"));
-        FirstMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server, isCopy);
+        final Path first = OwnerOnly.createDirectory(work.resolve("first"));
+        TemporaryMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server, isCopy);
         requireSame(first, Long.parseLong(lines.get(1)), lines.get(2));
         ClusterIdentity.restored(clusterId).write(new LogFiles(first));
         final Secrets secrets = secrets();
@@ -378,7 +378,7 @@ final class Adoption {
                 secrets);
         for (final MemberEndpoints.Member member : endpoints.members()) {
             final Path directory = MemberFiles.directory(prepared, member.id());
-            for (final String name : OF_MEMBERS) {
+            for (final String name : MEMBER_FILES) {
                 copy(first.resolve(name), directory.resolve(name));
             }
             // The link file points to the temporary member's media driver.
@@ -489,7 +489,7 @@ final class Adoption {
                 Files.move(path, to.resolve(path.getFileName()));
             }
         }
-        DurableFiles.forceFolder(to);
+        DurableFiles.forceDirectory(to);
         IoUtil.delete(work.toFile(), true);
         final List<Path> directories = members == null ? List.of(to) : targets();
         return new Adopted(
@@ -506,9 +506,9 @@ final class Adoption {
     private static void copy(final Path tree, final Path target) throws IOException {
         Files.walkFileTree(tree, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(final Path folder, final BasicFileAttributes attributes)
+            public FileVisitResult preVisitDirectory(final Path directory, final BasicFileAttributes attributes)
                     throws IOException {
-                OwnerOnly.createFolder(target.resolve(tree.relativize(folder)));
+                OwnerOnly.createDirectory(target.resolve(tree.relativize(directory)));
                 return FileVisitResult.CONTINUE;
             }
 

@@ -27,29 +27,29 @@ final class Backup {
      * Saves the configuration that a restore needs: the cluster ID, the limits and the other settings. It never
      * contains secrets.
      */
-    static void keepConfiguration(final Path folder, final String text) {
+    static void saveConfiguration(final Path directory, final String text) {
         try {
-            DurableFiles.replace(folder.resolve(CONFIGURATION), text);
+            DurableFiles.replace(directory.resolve(CONFIGURATION), text);
         } catch (final IOException e) {
-            throw new ToolException(folder + " cannot be written: " + e.getMessage(), e);
+            throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
         }
     }
 
     /** Returns whether a backup was made over TLS, and so holds a snapshot but no log. */
-    static boolean isSnapshotOnly(final Path folder) {
-        return Files.exists(folder.resolve(CONFIGURATION))
-                && Files.exists(folder.resolve("snapshots"))
-                && !HostDirectory.hasClusterState(folder)
-                && !Files.exists(folder.resolve("journal"));
+    static boolean isSnapshotOnly(final Path directory) {
+        return Files.exists(directory.resolve(CONFIGURATION))
+                && Files.exists(directory.resolve("snapshots"))
+                && !HostDirectory.hasClusterState(directory)
+                && !Files.exists(directory.resolve("journal"));
     }
 
     /** Throws if a snapshot-only backup's snapshot is missing or damaged, because there is no log to recover from. */
-    static void requireWholeSnapshot(final Path folder) {
-        final List<SnapshotStore.Checked> found = new SnapshotStore(folder).check();
+    static void requireIntactSnapshot(final Path directory) {
+        final List<SnapshotStore.Checked> found = new SnapshotStore(directory).check();
         if (found.isEmpty() || found.getFirst().fault() != null) {
             throw new ToolException(
                     found.isEmpty()
-                            ? "the backup in " + folder + " has no snapshot; use another backup"
+                            ? "the backup in " + directory + " has no snapshot; use another backup"
                             : found.getFirst().file().path() + " is damaged ("
                                     + found.getFirst().fault() + "); use another backup");
         }
@@ -59,10 +59,10 @@ final class Backup {
      * Throws if a server, member or running backup has locked the directory. The check writes nothing, because a backup
      * may be read-only.
      */
-    static void requireAtRest(final Path folder) {
+    static void requireNotInUse(final Path directory) {
         for (final String name : List.of(Adoption.LOCK, LogCopy.LOCK)) {
-            if (Files.exists(folder.resolve(name)) && isLocked(folder.resolve(name))) {
-                throw new ToolException(folder + " is in use: stop the server, member or backup that writes there");
+            if (Files.exists(directory.resolve(name)) && isLocked(directory.resolve(name))) {
+                throw new ToolException(directory + " is in use: stop the server, member or backup that writes there");
             }
         }
     }

@@ -28,36 +28,36 @@ final class BackupDownload {
 
     private BackupDownload() {}
 
-    static SnapshotFile run(final ClusterApi api, final Path folder) {
-        if (HostDirectory.hasClusterState(folder)
-                || (HostDirectory.hasServerState(folder) && !Backup.isSnapshotOnly(folder))) {
+    static SnapshotFile run(final ClusterApi api, final Path directory) {
+        if (HostDirectory.hasClusterState(directory)
+                || (HostDirectory.hasServerState(directory) && !Backup.isSnapshotOnly(directory))) {
             throw new ToolException(
-                    folder
+                    directory
                             + " holds a data directory, or a backup that was not made over TLS; choose another directory with --to");
         }
         final JsonNode made = api.makeBackup();
         final long position = made.path("position").asLong();
         final long bytes = made.path("bytes").asLong();
-        final Path work = folder.resolve(UNFINISHED);
+        final Path work = directory.resolve(UNFINISHED);
         try {
             IoUtil.delete(work.toFile(), true);
             final Path downloaded = new SnapshotStore(work).file(position);
-            OwnerOnly.createFolder(downloaded.resolveSibling(""));
+            OwnerOnly.createDirectory(downloaded.resolveSibling(""));
             fetch(api, position, bytes, downloaded);
-            Backup.requireWholeSnapshot(work);
+            Backup.requireIntactSnapshot(work);
             final String configuration = made.path("configuration").asString();
-            Backup.keepConfiguration(work, configuration);
-            requireSameCluster(folder, work);
+            Backup.saveConfiguration(work, configuration);
+            requireSameCluster(directory, work);
 
             final HostConfig limits = new HostConfig();
             Key.ofSection("limits")
                     .forEach(key ->
                             limits.set(key, made.path("limits").path(key.path()).asInt()));
-            Backup.keepConfiguration(folder, configuration);
-            LimitsFile.keep(folder, limits.limits());
-            return new SnapshotFile(replace(folder, downloaded, position), position, bytes);
+            Backup.saveConfiguration(directory, configuration);
+            LimitsFile.write(directory, limits.limits());
+            return new SnapshotFile(replace(directory, downloaded, position), position, bytes);
         } catch (final IOException e) {
-            throw new ToolException(folder + " cannot be written: " + e.getMessage(), e);
+            throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
         } finally {
             IoUtil.delete(work.toFile(), true);
         }
@@ -80,9 +80,9 @@ final class BackupDownload {
         }
     }
 
-    private static void requireSameCluster(final Path folder, final Path work) {
-        if (Backup.isSnapshotOnly(folder) && !clusterOf(folder).equals(clusterOf(work))) {
-            throw new ToolException(folder + " holds a backup of cluster " + clusterOf(folder) + ", not of "
+    private static void requireSameCluster(final Path directory, final Path work) {
+        if (Backup.isSnapshotOnly(directory) && !clusterOf(directory).equals(clusterOf(work))) {
+            throw new ToolException(directory + " holds a backup of cluster " + clusterOf(directory) + ", not of "
                     + clusterOf(work) + "; choose another directory with --to");
         }
     }
@@ -95,19 +95,19 @@ final class BackupDownload {
      * Moves the downloaded snapshot into the backup and deletes all others. That includes those at higher positions,
      * which are obsolete after a restore of the cluster.
      */
-    private static Path replace(final Path folder, final Path downloaded, final long position) throws IOException {
-        final SnapshotStore store = new SnapshotStore(folder);
+    private static Path replace(final Path directory, final Path downloaded, final long position) throws IOException {
+        final SnapshotStore store = new SnapshotStore(directory);
         final Path target = store.file(position);
-        final Path snapshots = OwnerOnly.createFolder(target.resolveSibling(""));
+        final Path snapshots = OwnerOnly.createDirectory(target.resolveSibling(""));
         Files.move(downloaded, target, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.forceFolder(snapshots);
-        DurableFiles.forceFolder(folder);
+        DurableFiles.forceDirectory(snapshots);
+        DurableFiles.forceDirectory(directory);
         for (final SnapshotFile old : store.list()) {
             if (old.position() != position) {
                 Files.delete(old.path());
             }
         }
-        DurableFiles.forceFolder(snapshots);
+        DurableFiles.forceDirectory(snapshots);
         return target;
     }
 }

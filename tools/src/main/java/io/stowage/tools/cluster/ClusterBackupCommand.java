@@ -10,7 +10,7 @@ import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.cluster.members.ListedHosts;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.config.Key;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.snapshot.SnapshotFile;
@@ -82,44 +82,44 @@ final class ClusterBackupCommand implements Runnable {
     public void run() {
         final Settings settings = options.settings();
 
-        final Path folder =
+        final Path backupDirectory =
                 Objects.requireNonNull(to, "required").toAbsolutePath().normalize();
         final Terminal terminal = Invocation.of(spec).terminal();
         if (isOverTls(settings)) {
-            download(settings, folder, terminal);
+            download(settings, backupDirectory, terminal);
             return;
         }
         final MemberEndpoints members = MemberEndpoints.parse(members(settings));
-        if (Backup.isSnapshotOnly(folder)) {
+        if (Backup.isSnapshotOnly(backupDirectory)) {
             throw new ToolException(
-                    folder + " holds a backup that was made over TLS; choose another directory with --to");
+                    backupDirectory + " holds a backup that was made over TLS; choose another directory with --to");
         }
         final Progress progress = new Progress(terminal);
         try (Running running = Running.until(null, spec.commandLine());
                 LogCopy copy = LogCopy.start(
-                        folder,
+                        backupDirectory,
                         options.source(
-                                settings, members.members(), new MemberNames(members, ListedHosts.NONE), false))) {
+                                settings, members.members(), new MemberNameResolver(members, ListedHosts.NONE), false))) {
             // With --from, the local configuration may belong to another cluster.
             if (from == null) {
-                Backup.keepConfiguration(folder, ConfigurationFile.text(settings.told()));
+                Backup.saveConfiguration(backupDirectory, ConfigurationFile.text(settings.explicitValues()));
             }
-            boolean isTold = false;
-            while (running.goesOn() && !(once && copy.isComplete())) {
+            boolean isPrinted = false;
+            while (running.shouldContinue() && !(once && copy.isComplete())) {
                 running.idle(copy.work());
-                if (!isTold && copy.isComplete() && !once) {
-                    isTold = true;
+                if (!isPrinted && copy.isComplete() && !once) {
+                    isPrinted = true;
                     progress.clear();
-                    tell(terminal, new MemberHoldings(copy.contents()));
+                    printContents(terminal, new LogCopySummary(copy.contents()));
                 }
-                progress.sayIfDue(copy::words);
+                progress.printIfDue(copy::progressText);
             }
             progress.clear();
             if (once && !copy.isComplete()) {
-                throw new ToolException("the backup in " + folder + " is incomplete: it was interrupted while "
-                        + copy.words() + "; run the same command again to bring it up to date");
+                throw new ToolException("the backup in " + backupDirectory + " is incomplete: it was interrupted while "
+                        + copy.progressText() + "; run the same command again to bring it up to date");
             }
-            tell(terminal, new MemberHoldings(copy.contents()));
+            printContents(terminal, new LogCopySummary(copy.contents()));
         }
     }
 
@@ -128,18 +128,18 @@ final class ClusterBackupCommand implements Runnable {
      * default is to copy the log, regardless of its {@code client.connect}.
      */
     private boolean isOverTls(final Settings settings) {
-        final boolean isAskedFor = tls.isWanted() || connect != null;
-        if (isAskedFor && from != null) {
+        final boolean isRequested = tls.isRequested() || connect != null;
+        if (isRequested && from != null) {
             throw new ParameterException(
                     spec.commandLine(), "--from copies the log over Aeron; for TLS, use --connect instead");
         }
-        return isAskedFor
+        return isRequested
                 || (from == null
                         && settings.string(Key.CLUSTER_MEMBERS).isEmpty()
                         && Target.isTls(settings.string(Key.CLIENT_CONNECT)));
     }
 
-    private void download(final Settings settings, final Path folder, final Terminal terminal) {
+    private void download(final Settings settings, final Path backupDirectory, final Terminal terminal) {
         try (ServerConnection connection = tls.open(
                 connect,
                 options.directory().ofServerOrMember(),
@@ -147,7 +147,7 @@ final class ClusterBackupCommand implements Runnable {
                 options.timeoutNs(),
                 ClientSecrets.of(options.secrets(settings)),
                 null)) {
-            final SnapshotFile saved = BackupDownload.run(connection.api(), folder);
+            final SnapshotFile saved = BackupDownload.run(connection.api(), backupDirectory);
             terminal.line(
                     json
                             ? Json.line(Json.object("position", saved.position(), "bytes", saved.bytes()))
@@ -157,8 +157,8 @@ final class ClusterBackupCommand implements Runnable {
         }
     }
 
-    private void tell(final Terminal terminal, final MemberHoldings holdings) {
-        terminal.line(json ? Json.line(holdings.json()) : "holds " + holdings.words());
+    private void printContents(final Terminal terminal, final LogCopySummary contents) {
+        terminal.line(json ? Json.line(contents.json()) : "holds " + contents.text());
         terminal.flush();
     }
 

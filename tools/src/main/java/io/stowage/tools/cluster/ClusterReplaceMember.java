@@ -15,7 +15,7 @@ import io.stowage.server.cluster.join.StagedCopy;
 import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.cluster.log.LogCopySource;
 import io.stowage.server.cluster.members.ListedHosts;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.config.Key;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.session.Secrets;
@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
 final class ClusterReplaceMember implements Runnable {
     private static final List<String> STATE = List.of(LogCopy.CLUSTER, LogCopy.ARCHIVE, "journal", "snapshots");
 
-    private static final long ASK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long QUERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -86,16 +86,16 @@ final class ClusterReplaceMember implements Runnable {
         final Settings settings = settings(directory);
         final MemberEndpoints members = MemberEndpoints.parse(settings.string(Key.CLUSTER_MEMBERS));
         final MemberEndpoints.Member member = members.member(number);
-        requireNothingThere(directory);
-        final ListedHosts list = listOf(members, settings);
-        final MemberNames names = new MemberNames(members, list);
-        MemberPlace.requireHere(at(member, names));
+        requireNoState(directory);
+        final ListedHosts list = fetchMemberList(members, settings);
+        final MemberNameResolver names = new MemberNameResolver(members, list);
+        ReplacementChecks.requireLocal(at(member, names));
         if (wasAt == null) {
             confirmation.require(
                     "If the old member " + number
                             + " is still running, both count as one member, and acknowledged commands may be lost. Is it stopped permanently?");
         } else {
-            MemberPlace.requireSilence(member, wasAt);
+            ReplacementChecks.requireStopped(member, wasAt);
         }
         final List<MemberEndpoints.Member> others = members.members().stream()
                 .filter(other -> other.id() != number)
@@ -105,13 +105,13 @@ final class ClusterReplaceMember implements Runnable {
             throw new ToolException("member " + number
                     + " is the only member, so there is none to copy from; restore a backup into " + directory);
         }
-        final MemberHoldings holdings =
+        final LogCopySummary contents =
                 copy(directory, members, options.source(settings, others, names, others.size() > 1));
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
-            terminal.line(Json.line(holdings.json()));
+            terminal.line(Json.line(contents.json()));
         } else {
-            terminal.line("member " + number + " has " + holdings.words());
+            terminal.line("member " + number + " has " + contents.text());
             terminal.line("start it now: stowage serve --dir " + directory);
         }
     }
@@ -120,11 +120,11 @@ final class ClusterReplaceMember implements Runnable {
      * Fetches the member list, which may assign new hosts to members, including this one. Returns an empty list if no
      * leader replies, in which case the copy would fail too.
      */
-    private ListedHosts listOf(final MemberEndpoints members, final Settings settings) {
+    private ListedHosts fetchMemberList(final MemberEndpoints members, final Settings settings) {
         final Secrets secrets = options.secrets(settings);
-        try (ServerConnection connection = ServerConnection.toMembers(members, ASK_TIMEOUT_NS, secrets);
+        try (ServerConnection connection = ServerConnection.toMembers(members, QUERY_TIMEOUT_NS, secrets);
                 BlockingOperator operator =
-                        BlockingOperator.connect(connection.newSession(Role.OPERATOR), ASK_TIMEOUT_NS)) {
+                        BlockingOperator.connect(connection.newSession(Role.OPERATOR), QUERY_TIMEOUT_NS)) {
             final MemberList list = operator.memberList();
             return new ListedHosts(
                     list.generation(),
@@ -134,37 +134,37 @@ final class ClusterReplaceMember implements Runnable {
         }
     }
 
-    private static MemberEndpoints.Member at(final MemberEndpoints.Member member, final MemberNames names) {
+    private static MemberEndpoints.Member at(final MemberEndpoints.Member member, final MemberNameResolver names) {
         return new MemberEndpoints.Member(member.id(), HostPort.bracketed(names.host(member.id())), member.port());
     }
 
-    private MemberHoldings copy(final Path directory, final MemberEndpoints members, final LogCopySource source) {
+    private LogCopySummary copy(final Path directory, final MemberEndpoints members, final LogCopySource source) {
         final Progress progress = new Progress(Invocation.of(spec).terminal());
         final StagedCopy staged = new StagedCopy(directory);
-        final MemberHoldings holdings;
+        final LogCopySummary contents;
         try (Running running = Running.until(null, spec.commandLine());
                 LogCopy copy = staged.start(source)) {
-            while (running.goesOn() && !copy.isComplete()) {
+            while (running.shouldContinue() && !copy.isComplete()) {
                 running.idle(copy.work());
-                progress.sayIfDue(copy::words);
+                progress.printIfDue(copy::progressText);
             }
             progress.clear();
             if (!copy.isComplete()) {
                 throw new ToolException("nothing was written to " + directory + ": the command was interrupted while "
-                        + copy.words() + "; run it again");
+                        + copy.progressText() + "; run it again");
             }
-            holdings = new MemberHoldings(copy.contents());
+            contents = new LogCopySummary(copy.contents());
         }
-        HostDirectory.keepMemberNumber(directory, number);
+        HostDirectory.writeMemberNumber(directory, number);
         try {
-            staged.install(members, number, holdings.copy().member(), source.names());
+            staged.install(members, number, contents.copy().member(), source.names());
         } catch (final IOException e) {
             throw new ToolException(
                     "what was copied cannot be moved into " + directory + ": " + e.getMessage()
                             + "; move 'archive' and 'cluster' out of it, and run the command again",
                     e);
         }
-        return holdings;
+        return contents;
     }
 
     private Settings settings(final Path directory) {
@@ -174,19 +174,19 @@ final class ClusterReplaceMember implements Runnable {
         }
         final Settings settings = options.settings();
         if (settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {
-            throw settings.bad(
+            throw settings.invalidValue(
                     Key.CLUSTER_MEMBERS, "it lists no members, so this is not a cluster member's data directory");
         }
         final String configured = settings.string(Key.CLUSTER_MEMBER);
         if (!configured.isEmpty() && !configured.equals(Integer.toString(number))) {
-            throw settings.bad(
+            throw settings.invalidValue(
                     Key.CLUSTER_MEMBER,
                     "this is not the data directory of member " + number + "; choose it with --dir");
         }
         return settings;
     }
 
-    private static void requireNothingThere(final Path directory) {
+    private static void requireNoState(final Path directory) {
         for (final String name : STATE) {
             if (Files.exists(directory.resolve(name))) {
                 throw new ToolException(directory.resolve(name)

@@ -24,10 +24,10 @@ final class ClusterSnapshot extends MembersCommand {
     }
 
     private void take() {
-        final List<Path> here = here();
-        for (final Path member : here) {
-            final MembersView view = MembersView.ask(List.of(member));
-            if (view != null && view.isByTheLeader()) {
+        final List<Path> localDirectories = localMemberDirectories();
+        for (final Path member : localDirectories) {
+            final MembersView view = MembersView.queryLocal(List.of(member));
+            if (view != null && view.isFromLeader()) {
                 LeaderSnapshot.take(member);
                 return;
             }
@@ -38,7 +38,7 @@ final class ClusterSnapshot extends MembersCommand {
             }
             return;
         }
-        final MembersView view = view(here);
+        final MembersView view = view(localDirectories);
         throw new ToolException(
                 view.leader() < 0
                         ? "no member leads at the moment; try again once 'stowage cluster status' shows a leader"

@@ -39,37 +39,37 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    private boolean isLed;
-    private boolean isWhole;
+    private boolean hasLeader;
+    private boolean areAllMembersUp;
 
     ClusterStatus() {}
 
     @Override
     public void run() {
-        final List<Path> here = here();
+        final List<Path> localDirectories = localMemberDirectories();
         output.show(
                 () -> {
-                    final MembersView view = view(here);
-                    isLed = view.isLed();
-                    isWhole = view.isWhole();
-                    return listing(view, reports(here), ComparedStates.ofMembersIn(here));
+                    final MembersView view = view(localDirectories);
+                    hasLeader = view.hasLeader();
+                    areAllMembersUp = view.areAllMembersUp();
+                    return listing(view, reports(localDirectories), StateHashCounters.ofMembersIn(localDirectories));
                 },
                 () -> {});
-        if (!isLed) {
+        if (!hasLeader) {
             throw noLeader();
         }
     }
 
     @Override
     public int getExitCode() {
-        return isWhole ? ExitCode.OK : ExitCode.DEGRADED;
+        return areAllMembersUp ? ExitCode.OK : ExitCode.DEGRADED;
     }
 
-    private Map<Integer, MemberStatus> reports(final List<Path> here) {
-        final List<Path> running = here.stream().filter(MembersView::isRunning).toList();
+    private Map<Integer, MemberStatus> reports(final List<Path> localDirectories) {
+        final List<Path> running = localDirectories.stream().filter(MembersView::isRunning).toList();
         final Map<Integer, MemberStatus> reports = new HashMap<>();
-        if (running.isEmpty() && isLed) {
-            askLeader().forEach(status -> reports.put(status.member(), status));
+        if (running.isEmpty() && hasLeader) {
+            queryLeader().forEach(status -> reports.put(status.member(), status));
         }
         for (final Path directory : running) {
             if (reports.size() < running.size()) {
@@ -84,7 +84,7 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
      * Queries the leader for the members' status. Returns an empty list on failure, so that the roles can still be
      * shown.
      */
-    private List<MemberStatus> askLeader() {
+    private List<MemberStatus> queryLeader() {
         try (ServerConnection connection = connect().open()) {
             // An attempt without a secret would show in 'health' as a refused client.
             if (!connection.isTls() && !connection.hasSecret(Role.OPERATOR)) {
@@ -102,7 +102,7 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
     private static Listing<MembersView.Row> listing(
             final MembersView view,
             final Map<Integer, MemberStatus> reports,
-            final Map<Integer, ComparedStates> compared) {
+            final Map<Integer, StateHashCounters> compared) {
         final Function<MembersView.Row, MemberText> text = row -> MemberText.of(reports.get(row.member()));
         return new Listing<>(
                 view.rows(),
@@ -122,7 +122,7 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
     }
 
     private static Map<String, @Nullable Object> json(
-            final MembersView.Row row, final @Nullable MemberStatus status, final @Nullable ComparedStates compared) {
+            final MembersView.Row row, final @Nullable MemberStatus status, final @Nullable StateHashCounters compared) {
         final Map<String, @Nullable Object> object = Json.object(
                 "member", row.member(),
                 "endpoint", row.endpoint(),
@@ -154,7 +154,7 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
         return value == null ? "-" : Text.count(value);
     }
 
-    private static String agreed(final @Nullable ComparedStates compared) {
+    private static String agreed(final @Nullable StateHashCounters compared) {
         return compared == null ? "-" : Text.count(compared.agreed());
     }
 }

@@ -8,7 +8,7 @@ import io.stowage.common.text.ToolException;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.connect.ClientCommand;
-import io.stowage.tools.connect.OptionFigures;
+import io.stowage.tools.connect.OptionConverters;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.IdleStrategy;
@@ -29,7 +29,7 @@ final class ClusterTransferLeader extends ClientCommand {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            converter = OptionFigures.WholeSeconds.class,
+            converter = OptionConverters.WholeSeconds.class,
             description = "How long to wait for a new leader. Default: 60.")
     private int waitSeconds = 60;
 
@@ -54,8 +54,8 @@ final class ClusterTransferLeader extends ClientCommand {
                             + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT");
         }
         final long begunNs = System.nanoTime();
-        final boolean isConfirmed = ask(operator, from);
-        final int to = awaitAnother(operator, from, begunNs, isConfirmed);
+        final boolean isConfirmed = requestStepDown(operator, from);
+        final int to = awaitNewLeader(operator, from, begunNs, isConfirmed);
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs);
         terminal()
                 .line(
@@ -70,7 +70,7 @@ final class ClusterTransferLeader extends ClientCommand {
      * Requests that the leader step down. Returns true if it confirms, and false if the reply is lost, as when the
      * leader closes its connections first.
      */
-    private static boolean ask(final BlockingOperator operator, final int from) {
+    private static boolean requestStepDown(final BlockingOperator operator, final int from) {
         final MutableLong correlationId = new MutableLong();
         final Outcome answer;
         try {
@@ -90,7 +90,7 @@ final class ClusterTransferLeader extends ClientCommand {
         return true;
     }
 
-    private int awaitAnother(
+    private int awaitNewLeader(
             final BlockingOperator operator, final int from, final long begunNs, final boolean isConfirmed) {
         final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
         while (operator.leaderMember() == from) {

@@ -45,9 +45,9 @@ final class ClusterUp implements Runnable {
      */
     private static final Map<Key, String> SHARED_MACHINE = Map.of(Key.SERVER_IDLE, IdleStrategyKind.SLEEP.toString());
 
-    private static final int PORTS_APART = 10;
-    private static final int MOST_MEMBERS = 5;
-    private static final long LOOK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int PORT_STEP = 10;
+    private static final int MAX_MEMBERS = 5;
+    private static final long POLL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -75,11 +75,11 @@ final class ClusterUp implements Runnable {
 
     @Override
     public void run() {
-        if (count < 1 || count > MOST_MEMBERS || count % 2 == 0) {
+        if (count < 1 || count > MAX_MEMBERS || count % 2 == 0) {
             throw new ParameterException(
                     spec.commandLine(), "--members must be 1, 3 or 5, not " + count + ": a majority decides");
         }
-        final List<Path> directories = directories(folder());
+        final List<Path> directories = directories(createRoot());
         final List<MemberProcess> processes = new ArrayList<>();
         try (Running running = Running.until(seconds, spec.commandLine())) {
             try {
@@ -87,7 +87,7 @@ final class ClusterUp implements Runnable {
                     processes.add(start(member, directories));
                 }
                 supervise(running, processes, directories);
-                say(Invocation.of(spec).terminal(), "stopping the members");
+                print(Invocation.of(spec).terminal(), "stopping the members");
             } finally {
                 // Stop all members together: a remaining member would wait for the others.
                 processes.forEach(MemberProcess::terminate);
@@ -97,31 +97,31 @@ final class ClusterUp implements Runnable {
     }
 
     /** Creates the root directory and returns its real path, because the members resolve symbolic links too. */
-    private Path folder() {
-        final Path folder =
+    private Path createRoot() {
+        final Path directory =
                 Objects.requireNonNull(root, "required").toAbsolutePath().normalize();
         try {
-            return OwnerOnly.createFolder(folder).toRealPath();
+            return OwnerOnly.createDirectory(directory).toRealPath();
         } catch (final IOException e) {
             throw new ToolException(
-                    "the directory " + folder + " cannot be made (" + e.getMessage()
+                    "the directory " + directory + " cannot be made (" + e.getMessage()
                             + "); choose another with --dir, or make its parent writable",
                     e);
         }
     }
 
-    private List<Path> directories(final Path folder) {
-        final List<Path> found = MemberFiles.find(folder);
+    private List<Path> directories(final Path directory) {
+        final List<Path> found = MemberFiles.find(directory);
         if (found.isEmpty()) {
-            return MemberFiles.write(folder, endpoints(), UUID.randomUUID(), SHARED_MACHINE);
+            return MemberFiles.write(directory, endpoints(), UUID.randomUUID(), SHARED_MACHINE);
         }
         if (MembersView.isAnyAlive(found)) {
             throw new ToolException(
-                    "members of " + folder + " run already; look at them with 'stowage cluster status --dir " + folder
+                    "members of " + directory + " run already; look at them with 'stowage cluster status --dir " + directory
                             + "', stop them first, or choose another directory with --dir");
         }
         if (found.size() != count) {
-            throw new ToolException(folder + " has the files of " + found.size() + " members; use --members "
+            throw new ToolException(directory + " has the files of " + found.size() + " members; use --members "
                     + found.size() + ", or choose another directory with --dir");
         }
         return found;
@@ -129,7 +129,7 @@ final class ClusterUp implements Runnable {
 
     private MemberEndpoints endpoints() {
         return MemberEndpoints.parse(IntStream.range(0, count)
-                .mapToObj(member -> member + "=localhost:" + (port + PORTS_APART * member))
+                .mapToObj(member -> member + "=localhost:" + (port + PORT_STEP * member))
                 .collect(Collectors.joining(",")));
     }
 
@@ -140,58 +140,58 @@ final class ClusterUp implements Runnable {
 
     private void supervise(final Running running, final List<MemberProcess> processes, final List<Path> directories) {
         final Terminal terminal = Invocation.of(spec).terminal();
-        say(
+        print(
                 terminal,
                 processes.size() + " members start; their logs are " + MemberProcess.LOG
                         + " in the members' directories below "
                         + directories.getFirst().getParent());
         int leader = -1;
-        long nextLookNs = System.nanoTime();
-        while (running.goesOn()) {
+        long nextPollNs = System.nanoTime();
+        while (running.shouldContinue()) {
             running.idle(0);
-            if (System.nanoTime() - nextLookNs >= 0) {
-                restartTheDead(terminal, running, processes, directories);
-                leader = tellLeader(terminal, leader, processes, directories);
-                nextLookNs = System.nanoTime() + LOOK_INTERVAL_NS;
+            if (System.nanoTime() - nextPollNs >= 0) {
+                restartExited(terminal, running, processes, directories);
+                leader = printLeaderChange(terminal, leader, processes, directories);
+                nextPollNs = System.nanoTime() + POLL_INTERVAL_NS;
             }
         }
     }
 
-    private void restartTheDead(
+    private void restartExited(
             final Terminal terminal,
             final Running running,
             final List<MemberProcess> processes,
             final List<Path> directories) {
-        for (int member = 0; member < processes.size() && running.goesOn(); member++) {
+        for (int member = 0; member < processes.size() && running.shouldContinue(); member++) {
             final MemberProcess process = processes.get(member);
             if (!process.isAlive()) {
-                if (process.seeDeath()) {
-                    final String words = process.lastWords();
-                    say(
+                if (process.recordExit()) {
+                    final String lastError = process.lastError();
+                    print(
                             terminal,
                             "member " + member + " (process " + process.pid() + ") ended with status "
-                                    + process.exitStatus() + (words.isEmpty() ? "" : ": " + words));
+                                    + process.exitStatus() + (lastError.isEmpty() ? "" : ": " + lastError));
                 }
-                if (process.isDueAgain()) {
-                    final MemberProcess again = process.again(
+                if (process.isRestartDue()) {
+                    final MemberProcess restarted = process.restart(
                             directories.get(member), Invocation.of(spec).overrides());
-                    processes.set(member, again);
-                    say(
+                    processes.set(member, restarted);
+                    print(
                             terminal,
-                            "member " + member + " is started again as process " + again.pid() + "; see "
+                            "member " + member + " is started again as process " + restarted.pid() + "; see "
                                     + directories.get(member).resolve(MemberProcess.LOG));
                 }
             }
         }
     }
 
-    private int tellLeader(
+    private int printLeaderChange(
             final Terminal terminal,
             final int before,
             final List<MemberProcess> processes,
             final List<Path> directories) {
-        final MembersView view = MembersView.ask(directories);
-        if (view == null || !view.isByTheLeader() || view.leader() == before) {
+        final MembersView view = MembersView.queryLocal(directories);
+        if (view == null || !view.isFromLeader() || view.leader() == before) {
             return before;
         }
         final String process = processes.stream()
@@ -199,32 +199,32 @@ final class ClusterUp implements Runnable {
                 .map(member -> " (process " + member.pid() + ')')
                 .findFirst()
                 .orElse("");
-        say(terminal, "member " + view.leader() + process + " leads");
+        print(terminal, "member " + view.leader() + process + " leads");
         if (before < 0) {
-            tellHowToReach(terminal, processes, directories);
+            printConnectionHints(terminal, processes, directories);
         }
         return view.leader();
     }
 
-    private void tellHowToReach(
+    private void printConnectionHints(
             final Terminal terminal, final List<MemberProcess> processes, final List<Path> directories) {
         final Path configuration = directories.getFirst().resolve(Settings.FILE);
         final String members = Settings.load(configuration, Map.of()).string(Key.CLUSTER_MEMBERS);
-        say(
+        print(
                 terminal,
                 "processes  "
                         + processes.stream()
                                 .map(process -> "member " + process.member() + ": " + process.pid())
                                 .collect(Collectors.joining(", ")));
-        say(terminal, "try        stowage status --dir " + directories.getFirst());
-        say(
+        print(terminal, "try        stowage status --dir " + directories.getFirst());
+        print(
                 terminal,
                 "           stowage cluster status --dir "
                         + directories.getFirst().getParent());
-        say(terminal, "clients    cluster:" + members);
+        print(terminal, "clients    cluster:" + members);
     }
 
-    private static void say(final Terminal terminal, final String line) {
+    private static void print(final Terminal terminal, final String line) {
         terminal.line(line);
         terminal.flush();
     }

@@ -3,7 +3,7 @@ package io.stowage.tools.cluster;
 import io.stowage.common.config.Settings;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogCopySource;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
@@ -65,14 +65,14 @@ final class CopyOptions {
     LogCopySource source(
             final Settings settings,
             final List<MemberEndpoints.Member> members,
-            final MemberNames names,
+            final MemberNameResolver names,
             final boolean ofTheLeader) {
         return new LogCopySource(
                 members,
                 names,
                 ofTheLeader,
                 secrets(settings),
-                host == null ? OwnAddress.facing(members) : host,
+                host == null ? OwnAddress.onRouteTo(members) : host,
                 settings.smallBytes(Key.CLUSTER_LOG_SEGMENT_BYTES),
                 timeoutNs());
     }

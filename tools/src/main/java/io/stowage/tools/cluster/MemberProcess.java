@@ -31,7 +31,7 @@ final class MemberProcess implements AutoCloseable {
     private static final long EARLY_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long RESTART_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int MOST_DOUBLINGS = 5;
+    private static final int MAX_DOUBLINGS = 5;
 
     /** How much of the end of the log file is searched for the last error. */
     private static final int LAST_BYTES = 16 << 10;
@@ -41,19 +41,19 @@ final class MemberProcess implements AutoCloseable {
     private final int member;
     private final Process process;
     private final Path log;
-    private final int earlyDeaths;
+    private final int earlyExits;
     private final long startedNs = System.nanoTime();
     private final long logStart;
-    private boolean isDeathSeen;
-    private long deathNs;
+    private boolean isExitRecorded;
+    private long exitNs;
 
     private MemberProcess(
-            final int member, final Process process, final Path log, final long logStart, final int earlyDeaths) {
+            final int member, final Process process, final Path log, final long logStart, final int earlyExits) {
         this.member = member;
         this.process = process;
         this.log = log;
         this.logStart = logStart;
-        this.earlyDeaths = earlyDeaths;
+        this.earlyExits = earlyExits;
     }
 
     static MemberProcess start(final int member, final Path directory, final Map<String, String> overrides) {
@@ -61,16 +61,16 @@ final class MemberProcess implements AutoCloseable {
     }
 
     /** Starts a new process for the same member, and returns it. */
-    MemberProcess again(final Path directory, final Map<String, String> overrides) {
-        return start(member, directory, overrides, diedEarly() ? earlyDeaths + 1 : 0);
+    MemberProcess restart(final Path directory, final Map<String, String> overrides) {
+        return start(member, directory, overrides, exitedEarly() ? earlyExits + 1 : 0);
     }
 
     /** Records that the process has exited, which starts the restart delay. Returns true only on the first call. */
-    boolean seeDeath() {
-        final boolean isFirst = !isDeathSeen;
+    boolean recordExit() {
+        final boolean isFirst = !isExitRecorded;
         if (isFirst) {
-            isDeathSeen = true;
-            deathNs = System.nanoTime();
+            isExitRecorded = true;
+            exitNs = System.nanoTime();
         }
         return isFirst;
     }
@@ -79,17 +79,17 @@ final class MemberProcess implements AutoCloseable {
      * Returns whether the restart delay has passed. It is one second, and doubles with each consecutive early exit up
      * to 32 seconds.
      */
-    boolean isDueAgain() {
-        final long delayNs = RESTART_DELAY_NS << (diedEarly() ? Math.min(earlyDeaths, MOST_DOUBLINGS) : 0);
-        return isDeathSeen && System.nanoTime() - deathNs >= delayNs;
+    boolean isRestartDue() {
+        final long delayNs = RESTART_DELAY_NS << (exitedEarly() ? Math.min(earlyExits, MAX_DOUBLINGS) : 0);
+        return isExitRecorded && System.nanoTime() - exitNs >= delayNs;
     }
 
-    private boolean diedEarly() {
-        return deathNs - startedNs < EARLY_NS;
+    private boolean exitedEarly() {
+        return exitNs - startedNs < EARLY_NS;
     }
 
     /** Returns the last error that this process logged, or an empty string. */
-    String lastWords() {
+    String lastError() {
         try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ)) {
             final ByteBuffer end = ByteBuffer.allocate(LAST_BYTES);
             file.read(end, Math.max(logStart, file.size() - LAST_BYTES));
@@ -105,7 +105,7 @@ final class MemberProcess implements AutoCloseable {
     }
 
     private static MemberProcess start(
-            final int member, final Path directory, final Map<String, String> overrides, final int earlyDeaths) {
+            final int member, final Path directory, final Map<String, String> overrides, final int earlyExits) {
         final List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current()
                 .info()
@@ -127,7 +127,7 @@ final class MemberProcess implements AutoCloseable {
                             .start(),
                     log,
                     logStart,
-                    earlyDeaths);
+                    earlyExits);
         } catch (final IOException e) {
             throw new ToolException("member " + member + " cannot be started: " + e.getMessage(), e);
         }

@@ -47,7 +47,7 @@ abstract class MembersCommand implements Runnable {
     /**
      * Returns the data directories of the members on this machine, or none if the command line selects a remote server.
      */
-    List<Path> here() {
+    List<Path> localMemberDirectories() {
         if (spec.commandLine().getParseResult().hasMatchedOption("--cluster")) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -62,23 +62,23 @@ abstract class MembersCommand implements Runnable {
      * Returns the roles of all members. A local leader knows them all. Otherwise each member is probed, because a
      * follower does not detect dead members.
      */
-    MembersView view(final List<Path> here) {
-        final MembersView own = MembersView.ask(here);
-        if (own != null && own.isByTheLeader()) {
+    MembersView view(final List<Path> localDirectories) {
+        final MembersView own = MembersView.queryLocal(localDirectories);
+        if (own != null && own.isFromLeader()) {
             return own;
         }
-        final Set<Integer> joining = new HashSet<>(MembersView.joining(here));
+        final Set<Integer> joining = new HashSet<>(MembersView.joining(localDirectories));
         final MemberCensus census;
         if (own == null && joining.isEmpty() && connect.isTls()) {
             census = overTls();
         } else {
-            final String channel = own == null ? channel(here) : own.channel();
-            census = overAeron(channel, here);
+            final String channel = own == null ? channel(localDirectories) : own.channel();
+            census = overAeron(channel, localDirectories);
             if (own == null && joining.isEmpty() && census.running().isEmpty()) {
-                throw here.isEmpty()
+                throw localDirectories.isEmpty()
                         ? new ToolException(
                                 "no member answers at " + channel + "; start them, or check hosts, ports and firewalls")
-                        : silence(here);
+                        : noResponse(localDirectories);
             }
         }
         joining.addAll(census.running());
@@ -100,9 +100,9 @@ abstract class MembersCommand implements Runnable {
         }
     }
 
-    private static MemberCensus overAeron(final String channel, final List<Path> here) {
+    private static MemberCensus overAeron(final String channel, final List<Path> localDirectories) {
         ServerChannel.check(channel);
-        final Map<Integer, String> hosts = here.stream()
+        final Map<Integer, String> hosts = localDirectories.stream()
                 .map(MemberListFile::read)
                 .max(Comparator.comparingLong(ListedHosts::generation))
                 .orElse(ListedHosts.NONE)
@@ -116,31 +116,31 @@ abstract class MembersCommand implements Runnable {
     }
 
     /** Returns the {@code cluster:} channel from the command line or the configuration. */
-    private String channel(final List<Path> here) {
-        final String told = connect.told();
-        if (told != null && !ServerChannel.isCluster(told)) {
+    private String channel(final List<Path> localDirectories) {
+        final String connectOption = connect.connectOption();
+        if (connectOption != null && !ServerChannel.isCluster(connectOption)) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--connect takes the members of a cluster, as in cluster:0=host0:5710,1=host1:5710,2=host2:5710, not '"
-                            + told + "'; for TLS listeners, add --tls");
+                            + connectOption + "'; for TLS listeners, add --tls");
         }
         final Settings settings = connect.settings();
-        final String configured = told == null ? ConnectOptions.configured(settings) : told;
+        final String configured = connectOption == null ? ConnectOptions.configured(settings) : connectOption;
         if (ServerChannel.isCluster(configured)) {
             return configured;
         }
         if (!settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {
             return "cluster:" + settings.string(Key.CLUSTER_MEMBERS);
         }
-        throw here.isEmpty()
+        throw localDirectories.isEmpty()
                 ? new ToolException(
                         "no cluster member found in " + connect.directory().path()
                                 + "; give a member's data directory, or the parent directory of all members, with --dir, or the"
                                 + " members with --connect cluster:0=HOST:PORT,...")
-                : silence(here);
+                : noResponse(localDirectories);
     }
 
-    private ToolException silence(final List<Path> members) {
+    private ToolException noResponse(final List<Path> members) {
         final Path path = connect.directory().path();
         if (MembersView.isAnyAlive(members)) {
             return new ToolException("a member in " + path

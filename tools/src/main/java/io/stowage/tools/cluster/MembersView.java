@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * preferred, because only the leader receives messages from all members.
  *
  * @param leader the leader's member ID, or -1 if none is known.
- * @param isByTheLeader whether the view comes from the leader itself; a follower's view may name a previous leader.
+ * @param isFromLeader whether the view comes from the leader itself; a follower's view may name a previous leader.
  * @param rows the members, ordered by ID.
  */
-record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
+record MembersView(int leader, boolean isFromLeader, List<Row> rows) {
     private static final long QUERY_TIMEOUT_MS = 2_000;
     private static final long DRIVER_TIMEOUT_MS = 3_000;
     private static final String CLUSTER_DIRECTORY = "cluster";
@@ -64,22 +64,22 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
      * newest term is preferred: a leader that is partitioned during a snapshot considers itself leader until it reaches
      * the others again.
      */
-    static @Nullable MembersView ask(final List<Path> directories) {
+    static @Nullable MembersView queryLocal(final List<Path> directories) {
         MembersView best = null;
         final Map<Integer, String> roles = new HashMap<>();
         for (final Path directory : directories) {
             final ClusterMembership membership =
-                    isRunning(directory) ? MembersQuery.ask(clusterDirectory(directory), QUERY_TIMEOUT_MS) : null;
+                    isRunning(directory) ? MembersQuery.query(clusterDirectory(directory), QUERY_TIMEOUT_MS) : null;
             if (membership == null) {
                 // The leader still lists a member that has just exited as alive.
-                MemberFiles.livesIn(directory).ifPresent(member -> roles.put(member, SILENT));
+                MemberFiles.residentMember(directory).ifPresent(member -> roles.put(member, SILENT));
             } else {
                 if (membership.leaderMemberId == MembersQuery.NO_LEADER) {
                     roles.put(membership.memberId, JOINING);
                 }
                 final MembersView view = of(membership);
                 final boolean isNewer =
-                        view.isByTheLeader() && (best == null || !best.isByTheLeader() || view.term() > best.term());
+                        view.isFromLeader() && (best == null || !best.isFromLeader() || view.term() > best.term());
                 if (best == null || isNewer) {
                     best = view;
                 }
@@ -133,12 +133,12 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     }
 
     /** Returns whether there is a responsive leader. */
-    boolean isLed() {
+    boolean hasLeader() {
         return rows.stream().anyMatch(row -> row.role().equals(LEADER));
     }
 
     /** Returns whether every member is the leader or a follower. */
-    boolean isWhole() {
+    boolean areAllMembersUp() {
         return rows.stream()
                 .allMatch(row -> row.role().equals(LEADER) || row.role().equals(FOLLOWER));
     }
@@ -147,7 +147,7 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     private MembersView with(final Map<Integer, String> roles) {
         return new MembersView(
                 leader,
-                isByTheLeader,
+                isFromLeader,
                 rows.stream()
                         .map(row -> new Row(
                                 row.member(),
@@ -189,7 +189,7 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     static boolean isRunning(final Path directory) {
         final File driver = new File(MemberFiles.aeronDirectory(directory));
         try {
-            return CommonContext.isDriverActive(driver, DRIVER_TIMEOUT_MS, silent -> {})
+            return CommonContext.isDriverActive(driver, DRIVER_TIMEOUT_MS, ignored -> {})
                     && ClusterTool.markFileExists(clusterDirectory(directory));
         } catch (final DriverTimeoutException starting) {
             return false;
@@ -197,17 +197,17 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     }
 
     private static MembersView of(final ClusterMembership membership) {
-        final boolean isByTheLeader = membership.memberId == membership.leaderMemberId;
+        final boolean isFromLeader = membership.memberId == membership.leaderMemberId;
         final List<Row> rows = new ArrayList<>();
         for (final ClusterMember member : membership.activeMembers) {
             rows.add(new Row(
                     member.id(),
                     member.ingressEndpoint(),
                     role(member, membership),
-                    isByTheLeader ? known(member.leadershipTermId()) : null,
-                    isByTheLeader ? known(member.logPosition()) : null));
+                    isFromLeader ? known(member.leadershipTermId()) : null,
+                    isFromLeader ? known(member.logPosition()) : null));
         }
-        return new MembersView(membership.leaderMemberId, isByTheLeader, rows);
+        return new MembersView(membership.leaderMemberId, isFromLeader, rows);
     }
 
     /** Returns null for a negative value, which means that the member has never reported it. */
@@ -219,9 +219,9 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
         if (member.id() == membership.leaderMemberId) {
             return LEADER;
         }
-        final long silenceNs = membership.currentTimeNs - member.timeOfLastAppendPositionNs();
-        final boolean isHeard = membership.memberId != membership.leaderMemberId
-                || silenceNs < TimeUnit.MILLISECONDS.toNanos(DRIVER_TIMEOUT_MS);
-        return isHeard ? FOLLOWER : SILENT;
+        final long sinceLastContactNs = membership.currentTimeNs - member.timeOfLastAppendPositionNs();
+        final boolean isResponsive = membership.memberId != membership.leaderMemberId
+                || sinceLastContactNs < TimeUnit.MILLISECONDS.toNanos(DRIVER_TIMEOUT_MS);
+        return isResponsive ? FOLLOWER : SILENT;
     }
 }

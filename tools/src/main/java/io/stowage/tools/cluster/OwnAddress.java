@@ -17,7 +17,7 @@ final class OwnAddress {
      * Returns the local address on the route to the first member whose host name resolves. It connects a datagram
      * socket, which sends no packet.
      */
-    static String facing(final List<MemberEndpoints.Member> members) {
+    static String onRouteTo(final List<MemberEndpoints.Member> members) {
         for (final MemberEndpoints.Member member : members) {
             final InetSocketAddress address = new InetSocketAddress(member.host(), member.port());
             if (!address.isUnresolved()) {

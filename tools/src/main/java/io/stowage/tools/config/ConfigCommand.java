@@ -39,16 +39,16 @@ public final class ConfigCommand extends Group {
         @Override
         protected void check() {
             if (ConfigKeys.ofFile(name).isPresent()) {
-                throw wrong("'" + name
+                throw usageError("'" + name
                         + "' is a process setting: change it in the configuration file; 'stowage config describe "
                         + name
                         + "' shows its current source");
             }
             key = ConfigKeys.ofCluster(name)
-                    .orElseThrow(() -> wrong(ConfigKeys.unknown(name).getMessage()));
+                    .orElseThrow(() -> usageError(ConfigKeys.unknown(name).getMessage()));
         }
 
-        final ParameterException wrong(final @Nullable String message) {
+        final ParameterException usageError(final @Nullable String message) {
             return new ParameterException(spec().commandLine(), String.valueOf(message));
         }
     }
@@ -59,7 +59,7 @@ public final class ConfigCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             final long value = ConfigKeys.setting(key()).defaultValue();
-            return tell(
+            return printOutcome(
                     operator.configure(key(), value),
                     key() + " is " + ClusterSetting.text(key(), value) + " again",
                     "key",
@@ -88,7 +88,7 @@ public final class ConfigCommand extends Group {
             try {
                 value = ClusterSetting.value(key(), text);
             } catch (final IllegalArgumentException notAValue) {
-                throw wrong(notAValue.getMessage());
+                throw usageError(notAValue.getMessage());
             }
         }
 
@@ -96,14 +96,14 @@ public final class ConfigCommand extends Group {
         protected int run(final BlockingOperator operator) {
             final ConfigKey key = key();
             final Outcome outcome = operator.configure(key, value);
-            final String likelier = ClusterSetting.likelier(key, text);
-            if (!outcome.isOk() && !likelier.isEmpty()) {
-                throw new ToolException(outcome.text() + "; write '" + likelier + "' if that is meant");
+            final String suggestion = ClusterSetting.suggestWithUnit(key, text);
+            if (!outcome.isOk() && !suggestion.isEmpty()) {
+                throw new ToolException(outcome.text() + "; write '" + suggestion + "' if that is meant");
             }
             final int status =
-                    tell(outcome, key + " is " + ClusterSetting.text(key, value), "key", key, "value", value);
-            SettingDoubts.of(key, text, value, operator)
-                    .forEach(doubt -> terminal().error("warning: " + doubt));
+                    printOutcome(outcome, key + " is " + ClusterSetting.text(key, value), "key", key, "value", value);
+            SettingWarnings.of(key, text, value, operator)
+                    .forEach(warning -> terminal().error("warning: " + warning));
             return status;
         }
     }

@@ -73,7 +73,7 @@ final class DescribeConfig implements Runnable {
         String why = "";
         @Nullable Long value = null;
         try {
-            value = ask(key);
+            value = queryValue(key);
         } catch (final ToolException | StowageException unreachable) {
             why = String.valueOf(unreachable.getMessage());
         }
@@ -103,7 +103,7 @@ final class DescribeConfig implements Runnable {
     }
 
     /** Queries the server for a setting's current value, and throws if the server does not have that setting. */
-    private @Nullable Long ask(final ConfigKey key) {
+    private @Nullable Long queryValue(final ConfigKey key) {
         try (ServerConnection connection = connect.open();
                 BlockingOperator operator = connect.operator(connection)) {
             return operator.config().stream()
@@ -128,7 +128,7 @@ final class DescribeConfig implements Runnable {
                 "format    " + form(key),
                 "change    " + key.path() + " = ... in stowage.conf, " + key.variable() + " in the environment, or -D "
                         + key.path() + "=..."));
-        if (settings.isTold(key)) {
+        if (settings.isSet(key)) {
             lines.add("reset     remove it from: " + settings.source(key));
         }
         show(

@@ -53,11 +53,11 @@ final class ShowConfig implements Runnable {
         }
         try (ServerConnection connection = connect.open();
                 BlockingOperator operator = connect.operator(connection)) {
-            output.show(() -> chosen.apply(agreed(operator)), operator::poll);
+            output.show(() -> chosen.apply(clusterSettings(operator)), operator::poll);
         }
     }
 
-    private static Listing<ConfigRow> agreed(final BlockingOperator operator) {
+    private static Listing<ConfigRow> clusterSettings(final BlockingOperator operator) {
         return new Listing<>(
                 operator.config(),
                 Rows::config,
@@ -74,7 +74,7 @@ final class ShowConfig implements Runnable {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(connect.directory().ofServerOrMember()),
                 Invocation.of(spec).overrides());
-        settings.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));
+        settings.unitWarnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
         return new Listing<>(
                 List.of(Key.values()),
                 key -> Json.object(

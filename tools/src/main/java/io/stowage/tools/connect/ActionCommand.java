@@ -26,7 +26,7 @@ public abstract class ActionCommand extends ClientCommand {
      * @param more alternating names and values for the JSON output, in addition to result and position.
      * @throws ToolException if the command was refused.
      */
-    public final int tell(final Outcome outcome, final String done, final Object... more) {
+    public final int printOutcome(final Outcome outcome, final String done, final Object... more) {
         if (!outcome.isOk()) {
             throw new ToolException(outcome.text());
         }
@@ -46,7 +46,7 @@ public abstract class ActionCommand extends ClientCommand {
     }
 
     /** Sends one command for each element in turn, and returns the first refusal or else the last outcome. */
-    protected static <T> Outcome inTurn(
+    protected static <T> Outcome sendEach(
             final BlockingOperator operator, final List<T> all, final ToLongFunction<T> send) {
         Outcome outcome =
                 new Outcome(ResultCode.OK, Reason.NONE, 0, 0, operator.status().position());

@@ -59,7 +59,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     private RuntimeException unanswered(final RuntimeException failure) {
-        onNoAnswer(() -> NoSession.diagnose(connect, opened, String.valueOf(failure.getMessage())));
+        onNoAnswer(() -> ConnectionDiagnosis.diagnose(connect, opened, String.valueOf(failure.getMessage())));
         return failure;
     }
 

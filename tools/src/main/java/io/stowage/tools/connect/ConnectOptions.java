@@ -85,14 +85,14 @@ public final class ConnectOptions {
         final long timeoutNs = timeoutNs();
         final Path path = directory.ofServerOrMember();
         final Settings settings = settings();
-        final String told = Optional.ofNullable(connect).orElseGet(() -> configured(settings));
+        final String requested = Optional.ofNullable(connect).orElseGet(() -> configured(settings));
         if (isTls()) {
             return tls.open(connect, path, settings, timeoutNs, secrets(path, settings), clusterId);
         }
         final String aeronDirectory = aeronDirectory(path, settings);
-        if (told.isEmpty() && directory.isTold() && !MediaDriverProcess.isAlive(aeronDirectory)) {
-            directory.requireThere();
-            final OwnServer own = OwnServer.of(path, aeronDirectory, settings);
+        if (requested.isEmpty() && directory.isSpecified() && !MediaDriverProcess.isAlive(aeronDirectory)) {
+            directory.requireExists();
+            final LocalServerAddress own = LocalServerAddress.of(path, aeronDirectory, settings);
             return ServerConnection.open(
                     Target.udp(own.endpoint(), true, path),
                     timeoutNs,
@@ -100,24 +100,24 @@ public final class ConnectOptions {
                     clusterId == null ? own.clusterId() : clusterId);
         }
         // With an explicit --dir, never fall back to another server, even if this one is just exiting.
-        final String server = told.isEmpty() && directory.isTold() ? Protocol.IPC_CHANNEL : told;
+        final String server = requested.isEmpty() && directory.isSpecified() ? Protocol.IPC_CHANNEL : requested;
         return ServerConnection.open(
                 Target.choose(server, path, aeronDirectory), timeoutNs, secrets(path, settings), clusterId);
     }
 
     /** Returns whether {@link #open} connects over TLS. */
     public boolean isTls() {
-        return tls.isWanted() || Target.isTls(connect == null ? configured(settings()) : connect);
+        return tls.isRequested() || Target.isTls(connect == null ? configured(settings()) : connect);
     }
 
     /** Returns the value of {@code --connect}, or null if it was not given. */
-    public @Nullable String told() {
+    public @Nullable String connectOption() {
         return connect;
     }
 
     /** Returns whether the command line names a server or requests TLS, in which case local members are ignored. */
     public boolean isRemote() {
-        return connect != null || tls.isWanted();
+        return connect != null || tls.isRequested();
     }
 
     /** Loads the settings of the local server, member or client, with the {@code -D} overrides. */
@@ -128,7 +128,7 @@ public final class ConnectOptions {
     }
 
     /** Returns whether {@code --connect} was given, for commands that also work without a server. */
-    public boolean isTold() {
+    public boolean isSpecified() {
         return connect != null;
     }
 
@@ -163,10 +163,10 @@ public final class ConnectOptions {
 
     private ClientSecrets secrets(final Path path, final Settings settings) {
         if (secretsFile != null) {
-            return ClientSecrets.in(secretsFile, true);
+            return ClientSecrets.fromFile(secretsFile, true);
         }
         final String configured = settings.string(Key.SERVER_SECRETS_FILE);
         final Path file = path.resolve(configured.isEmpty() ? "secrets" : configured);
-        return ClientSecrets.in(file, !configured.isEmpty());
+        return ClientSecrets.fromFile(file, !configured.isEmpty());
     }
 }

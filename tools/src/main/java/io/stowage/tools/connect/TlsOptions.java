@@ -21,7 +21,7 @@ public final class TlsOptions {
             names = "--tls",
             description =
                     "Connect over TLS. --connect is then the server's tls.endpoint, or a comma-separated list of those of all members.")
-    private boolean isAskedFor;
+    private boolean tls;
 
     @Option(
             names = "--tls-ca",
@@ -46,8 +46,8 @@ public final class TlsOptions {
      * Returns whether TLS was requested. Any TLS file option implies it, so that such a command never connects
      * unencrypted.
      */
-    public boolean isWanted() {
-        return isAskedFor || ca != null || certificate != null || key != null;
+    public boolean isRequested() {
+        return tls || ca != null || certificate != null || key != null;
     }
 
     /**
@@ -88,10 +88,10 @@ public final class TlsOptions {
     }
 
     private TlsFiles files(final Path directory, final Settings settings) {
-        final Path told = choose(ca, directory, settings.string(Key.CLIENT_TLS_CA));
-        final Path usual = DataDirectory.file(directory, "ca.crt");
+        final Path explicitCa = choose(ca, directory, settings.string(Key.CLIENT_TLS_CA));
+        final Path defaultCa = DataDirectory.file(directory, "ca.crt");
         final TlsFiles files = new TlsFiles(
-                told == null && Files.exists(usual) ? usual : told,
+                explicitCa == null && Files.exists(defaultCa) ? defaultCa : explicitCa,
                 choose(certificate, directory, settings.string(Key.CLIENT_TLS_CERTIFICATE)),
                 choose(key, directory, certificate == null ? settings.string(Key.CLIENT_TLS_KEY) : ""));
         if (files.key() != null && files.certificate() == null) {

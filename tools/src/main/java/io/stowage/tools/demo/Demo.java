@@ -95,7 +95,7 @@ public final class Demo implements Callable<Integer> {
                             seconds,
                             seed,
                             progress,
-                            running::goesOn)
+                            running::shouldContinue)
                     .run();
         } finally {
             progress.clear();

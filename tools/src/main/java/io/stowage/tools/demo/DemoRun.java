@@ -41,7 +41,7 @@ final class DemoRun {
     private final double seconds;
     private final long seed;
     private final Progress progress;
-    private final BooleanSupplier goesOn;
+    private final BooleanSupplier shouldContinue;
 
     DemoRun(
             final Path directory,
@@ -51,7 +51,7 @@ final class DemoRun {
             final double seconds,
             final long seed,
             final Progress progress,
-            final BooleanSupplier goesOn) {
+            final BooleanSupplier shouldContinue) {
         this.directory = directory;
         this.admin = admin;
         this.chunkCount = chunkCount;
@@ -59,7 +59,7 @@ final class DemoRun {
         this.seconds = seconds;
         this.seed = seed;
         this.progress = progress;
-        this.goesOn = goesOn;
+        this.shouldContinue = shouldContinue;
     }
 
     /** The workload's results, which are read after the server is closed. */
@@ -73,7 +73,7 @@ final class DemoRun {
         }
         final ServerSummary summary =
                 Objects.requireNonNull(server.summary(), "the server was closed without a summary");
-        progress.say("replaying " + summary.commands() + " commands on a fresh engine");
+        progress.print("replaying " + summary.commands() + " commands on a fresh engine");
         final boolean replayMatches = replay() == summary.stateHash();
         final DemoFigures figures = outcome.fleet().figures();
         return new DemoReport(
@@ -107,9 +107,9 @@ final class DemoRun {
                 final Oracle oracle = new Oracle(operator, truth);
                 try (EmFleet fleet = new EmFleet(emCount, seed, emConnection, truth, oracle, operator, progress)) {
                     fleet.awaitReady();
-                    fleet.work(seconds, goesOn);
+                    fleet.work(seconds, shouldContinue);
                     errors.rethrow();
-                    progress.say("settling: every extent manager reports, every chunk measures");
+                    progress.print("settling: every extent manager reports, every chunk measures");
                     final String difference = fleet.settle();
                     errors.rethrow();
                     return new Outcome(fleet, oracle, difference);
@@ -126,7 +126,7 @@ final class DemoRun {
                 throw new ToolException("only " + chunks.aliveCount() + " of " + chunkCount
                         + " chunks came up in time; try fewer with --chunks");
             }
-            progress.sayIfDue(() -> chunks.aliveCount() + " of " + chunkCount + " chunks are registered");
+            progress.printIfDue(() -> chunks.aliveCount() + " of " + chunkCount + " chunks are registered");
             operator.poll();
             Progress.pause();
         }

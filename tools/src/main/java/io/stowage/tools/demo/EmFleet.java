@@ -73,12 +73,12 @@ final class EmFleet implements AutoCloseable {
     /**
      * Allocates and frees extents for the given time or until stopped, checking the server's accounting periodically.
      */
-    void work(final double seconds, final BooleanSupplier goesOn) {
+    void work(final double seconds, final BooleanSupplier shouldContinue) {
         final long startNs = System.nanoTime();
         final long lengthNs = (long) (seconds * NS_PER_SECOND);
         long checkDueNs = startNs + CHECK_INTERVAL_NS;
         long nowNs = startNs;
-        while (nowNs - startNs < lengthNs && goesOn.getAsBoolean()) {
+        while (nowNs - startNs < lengthNs && shouldContinue.getAsBoolean()) {
             final double share =
                     figures.capacityBytesHeld() < FILL_TARGET * capacityBytes ? GROWING_SHARE : STEADY_SHARE;
             int work = 0;
@@ -91,7 +91,7 @@ final class EmFleet implements AutoCloseable {
             if (nowNs - checkDueNs >= 0) {
                 oracle.check();
                 checkDueNs = System.nanoTime() + CHECK_INTERVAL_NS;
-                tell((nowNs - startNs) / NS_PER_SECOND);
+                printProgress((nowNs - startNs) / NS_PER_SECOND);
             }
         }
         workSeconds = (System.nanoTime() - startNs) / NS_PER_SECOND;
@@ -122,8 +122,8 @@ final class EmFleet implements AutoCloseable {
         CloseHelper.closeAll(ems);
     }
 
-    private void tell(final double seconds) {
-        progress.sayIfDue(() -> String.format(
+    private void printProgress(final double seconds) {
+        progress.printIfDue(() -> String.format(
                 java.util.Locale.ROOT,
                 "%5.1f s  %s allocations  %s frees  %s refused  %s full  p50 %s  p99 %s  over %d  under %d",
                 seconds,
@@ -145,12 +145,12 @@ final class EmFleet implements AutoCloseable {
         return work;
     }
 
-    private void await(final String otherwise, final BooleanSupplier condition) {
+    private void await(final String timeoutMessage, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             idle.idle(poll());
             if (System.nanoTime() - deadlineNs >= 0) {
-                throw new ToolException(otherwise + " within " + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS)
+                throw new ToolException(timeoutMessage + " within " + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS)
                         + " s; is the machine busy? Try fewer with --chunks and --ems");
             }
         }

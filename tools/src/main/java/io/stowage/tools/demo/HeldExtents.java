@@ -34,14 +34,14 @@ final class HeldExtents {
         versions[count] = version;
         writtenBytes[count] = written;
         System.arraycopy(replicas, 0, chunks, count * REPLICAS, REPLICAS);
-        addTruth(count, nominal);
+        addUsage(count, nominal);
         count++;
     }
 
     /**
      * Subtracts an extent's segments from the chunks' actual usage. The extent stays in the table until {@link #drop}.
      */
-    void removeTruth(final int index, final long nominal) {
+    void removeUsage(final int index, final long nominal) {
         for (int i = index * REPLICAS; i < (index + 1) * REPLICAS; i++) {
             final TierTruth tier = truth.of(chunks[i], SpaceClass.tier(classes[index]));
             if (isThin(index)) {
@@ -53,7 +53,7 @@ final class HeldExtents {
     }
 
     /** Adds an extent's segments to the chunks' actual usage. Also used to undo a removal that could not be sent. */
-    void addTruth(final int index, final long nominal) {
+    void addUsage(final int index, final long nominal) {
         for (int i = index * REPLICAS; i < (index + 1) * REPLICAS; i++) {
             final TierTruth tier = truth.of(chunks[i], SpaceClass.tier(classes[index]));
             if (isThin(index)) {

@@ -131,13 +131,13 @@ final class SimulatedEm implements AutoCloseable {
         final int first = index * HeldExtents.REPLICAS;
         final long nominal = client.protocol().extentBytes();
         // Update the actual usage first: the server may act on the message before this call returns.
-        held.removeTruth(index, nominal);
+        held.removeUsage(index, nominal);
         final boolean atOnce = client.ledger().isOpen(held.version(index)) && random.nextDouble() < FREE_AT_ONCE_SHARE;
         if (atOnce) {
             final long code = client.freeForAllocation(
                     held.version(index), spaceClass, nominal, held.chunks(), first, HeldExtents.REPLICAS);
             if (code < 0 && code != OfferCode.VERSION_ENDED) {
-                held.addTruth(index, nominal);
+                held.addUsage(index, nominal);
                 return false;
             }
             if (code > 0) {

@@ -9,13 +9,13 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
-import io.stowage.common.status.DrainContract;
-import io.stowage.common.status.Holdouts;
+import io.stowage.common.status.DrainAssessment;
+import io.stowage.common.status.DrainBlockers;
 import io.stowage.common.status.Lines;
-import io.stowage.common.status.PoolWithout;
+import io.stowage.common.status.PoolAfterRemoval;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.health.Fleet;
-import io.stowage.server.health.MoveWords;
+import io.stowage.server.health.MoveText;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Progress;
@@ -32,42 +32,42 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Drains a set of chunks: checks feasibility with a {@link DrainContract}, marks the chunks REMOVING, and waits for the
+ * Drains a set of chunks: checks feasibility with a {@link DrainAssessment}, marks the chunks REMOVING, and waits for the
  * extent managers to empty them. All progress is stored in the cluster's state, so the command can be interrupted and
  * run again.
  */
 public final class Drain {
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final BlockingOperator operator;
     private final Terminal terminal;
     private final Fleet fleet;
     private final List<ChunkRow> chunks;
-    private final boolean forgets;
-    private final SortedSet<Integer> left = new TreeSet<>();
-    private DrainContract contract;
+    private final boolean unregisters;
+    private final SortedSet<Integer> remaining = new TreeSet<>();
+    private DrainAssessment contract;
     private long startBytes;
     private long position;
     private String waitsFor = "";
     private List<?> holders = List.of();
     private List<?> blockers = List.of();
 
-    /** @param forgets whether to unregister each chunk once it is empty; otherwise the chunks stay REMOVING. */
+    /** @param unregisters whether to unregister each chunk once it is empty; otherwise the chunks stay REMOVING. */
     public Drain(
             final BlockingOperator operator,
             final Terminal terminal,
             final Fleet fleet,
             final List<ChunkRow> chunks,
-            final boolean forgets) {
+            final boolean unregisters) {
         this.operator = operator;
         this.terminal = terminal;
         this.fleet = fleet;
         this.chunks = chunks;
-        this.forgets = forgets;
-        chunks.forEach(chunk -> left.add(chunk.chunk()));
+        this.unregisters = unregisters;
+        chunks.forEach(chunk -> remaining.add(chunk.chunk()));
         position = operator.status().position();
-        contract = DrainContract.of(operator, fleet, left);
+        contract = DrainAssessment.of(operator, fleet, remaining);
         startBytes = contract.startBytes();
     }
 
@@ -84,52 +84,52 @@ public final class Drain {
     public int preview(final ActionCommand command) {
         final Lines lines = new Lines();
         contract.addTo(lines);
-        final List<ChunkRow> silent = silent();
-        lines.add("silent", silent.isEmpty() ? "" : names(silent) + " would be declared lost");
-        final Holdouts holdouts = new Holdouts(
+        final List<ChunkRow> unresponsive = unresponsive();
+        lines.add("silent", unresponsive.isEmpty() ? "" : names(unresponsive) + " would be declared lost");
+        final DrainBlockers drainBlockers = new DrainBlockers(
                 operator,
                 chunks.stream()
                         .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
                         .map(ChunkRow::chunk)
                         .toList());
-        holdouts.addTo(lines);
-        command.tell(
+        drainBlockers.addTo(lines);
+        command.printOutcome(
                 outcome(),
                 lines.text(),
                 "chunks",
-                List.copyOf(left),
+                List.copyOf(remaining),
                 "feasible",
-                contract.lack().isEmpty(),
+                contract.shortfall().isEmpty(),
                 "feasibility",
                 contract.feasibility(),
                 "lack",
-                contract.lack().orElse(""),
+                contract.shortfall().orElse(""),
                 "pools",
                 contract.json(),
                 "waitingFor",
-                holdouts.json(),
+                drainBlockers.json(),
                 "blockers",
-                holdouts.blockersJson());
-        return contract.lack().isEmpty() ? ExitCode.OK : ExitCode.NO;
+                drainBlockers.blockersJson());
+        return contract.shortfall().isEmpty() ? ExitCode.OK : ExitCode.NO;
     }
 
     /**
      * Checks feasibility, prompts for confirmation, starts the drain, and waits unless {@code --no-wait} is given.
      *
      * @param question the confirmation prompt.
-     * @param shows whether to print the full estimate first; otherwise a summary is appended to the prompt.
+     * @param printsEstimate whether to print the full estimate first; otherwise a summary is appended to the prompt.
      */
     public void run(
-            final String question, final Confirmation confirmation, final DrainOptions options, final boolean shows) {
+            final String question, final Confirmation confirmation, final DrainOptions options, final boolean printsEstimate) {
         final List<ChunkRow> inUse = chunks.stream()
                 .filter(chunk -> chunk.adminState() == AdminState.IN_USE)
                 .toList();
-        final List<ChunkRow> silent = silent();
-        if (!inUse.isEmpty() && !options.isForced() && contract.lack().isPresent()) {
-            throw new ToolException("nothing was done: " + contract.lack().orElseThrow()
+        final List<ChunkRow> unresponsive = unresponsive();
+        if (!inUse.isEmpty() && !options.isForced() && contract.shortfall().isPresent()) {
+            throw new ToolException("nothing was done: " + contract.shortfall().orElseThrow()
                     + ". With --force the drain starts now and waits until that is resolved");
         }
-        if (shows) {
+        if (printsEstimate) {
             final Lines lines = new Lines();
             contract.addTo(lines);
             terminal.line(lines.text());
@@ -139,18 +139,18 @@ public final class Drain {
             warn();
         }
         // Resuming the wait for a running drain changes nothing, and so needs no confirmation.
-        if (forgets || !inUse.isEmpty() || !silent.isEmpty()) {
+        if (unregisters || !inUse.isEmpty() || !unresponsive.isEmpty()) {
             confirmation.require(question
-                    + (shows ? "" : contract.brief())
-                    + (silent.isEmpty() ? "" : " Unresponsive, and will be declared lost: " + names(silent) + '.'));
+                    + (printsEstimate ? "" : contract.brief())
+                    + (unresponsive.isEmpty() ? "" : " Unresponsive, and will be declared lost: " + names(unresponsive) + '.'));
         }
         // Declare unresponsive chunks lost first; otherwise moves from them would start and never finish.
-        silent.forEach(chunk ->
+        unresponsive.forEach(chunk ->
                 require(operator.command(() -> operator.client().declareLost(chunk.chunk())), Reason.NOT_DISCONNECTED));
         inUse.stream()
                 .map(ChunkRow::chunk)
                 .gather(Gatherers.windowFixed(OperatorClient.MAX_CHUNKS_OF_A_SET))
-                .forEach(this::mark);
+                .forEach(this::markRemoving);
         await(options.waits());
     }
 
@@ -158,7 +158,7 @@ public final class Drain {
      * Marks the chunks REMOVING in one command, so that none receives segments from another. Falls back to one command
      * per chunk if the server refuses that.
      */
-    private void mark(final List<Integer> set) {
+    private void markRemoving(final List<Integer> set) {
         if (set.size() > 1) {
             final Outcome together = operator.command(() -> operator.client().removeChunks(set));
             if (together.isOk()) {
@@ -171,7 +171,7 @@ public final class Drain {
     }
 
     public boolean isDone() {
-        return left.isEmpty();
+        return remaining.isEmpty();
     }
 
     public Outcome outcome() {
@@ -192,7 +192,7 @@ public final class Drain {
             "done",
             isDone(),
             "chunksLeft",
-            List.copyOf(left),
+            List.copyOf(remaining),
             "waitingFor",
             holders,
             "blockers",
@@ -212,7 +212,7 @@ public final class Drain {
 
     /** Prints a warning for each obstacle to the drain and each risk of it. */
     public void warn() {
-        Stream.of(PoolWithout.warnings(operator, left), contract.lack().stream().toList(), contract.warnings())
+        Stream.of(PoolAfterRemoval.warnings(operator, remaining), contract.shortfall().stream().toList(), contract.warnings())
                 .flatMap(List::stream)
                 .forEach(warning -> terminal.error("warning: " + warning));
     }
@@ -222,26 +222,26 @@ public final class Drain {
         return contract.brief();
     }
 
-    private List<ChunkRow> silent() {
+    private List<ChunkRow> unresponsive() {
         return chunks.stream()
                 .filter(chunk -> chunk.health() == Health.DISCONNECTED)
                 .toList();
     }
 
     private String progress() {
-        return MoveWords.progress(startBytes - contract.leftBytes(), contract.leftBytes()) + ", time left: "
+        return MoveText.progress(startBytes - contract.leftBytes(), contract.leftBytes()) + ", time left: "
                 + contract.time();
     }
 
     private void await(final boolean waits) {
         final Progress progress = new Progress(terminal);
-        final Set<String> told = new HashSet<>();
-        String said = "";
+        final Set<String> printedRemedies = new HashSet<>();
+        String lastPrinted = "";
         long pauseNs = FIRST_PAUSE_NS;
         try {
-            for (List<String> remedies = look(); !isDone(); remedies = look()) {
+            for (List<String> remedies = poll(); !isDone(); remedies = poll()) {
                 for (final String remedy : remedies) {
-                    if (told.add(remedy)) {
+                    if (printedRemedies.add(remedy)) {
                         progress.clear();
                         terminal.error("warning: " + remedy);
                     }
@@ -249,15 +249,15 @@ public final class Drain {
                 if (!waits) {
                     return;
                 }
-                if (terminal.isScreen() || !waitsFor.equals(said)) {
-                    said = waitsFor;
+                if (terminal.isScreen() || !waitsFor.equals(lastPrinted)) {
+                    lastPrinted = waitsFor;
                     final String line = contract.leftBytes() == 0 ? waitsFor : progress() + "; " + waitsFor;
                     // Truncated, because a wrapped line cannot be overwritten.
-                    progress.say(line.substring(
-                            0, Math.min(line.length(), terminal.look().width() - 1)));
+                    progress.print(line.substring(
+                            0, Math.min(line.length(), terminal.style().width() - 1)));
                 }
                 pause(pauseNs);
-                pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
+                pauseNs = Math.min(2 * pauseNs, MAX_PAUSE_NS);
             }
         } finally {
             progress.clear();
@@ -268,41 +268,41 @@ public final class Drain {
      * Updates the drain's progress, unregistering empty chunks if requested. Returns remedies for the blockers that
      * waiting will not resolve.
      */
-    private List<String> look() {
+    private List<String> poll() {
         final List<Integer> owing = operator.emsThatOweReports();
         // A chunk that seems empty may hold segments that these extent managers have not reported yet.
         final String refusal = owing.isEmpty()
-                ? forgets ? forgetEmpty() : refusedReport()
+                ? unregisters ? unregisterEmpty() : refusedReport()
                 : "waiting for a full report of extent manager " + owing.getFirst();
-        if (!forgets) {
-            requireLeaving();
+        if (!unregisters) {
+            requireStillRemoving();
         }
-        final Holdouts holdouts = new Holdouts(operator, left);
-        if (!forgets && refusal.isEmpty() && holdouts.holding().isEmpty()) {
-            left.clear();
+        final DrainBlockers drainBlockers = new DrainBlockers(operator, remaining);
+        if (!unregisters && refusal.isEmpty() && drainBlockers.nonEmptyChunks().isEmpty()) {
+            remaining.clear();
         }
-        contract = DrainContract.of(operator, fleet, left);
+        contract = DrainAssessment.of(operator, fleet, remaining);
         startBytes = Math.max(startBytes, contract.startBytes());
-        holders = holdouts.json();
-        blockers = holdouts.blockersJson();
-        waitsFor = holdouts.isEmpty() ? refusal : "waiting for " + holdouts.text();
-        return holdouts.remedies();
+        holders = drainBlockers.json();
+        blockers = drainBlockers.blockersJson();
+        waitsFor = drainBlockers.isEmpty() ? refusal : "waiting for " + drainBlockers.text();
+        return drainBlockers.remedies();
     }
 
     private String refusedReport() {
         return operator.troubles().stream()
-                .filter(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED)
+                .filter(fault -> fault.kind() == TroubleKind.REPORT_REFUSED)
                 .findFirst()
-                .map(trouble -> "waiting for an accepted report from extent manager " + trouble.subject())
+                .map(fault -> "waiting for an accepted report from extent manager " + fault.subject())
                 .orElse("");
     }
 
     /** Stops tracking chunks that another operator has unregistered, and throws if a removal was cancelled. */
-    private void requireLeaving() {
+    private void requireStillRemoving() {
         final List<ChunkRow> known = operator.chunks().stream()
-                .filter(chunk -> left.contains(chunk.chunk()))
+                .filter(chunk -> remaining.contains(chunk.chunk()))
                 .toList();
-        left.retainAll(known.stream().map(ChunkRow::chunk).collect(Collectors.toSet()));
+        remaining.retainAll(known.stream().map(ChunkRow::chunk).collect(Collectors.toSet()));
         for (final ChunkRow chunk : known) {
             if (chunk.adminState() == AdminState.IN_USE) {
                 throw cancelled(chunk.chunk());
@@ -319,13 +319,13 @@ public final class Drain {
      * Tries to unregister each remaining chunk, which the server refuses until the chunk is empty. Returns the last
      * refusal, or an empty string.
      */
-    private String forgetEmpty() {
+    private String unregisterEmpty() {
         String refusal = "";
-        for (final int chunk : List.copyOf(left)) {
+        for (final int chunk : List.copyOf(remaining)) {
             final Outcome outcome = operator.command(() -> operator.client().completeRemoval(chunk, false));
             position = outcome.position();
             if (outcome.isOk() || outcome.result() == ResultCode.UNKNOWN_CHUNK) {
-                left.remove(chunk);
+                remaining.remove(chunk);
             } else {
                 refusal = switch (outcome.reason()) {
                     case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT -> outcome.text();

@@ -6,8 +6,8 @@ import io.stowage.codecs.AdminState;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.connect.ActionCommand;
-import io.stowage.tools.connect.Named;
-import io.stowage.tools.connect.Steering;
+import io.stowage.tools.connect.IdOrName;
+import io.stowage.tools.connect.FeatureLevelChecks;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -20,13 +20,13 @@ import picocli.CommandLine.Parameters;
  * {@code stowage node drain} and {@code stowage chunk drain}, which empty a set of chunks but leave them registered.
  */
 public final class DrainCommands {
-    private static final String AGAIN =
+    private static final String RESUME_HINT =
             "You can interrupt this; the same command resumes it, and --dry-run shows its progress.";
 
     private DrainCommands() {}
 
     /** The options and logic shared by the node and chunk variants. */
-    abstract static class OfSet extends ActionCommand {
+    abstract static class DrainSet extends ActionCommand {
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
@@ -60,13 +60,13 @@ public final class DrainCommands {
             if (cancels) {
                 return cancel(operator, chunks, subject);
             }
-            Steering.require(operator, "unlike " + next + ", a drain");
+            FeatureLevelChecks.requireLevel3(operator, "unlike " + next + ", a drain");
             final Drain drain = new Drain(operator, terminal(), fleet, chunks, false);
             if (options.isDryRun()) {
                 return drain.preview(this);
             }
             drain.run("Drain " + subject + '?', confirmation, options, !isJson());
-            return tell(
+            return printOutcome(
                     drain.outcome(),
                     drain.isDone()
                             ? "nothing is left on " + subject + ", and no new data is placed there; remove with " + next
@@ -79,8 +79,8 @@ public final class DrainCommands {
             final List<ChunkRow> leaving = chunks.stream()
                     .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
                     .toList();
-            return tell(
-                    inTurn(operator, leaving, chunk -> operator.client().cancelRemoval(chunk.chunk())),
+            return printOutcome(
+                    sendEach(operator, leaving, chunk -> operator.client().cancelRemoval(chunk.chunk())),
                     leaving.isEmpty()
                             ? "nothing of " + subject + " is being drained"
                             : "in use again: " + Drain.names(leaving),
@@ -96,8 +96,8 @@ public final class DrainCommands {
     /** Drains all chunks of the selected nodes, racks or zones. */
     @Command(
             name = "drain",
-            description = {"Drain nodes or racks as one set. They stay registered until 'node remove'.", AGAIN})
-    public static final class OfNodes extends OfSet {
+            description = {"Drain nodes or racks as one set. They stay registered until 'node remove'.", RESUME_HINT})
+    public static final class DrainNodes extends DrainSet {
         @Mixin
         private NodeChoice nodes = new NodeChoice();
 
@@ -117,15 +117,15 @@ public final class DrainCommands {
     /** Drains individually named chunks. */
     @Command(
             name = "drain",
-            description = {"Drain chunks as one set. They stay registered until 'chunk complete-removal'.", AGAIN})
-    public static final class OfChunks extends OfSet {
+            description = {"Drain chunks as one set. They stay registered until 'chunk complete-removal'.", RESUME_HINT})
+    public static final class DrainChunks extends DrainSet {
         @Parameters(paramLabel = "CHUNK", arity = "1..*", split = ",", description = "Chunks: id, or HOST:PORT.")
-        private List<Named> named = new ArrayList<>();
+        private List<IdOrName> named = new ArrayList<>();
 
         @Override
         protected int run(final BlockingOperator operator) {
             final Fleet fleet = Fleet.of(operator);
-            final List<ChunkRow> chunks = Named.rows(fleet, named);
+            final List<ChunkRow> chunks = IdOrName.rows(fleet, named);
             return drain(operator, fleet, chunks, Drain.names(chunks), "'stowage chunk remove --wait'");
         }
     }

@@ -7,7 +7,7 @@ import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.health.Fleet;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** A picocli mixin that selects nodes by name, rack or zone. */
 public final class NodeChoice {
     @Parameters(paramLabel = "NODE", arity = "0..*", split = ",", description = "Nodes: id, name or IP.")
-    private List<Named> named = new ArrayList<>();
+    private List<IdOrName> named = new ArrayList<>();
 
     @Option(
             names = "--rack",
@@ -82,11 +82,11 @@ public final class NodeChoice {
 
     /** Formats the selected nodes' names, as in {@code n1, n2}. */
     String names(final Fleet fleet) {
-        return Lines.some(
+        return Lines.abbreviate(
                 nodes(fleet).stream().map(node -> fleet.nodeName(node.node())).toList());
     }
 
-    private static NodeRow node(final Fleet fleet, final Named named) {
+    private static NodeRow node(final Fleet fleet, final IdOrName named) {
         final NodeRow node =
                 named.id().isPresent() ? fleet.node(named.id().orElseThrow()) : FleetSearch.node(fleet, named.text());
         if (node == null) {
@@ -105,7 +105,7 @@ public final class NodeChoice {
             throw new ToolException(
                     paths.isEmpty()
                             ? "no rack '" + name + "'; 'stowage topology show' shows all"
-                            : "the rack name is ambiguous; choose one of " + Lines.some(paths));
+                            : "the rack name is ambiguous; choose one of " + Lines.abbreviate(paths));
         }
         return found;
     }

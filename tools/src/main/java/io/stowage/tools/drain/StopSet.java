@@ -54,7 +54,7 @@ public record StopSet(int domain, List<NodeRow> nodes) {
 
     /** Formats the nodes' names, as in {@code n1, n2}. */
     public String names() {
-        return Lines.some(nodes.stream()
+        return Lines.abbreviate(nodes.stream()
                 .map(node -> node.name().isEmpty() ? node.dataIp() : node.name())
                 .toList());
     }

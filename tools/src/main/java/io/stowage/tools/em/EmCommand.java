@@ -68,17 +68,17 @@ public final class EmCommand extends Group {
                 Column.figure("EM", EmRow::em),
                 Column.size("RESERVED", EmRow::pendingBytes),
                 Column.size("REPORTED", EmRow::reportedBytes),
-                Column.count("ROWS", EmRow::rows).minor(2),
-                Column.<EmRow>figure("LAST VERSION", EmRow::lastVersion).minor(3),
+                Column.count("ROWS", EmRow::rows).optional(2),
+                Column.<EmRow>figure("LAST VERSION", EmRow::lastVersion).optional(3),
                 Column.figure("OPEN VERSIONS", EmRow::versions),
-                Column.<EmRow>figure("INCARNATION", EmRow::incarnation).minor(4),
+                Column.<EmRow>figure("INCARNATION", EmRow::incarnation).optional(4),
                 Column.ago("HEARD", EmRow::lastSeenMs, nowMs),
                 Column.<EmRow>word(
                                 "SPREAD REPORT",
                                 row -> reports.containsKey(row.em())
                                         ? reports.get(row.em()).state()
                                         : "-")
-                        .minor(1)));
+                        .optional(1)));
         if (rows.stream().anyMatch(row -> stock.apply(row).bytes() > 0)) {
             columns.add(2, Column.size("PREFETCHED", row -> stock.apply(row).bytes()));
         }
@@ -113,13 +113,13 @@ public final class EmCommand extends Group {
             final long nowMs = operator.status().timeMs();
             final List<ReservationRow> reservations = operator.reservations(em);
             final Listing<EmRow> listing = listing(operator, List.of(found));
-            final Map<String, @Nullable Object> json = listing.member().apply(found);
+            final Map<String, @Nullable Object> json = listing.toJson().apply(found);
             json.put(
                     "reservations", reservations.stream().map(Rows::reservation).toList());
             return Page.of(
                     json,
-                    look -> listing.text(look) + "\n\n"
-                            + reservations(reservations, nowMs).text(look));
+                    style -> listing.text(style) + "\n\n"
+                            + reservations(reservations, nowMs).text(style));
         }
     }
 
@@ -176,7 +176,7 @@ public final class EmCommand extends Group {
                             + " reported will be released.")
                     .orElse("It is not known.");
             confirmation.require("Remove extent manager " + em + "? " + held);
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().removeEm(em)),
                     "extent manager " + em + " is removed",
                     "em",

@@ -6,10 +6,10 @@ import io.stowage.common.explain.ExplanationJson;
 import io.stowage.common.explain.History;
 import io.stowage.common.explain.Reservation;
 import io.stowage.common.explain.Trial;
-import io.stowage.common.explain.WaysOut;
+import io.stowage.common.explain.Remedies;
 import io.stowage.common.journal.JournalDirectory;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
@@ -53,13 +53,13 @@ public final class Explain implements Runnable {
             paramLabel = "DIR",
             description =
                     "Data directory of the server. Default: $" + Settings.DIRECTORY_VARIABLE + ", else ~/.stowage.")
-    private @Nullable Path told;
+    private @Nullable Path directoryArgument;
 
     @Option(
             names = {"-d", "--dir"},
             paramLabel = "DIR",
             description = "Same as DIR.")
-    private @Nullable Path toldAsOption;
+    private @Nullable Path directoryOption;
 
     @Option(
             names = "--position",
@@ -101,7 +101,7 @@ public final class Explain implements Runnable {
     @Override
     public void run() {
         check();
-        final Path named = told == null ? toldAsOption : told;
+        final Path named = directoryArgument == null ? directoryOption : directoryArgument;
         final Path directory = JournalDirectory.require(named == null ? new DataDirectory().path() : named);
         final Limits limits = ServerSettings.limits(
                 JournalDirectory.settings(directory, Invocation.of(spec).overrides()));
@@ -110,30 +110,30 @@ public final class Explain implements Runnable {
     }
 
     private void check() {
-        if (told != null && toldAsOption != null) {
-            throw wrong("specify the data directory once, as DIR or with --dir");
+        if (directoryArgument != null && directoryOption != null) {
+            throw usageError("specify the data directory once, as DIR or with --dir");
         }
         if (position == null && (em == null || version == null)) {
-            throw wrong("specify the request with --position, or with --em and --space-version");
+            throw usageError("specify the request with --position, or with --em and --space-version");
         }
         if (position != null && (em != null || version != null)) {
-            throw wrong("specify either --position, or --em and --space-version");
+            throw usageError("specify either --position, or --em and --space-version");
         }
         if (item != null && item < 1) {
-            throw wrong("--item counts from 1, not " + item);
+            throw usageError("--item counts from 1, not " + item);
         }
         if (extent != null && extent < 1) {
-            throw wrong("--extent counts from 1, not " + extent);
+            throw usageError("--extent counts from 1, not " + extent);
         }
     }
 
-    private ParameterException wrong(final String message) {
+    private ParameterException usageError(final String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 
     private void show(final Page page) {
         final Terminal terminal = Invocation.of(spec).terminal();
-        terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
+        terminal.line(json ? Json.page(page.json()) : page.text(terminal.style()));
         terminal.flush();
     }
 
@@ -176,8 +176,8 @@ public final class Explain implements Runnable {
             }
 
             @Override
-            public String text(final Look look) {
-                return listing.text(look) + "\n" + found.size()
+            public String text(final OutputStyle style) {
+                return listing.text(style) + "\n" + found.size()
                         + " requests under this version; --position POSITION explains one of them";
             }
         };
@@ -196,12 +196,12 @@ public final class Explain implements Runnable {
             if (extent != null) {
                 checkExtent(explanation, number, extent);
             }
-            final List<WaysOut.WayOut> ways =
-                    explanation.items().isEmpty() ? List.of() : WaysOut.of(explanation, number, trial);
+            final List<Remedies.Remedy> remedies =
+                    explanation.items().isEmpty() ? List.of() : Remedies.of(explanation, number, trial);
             return Page.of(
-                    new ExplanationJson(explanation, number, ways).page(),
+                    new ExplanationJson(explanation, number, remedies).page(),
                     ExplanationText.of(
-                            explanation, number, extent == null ? ExplanationText.NO_EXTENT : extent - 1L, ways));
+                            explanation, number, extent == null ? ExplanationText.NO_EXTENT : extent - 1L, remedies));
         }
     }
 

@@ -2,10 +2,10 @@ package io.stowage.tools.explain;
 
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
-import io.stowage.common.explain.PickWords;
-import io.stowage.common.explain.RefusalWords;
-import io.stowage.common.explain.WaysOut;
-import io.stowage.common.explain.Words;
+import io.stowage.common.explain.ChoiceExplanation;
+import io.stowage.common.explain.RefusalExplanation;
+import io.stowage.common.explain.Remedies;
+import io.stowage.common.explain.Phrases;
 import io.stowage.common.text.Text;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.explain.Explanation.Asked;
@@ -32,15 +32,15 @@ final class ExplanationText {
     private final Explanation explanation;
     private final int number;
     private final long extent;
-    private final List<WaysOut.WayOut> ways;
+    private final List<Remedies.Remedy> remedies;
     private final List<String> lines = new ArrayList<>();
 
     private ExplanationText(
-            final Explanation explanation, final int number, final long extent, final List<WaysOut.WayOut> ways) {
+            final Explanation explanation, final int number, final long extent, final List<Remedies.Remedy> remedies) {
         this.explanation = explanation;
         this.number = number;
         this.extent = extent;
-        this.ways = ways;
+        this.remedies = remedies;
     }
 
     /**
@@ -50,8 +50,8 @@ final class ExplanationText {
      * @param extent the index of its extent to show in detail, from 0, or {@link #NO_EXTENT} for the default.
      */
     static String of(
-            final Explanation explanation, final int number, final long extent, final List<WaysOut.WayOut> ways) {
-        final ExplanationText text = new ExplanationText(explanation, number, extent, ways);
+            final Explanation explanation, final int number, final long extent, final List<Remedies.Remedy> remedies) {
+        final ExplanationText text = new ExplanationText(explanation, number, extent, remedies);
         text.write();
         return String.join("\n", text.lines);
     }
@@ -65,8 +65,8 @@ final class ExplanationText {
         if (items.isEmpty()) {
             line(
                     "result    ",
-                    RefusalWords.code(explanation.result(), explanation.reason()) + ": "
-                            + RefusalWords.ofAll(explanation));
+                    RefusalExplanation.code(explanation.result(), explanation.reason()) + ": "
+                            + RefusalExplanation.ofWholeRequest(explanation));
             return;
         }
         if (items.size() > 1) {
@@ -101,13 +101,13 @@ final class ExplanationText {
         return items.size() <= MAX_ROWS ? table : table + "\n(" + (items.size() - MAX_ROWS) + " more)";
     }
 
-    private String brief(final Asked asked) {
-        final String words = Words.asked(explanation, asked);
+    private String brief(final Asked requested) {
+        final String words = Phrases.describeRequest(explanation, requested);
         return words.length() <= 84 ? words : words.substring(0, 81) + "...";
     }
 
     private void writeItem(final Item item) {
-        line("asked     ", Words.asked(explanation, item.asked()));
+        line("asked     ", Phrases.describeRequest(explanation, item.asked()));
         line("result    ", result(item));
         final Funnel funnel = item.funnel();
         if (funnel != null) {
@@ -116,37 +116,37 @@ final class ExplanationText {
         }
         if (item.result() != ResultCode.OK) {
             String lead = "missing   ";
-            for (final String sentence : RefusalWords.of(explanation, item)) {
+            for (final String sentence : RefusalExplanation.of(explanation, item)) {
                 line(lead, sentence);
                 lead = "          ";
             }
-            writeWays(item);
+            writeRemedies(item);
         }
         writeExtents(item);
         if (!item.sources().isEmpty()) {
             lines.add("");
-            line("sources   ", "to read from, best first: " + Words.chunks(item.sources()));
+            line("sources   ", "to read from, best first: " + Phrases.chunks(item.sources()));
         }
     }
 
     private String result(final Item item) {
-        final long asked = item.asked().extents();
+        final long requested = item.asked().extents();
         // The elevation limit refuses an extent before it is placed.
         final int tried = item.extents().size() + (item.reason() == Reason.ELEVATE_LOAD_EXCEEDED ? 1 : 0);
         return switch (item.result()) {
-            case OK -> "OK: granted" + (asked == 1 ? "" : ", all " + Text.count(asked, "extent"));
-            case PARTIAL -> "PARTIAL: " + item.granted() + " of " + Text.count(asked, "extent") + " granted";
+            case OK -> "OK: granted" + (requested == 1 ? "" : ", all " + Text.count(requested, "extent"));
+            case PARTIAL -> "PARTIAL: " + item.granted() + " of " + Text.count(requested, "extent") + " granted";
             default ->
-                RefusalWords.code(item.result(), item.reason()) + ": nothing was granted"
-                        + (tried > 1 ? ", because extent " + tried + " of " + asked + " did not fit" : "");
+                RefusalExplanation.code(item.result(), item.reason()) + ": nothing was granted"
+                        + (tried > 1 ? ", because extent " + tried + " of " + requested + " did not fit" : "");
         };
     }
 
-    private String funnel(final Asked asked, final Funnel f) {
+    private String funnel(final Asked requested, final Funnel f) {
         return Text.count(f.registered()) + " registered, " + Text.count(f.inPool()) + " in the pool, "
                 + Text.count(f.inUse()) + " in use, " + Text.count(f.healthy()) + " healthy, "
                 + Text.count(f.notIsolated()) + " not isolated, " + Text.count(f.tier()) + " with the tier, "
-                + Text.count(f.space()) + " with space for " + Text.bytes(asked.segmentBytes())
+                + Text.count(f.space()) + " with space for " + Text.bytes(requested.segmentBytes())
                 + (f.spread() == f.space()
                         ? ""
                         : ", " + Text.count(f.spread()) + " neither excluded nor on a host of the extent")
@@ -168,19 +168,19 @@ final class ExplanationText {
             line(
                     "headroom  ",
                     "new data may use " + Text.bytes(headroom.leftBytes()) + ", leaving "
-                            + Text.bytes(headroom.keptBytes()) + " for rebuilds" + Words.loss(headroom));
+                            + Text.bytes(headroom.keptBytes()) + " for rebuilds" + Phrases.loss(headroom));
         }
     }
 
-    private void writeWays(final Item item) {
+    private void writeRemedies(final Item item) {
         String lead = "remedy    ";
-        for (final WaysOut.WayOut way : ways) {
-            line(lead, way.text() + (way.command().isEmpty() ? "" : ": " + way.command()));
+        for (final Remedies.Remedy remedy : remedies) {
+            line(lead, remedy.text() + (remedy.command().isEmpty() ? "" : ": " + remedy.command()));
             lead = "       or ";
         }
-        if (ways.isEmpty() && WaysOut.mayHelp(item)) {
+        if (remedies.isEmpty() && Remedies.mayHelp(item)) {
             line(lead, "none of the changes that were tried makes the request fit");
-        } else if (!ways.isEmpty()) {
+        } else if (!remedies.isEmpty()) {
             line(
                     "          ",
                     "(each was tested on a copy of the state at this position, and the request was granted)");
@@ -252,14 +252,14 @@ final class ExplanationText {
         return i < item.granted() ? "" : "did not fit, released";
     }
 
-    private void writeExtent(final Item item, final Extent told, final int index) {
+    private void writeExtent(final Item item, final Extent shown, final int index) {
         if (item.extents().size() > 1) {
             lines.add("");
             lines.add("extent " + (index + 1));
         }
-        for (int i = 0; i < told.segments().size(); i++) {
+        for (int i = 0; i < shown.segments().size(); i++) {
             lines.add("");
-            writeSegment(item, told.segments().get(i), i);
+            writeSegment(item, shown.segments().get(i), i);
         }
     }
 
@@ -274,15 +274,15 @@ final class ExplanationText {
         line(
                 lead,
                 "chunk " + chosen.place().chunk() + ": "
-                        + PickWords.of(explanation, item.asked(), segment, index == 0));
+                        + ChoiceExplanation.of(explanation, item.asked(), segment, index == 0));
         final List<Row> rows = new ArrayList<>();
         rows.add(new Row(item.granted() > 0 ? "chosen" : "found", chosen));
-        PickWords.losers(segment).forEach(each -> rows.add(new Row("sampled", each)));
+        ChoiceExplanation.losers(segment).forEach(each -> rows.add(new Row("sampled", each)));
         segment.others().forEach(each -> rows.add(new Row("not sampled", each)));
         lines.add(candidateTable(rows));
-        final int untold = segment.groupSize() - rows.size();
-        if (untold > 0 && !segment.others().isEmpty()) {
-            lines.add("             and " + Text.count(untold) + " more that were not sampled");
+        final int unlisted = segment.groupSize() - rows.size();
+        if (unlisted > 0 && !segment.others().isEmpty()) {
+            lines.add("             and " + Text.count(unlisted) + " more that were not sampled");
         }
     }
 
@@ -291,7 +291,7 @@ final class ExplanationText {
 
     private static String candidateTable(final List<Row> rows) {
         final int decimals =
-                Words.decimals(rows.stream().map(row -> row.candidate().load()).toList());
+                Phrases.decimals(rows.stream().map(row -> row.candidate().load()).toList());
         final boolean hasRunning = rows.stream().anyMatch(row -> row.candidate().running() > 0);
         final List<Column<Row>> columns = new ArrayList<>(List.of(
                 Column.word("  ", row -> "  "),
@@ -303,7 +303,7 @@ final class ExplanationText {
                 Column.word("ZONE", row -> row.candidate().place().zone()),
                 Column.figure(
                         "CAPACITY", row -> Text.bytes(row.candidate().place().capacityBytes())),
-                Column.figure("LOAD", row -> Words.load(row.candidate().load(), decimals)),
+                Column.figure("LOAD", row -> Phrases.load(row.candidate().load(), decimals)),
                 Column.figure("FREE", row -> Text.bytes(row.candidate().roomBytes()))));
         if (hasRunning) {
             columns.add(Column.figure("RUNNING", row -> row.candidate().running()));

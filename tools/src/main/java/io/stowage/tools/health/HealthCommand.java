@@ -3,12 +3,12 @@ package io.stowage.tools.health;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.common.status.HealthText;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Figures;
 import io.stowage.server.health.Level;
-import io.stowage.server.host.DoorWatch;
+import io.stowage.server.host.AuthenticationMonitor;
 import io.stowage.tools.certificates.PemFiles;
 import io.stowage.tools.cli.Candidates;
 import io.stowage.tools.cli.ExitCode;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "Exits with 0 regardless of findings, unless --check is given. If the server does not respond, reports that and exits with 1."
         })
 public final class HealthCommand extends ClientCommand {
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED = 5;
 
     /** The argument of {@code health detail}, accepted because Ceph users are used to it. */
     enum Amount {
@@ -38,8 +38,8 @@ public final class HealthCommand extends ClientCommand {
     }
 
     /** Shell completion for {@code detail}, in lower case. */
-    static final class Words extends Candidates {
-        Words() {
+    static final class DetailCandidates extends Candidates {
+        DetailCandidates() {
             super(List.of("detail"));
         }
     }
@@ -47,7 +47,7 @@ public final class HealthCommand extends ClientCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "detail",
-            completionCandidates = Words.class,
+            completionCandidates = DetailCandidates.class,
             description = "The same as --all.")
     private @Nullable Amount amount;
 
@@ -83,7 +83,7 @@ public final class HealthCommand extends ClientCommand {
         }
         files.chain().stream()
                 .mapToLong(each -> PemFiles.expiry(each).toEpochMilli() - System.currentTimeMillis())
-                .filter(leftMs -> leftMs < DoorWatch.CERTIFICATE_NOTICE_MS)
+                .filter(leftMs -> leftMs < AuthenticationMonitor.CERTIFICATE_NOTICE_MS)
                 .min()
                 .ifPresent(leftMs -> terminal()
                         .error("warning: the client certificate " + files.certificate() + ' ' + Figures.expiry(leftMs)
@@ -97,7 +97,7 @@ public final class HealthCommand extends ClientCommand {
 
     private Page page(final Diagnosis diagnosis) {
         level = diagnosis.level();
-        final int named = all || amount != null ? HealthText.ALL : NAMED;
+        final int maxListed = all || amount != null ? HealthText.ALL : MAX_LISTED;
         return new Page() {
             @Override
             public Object json() {
@@ -105,8 +105,8 @@ public final class HealthCommand extends ClientCommand {
             }
 
             @Override
-            public String text(final Look look) {
-                return HealthText.of(diagnosis, named, look.hasColour());
+            public String text(final OutputStyle style) {
+                return HealthText.of(diagnosis, maxListed, style.hasColour());
             }
         };
     }

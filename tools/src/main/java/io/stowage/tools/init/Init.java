@@ -106,8 +106,8 @@ public final class Init implements Runnable {
             initMembers(path, MemberEndpoints.parse(members));
             return;
         }
-        final Path configuration = LateSecrets.place(path.resolve(Settings.FILE));
-        final Path secrets = LateSecrets.place(path.resolve(DataDirectory.SECRETS));
+        final Path configuration = LateSecrets.resolveDanglingLink(path.resolve(Settings.FILE));
+        final Path secrets = LateSecrets.resolveDanglingLink(path.resolve(DataDirectory.SECRETS));
         if (Files.exists(path.resolve("journal"))) {
             throw new ToolException(path + " belongs to a cluster already; choose another directory with --dir, or"
                     + " write the secrets files that it lacks with 'stowage init --add-secrets'");
@@ -210,7 +210,7 @@ public final class Init implements Runnable {
         written.ofServers()
                 .forEach(file ->
                         terminal.line("secrets        " + file + " (mode 600, for servers only; grants every role)"));
-        sayWhatClientsNeed(terminal, path);
+        printClientSecretsFiles(terminal, path);
         terminal.line("A running server requires them within seconds; existing sessions stay open until it stops.");
     }
 
@@ -256,7 +256,7 @@ public final class Init implements Runnable {
     private static void describeClients(
             final Terminal terminal, final Path path, final @Nullable TlsSetup setup, final List<Path> servers) {
         if (setup == null) {
-            sayWhatClientsNeed(terminal, path);
+            printClientSecretsFiles(terminal, path);
             return;
         }
         String heading = "for clients    ";
@@ -296,7 +296,7 @@ public final class Init implements Runnable {
                 .toList();
     }
 
-    private static void sayWhatClientsNeed(final Terminal terminal, final Path path) {
+    private static void printClientSecretsFiles(final Terminal terminal, final Path path) {
         String heading = "for clients    ";
         for (final MachineSecrets each : MachineSecrets.values()) {
             terminal.line(heading + each.in(path));

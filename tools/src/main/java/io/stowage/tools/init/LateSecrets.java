@@ -56,11 +56,11 @@ final class LateSecrets {
             throw new ToolException("no server has run on " + path + "; name its data directory with --dir");
         }
         if (!configured.isEmpty()) {
-            throw settings.bad(Key.SERVER_SECRETS_FILE, "the server has its secrets from there already");
+            throw settings.invalidValue(Key.SERVER_SECRETS_FILE, "the server has its secrets from there already");
         }
         final Secrets secrets = generate(settings.string(Key.CLUSTER_MEMBERS), servers.size(), path);
         final List<Path> files = servers.stream()
-                .map(server -> place(server.resolve(DataDirectory.SECRETS)))
+                .map(server -> resolveDanglingLink(server.resolve(DataDirectory.SECRETS)))
                 .toList();
         for (final Path file : files) {
             if (Files.exists(file)) {
@@ -91,7 +91,7 @@ final class LateSecrets {
      * Returns the path at which to create a file: the link's target if it is a dangling symbolic link, such as those
      * into {@code /etc} that the packages install.
      */
-    static Path place(final Path file) {
+    static Path resolveDanglingLink(final Path file) {
         try {
             return Files.isSymbolicLink(file) && !Files.exists(file)
                     ? file.resolveSibling(Files.readSymbolicLink(file))

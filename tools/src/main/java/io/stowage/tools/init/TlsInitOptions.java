@@ -74,16 +74,16 @@ final class TlsInitOptions {
 
     void check() {
         if (!isWanted && !isRenewal && (!names.isEmpty() || caCertificate != null || caKey != null || days != null)) {
-            throw wrong("--tls-name, --ca-cert, --ca-key and --days need --tls");
+            throw usageError("--tls-name, --ca-cert, --ca-key and --days need --tls");
         }
         if (caKey != null && caCertificate == null) {
-            throw wrong("--ca-key needs --ca-cert");
+            throw usageError("--ca-key needs --ca-cert");
         }
         if (isRenewal && (!names.isEmpty() || (caCertificate != null && caKey == null))) {
-            throw wrong("--renew-certificates keeps the names, and takes --ca-cert only with --ca-key");
+            throw usageError("--renew-certificates keeps the names, and takes --ca-cert only with --ca-key");
         }
         if (days() < 1 || days() > MAX_DAYS) {
-            throw wrong("--days must be from 1 to " + MAX_DAYS + ", not " + days);
+            throw usageError("--days must be from 1 to " + MAX_DAYS + ", not " + days);
         }
     }
 
@@ -119,7 +119,7 @@ final class TlsInitOptions {
         return days == null ? CertificateAuthority.DEFAULT_DAYS : days;
     }
 
-    private ParameterException wrong(final String message) {
+    private ParameterException usageError(final String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -90,7 +90,7 @@ final class CommandMix implements JournalEntryHandler {
         count.entries++;
         count.bytes += JournalLayout.entryLength(length);
         if ((count.entries & 0xFFFF) == 0) {
-            progress.sayIfDue(() -> "read the journal up to position " + Text.count(position));
+            progress.printIfDue(() -> "read the journal up to position " + Text.count(position));
         }
     }
 

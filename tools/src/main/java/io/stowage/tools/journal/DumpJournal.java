@@ -78,7 +78,7 @@ final class DumpJournal implements Runnable {
                 new EntryPrinter(schema, text, terminal::line),
                 new Progress(terminal));
         try (JournalReader reader = JournalReader.openOldest(source.directory())) {
-            while (!lines.isOver && reader.poll(lines) > 0) {
+            while (!lines.isDone && reader.poll(lines) > 0) {
                 // The handler prints the entries.
             }
         }
@@ -91,9 +91,9 @@ final class DumpJournal implements Runnable {
         private final EntryFilter filter;
         private final EntryPrinter printer;
         private final Progress progress;
-        private long looked;
+        private long scanned;
         private long printed;
-        private boolean isOver = limit == 0;
+        private boolean isDone = limit == 0;
 
         private Lines(final EntryFilter filter, final EntryPrinter printer, final Progress progress) {
             this.filter = filter;
@@ -110,18 +110,18 @@ final class DumpJournal implements Runnable {
                 final DirectBuffer buffer,
                 final int offset,
                 final int length) {
-            isOver |= !to.covers(position, timestampMs);
-            if (!isOver && from.precedes(position, timestampMs) && filter.accepts(buffer, offset, length)) {
+            isDone |= !to.covers(position, timestampMs);
+            if (!isDone && from.precedes(position, timestampMs) && filter.accepts(buffer, offset, length)) {
                 if (printed == 0) {
                     progress.clear();
                 }
                 printer.onEntry(position, timestampMs, sessionId, flags, buffer, offset, length);
-                isOver = ++printed == limit;
+                isDone = ++printed == limit;
             }
             // Once entries are being printed, they show the progress themselves.
-            if (++looked % PROGRESS_INTERVAL == 0 && printed == 0) {
-                progress.sayIfDue(
-                        () -> "scanned " + Text.count(looked) + " commands, position " + Text.count(position));
+            if (++scanned % PROGRESS_INTERVAL == 0 && printed == 0) {
+                progress.printIfDue(
+                        () -> "scanned " + Text.count(scanned) + " commands, position " + Text.count(position));
             }
         }
     }

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the replayed state with each stored snapshot when the replay reaches the snapshot's position. */
 final class SnapshotComparison {
-    private final Deque<SnapshotStore.Checked> ahead = new ArrayDeque<>();
-    private int agreed;
+    private final Deque<SnapshotStore.Checked> pending = new ArrayDeque<>();
+    private int matchCount;
     private @Nullable String fault;
 
     /** Creates a comparison for the given snapshots, which must be ordered newest first. */
     SnapshotComparison(final List<SnapshotStore.Checked> snapshots) {
         for (final SnapshotStore.Checked each : snapshots) {
             if (each.fault() == null) {
-                ahead.push(each);
+                pending.push(each);
             } else {
                 note(each.file().path() + " is damaged and is skipped at startup: " + each.fault());
             }
@@ -25,9 +25,9 @@ final class SnapshotComparison {
     }
 
     /** Compares the engine with the snapshot at its current position, if there is one. Call it after each entry. */
-    void at(final Engine engine) {
-        while (!ahead.isEmpty() && ahead.element().file().position() <= engine.position()) {
-            final SnapshotStore.Checked snapshot = ahead.remove();
+    void compareAt(final Engine engine) {
+        while (!pending.isEmpty() && pending.element().file().position() <= engine.position()) {
+            final SnapshotStore.Checked snapshot = pending.remove();
             if (snapshot.file().position() == engine.position()) {
                 compare(engine, snapshot);
             }
@@ -36,7 +36,7 @@ final class SnapshotComparison {
 
     private void compare(final Engine engine, final SnapshotStore.Checked snapshot) {
         if (engine.stateHash() == snapshot.stateHash()) {
-            agreed++;
+            matchCount++;
         } else {
             note(snapshot.file().path()
                     + " differs from the state replayed from the journal: it is damaged, or was written by a version with"
@@ -49,8 +49,8 @@ final class SnapshotComparison {
     }
 
     /** Returns the number of snapshots that matched the replayed state. */
-    int agreed() {
-        return agreed;
+    int matchCount() {
+        return matchCount;
     }
 
     /** Describes the first damaged or mismatching snapshot, or returns null. */

@@ -1,7 +1,7 @@
 package io.stowage.tools.journal;
 
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.server.journal.CycleStat;
@@ -83,14 +83,14 @@ final class StatPage implements Page {
     }
 
     @Override
-    public String text(final Look look) {
+    public String text(final OutputStyle style) {
         final StringBuilder text = new StringBuilder(summary());
         if (stat.batches() > 0) {
-            text.append("\n\n").append(Table.of(stat.files(), fileColumns(), look.hasColour()));
+            text.append("\n\n").append(Table.of(stat.files(), fileColumns(), style.hasColour()));
         }
         if (mix != null && stat.batches() > 0) {
-            text.append("\n\n").append(Table.of(mix.batchSizes(), batchColumns(), look.hasColour()));
-            text.append("\n\n").append(Table.of(mix.counts(), commandColumns(), look.hasColour()));
+            text.append("\n\n").append(Table.of(mix.batchSizes(), batchColumns(), style.hasColour()));
+            text.append("\n\n").append(Table.of(mix.counts(), commandColumns(), style.hasColour()));
         }
         return text.toString();
     }

@@ -46,18 +46,18 @@ final class VerifyJournal implements Callable<Integer> {
         final Path directory = source.directory();
         final Progress progress = new Progress(terminal);
         final SnapshotComparison snapshots = new SnapshotComparison(new SnapshotStore(directory).check());
-        final long[] looked = {0};
+        final long[] scanned = {0};
         try (Engine engine = start(directory, source.limits(), terminal)) {
             final long known = engine.position();
-            snapshots.at(engine);
+            snapshots.compareAt(engine);
             final JournalVerifier.Result result = JournalVerifier.verify(
                     directory, (position, timestampMs, sessionId, flags, buffer, offset, length) -> {
                         if (position > known) {
                             engine.onEntry(position, timestampMs, sessionId, buffer, offset, length, ReplySink.NONE);
-                            snapshots.at(engine);
+                            snapshots.compareAt(engine);
                         }
-                        if (++looked[0] % PROGRESS_INTERVAL == 0) {
-                            progress.sayIfDue(() -> "verified " + Text.count(looked[0]) + " commands, position "
+                        if (++scanned[0] % PROGRESS_INTERVAL == 0) {
+                            progress.printIfDue(() -> "verified " + Text.count(scanned[0]) + " commands, position "
                                     + Text.count(position));
                         }
                     });
@@ -77,15 +77,15 @@ final class VerifyJournal implements Callable<Integer> {
                         "tornBytes",
                         result.tornBytes(),
                         "snapshots",
-                        snapshots.agreed(),
+                        snapshots.matchCount(),
                         "message",
                         fault)));
             } else {
                 terminal.line(Text.count(result.entries()) + " commands in " + Text.count(result.batches())
                         + " batches, up to position " + Text.count(result.lastPosition()));
                 terminal.line("state hash " + hash);
-                if (snapshots.agreed() > 0) {
-                    terminal.line(Text.count(snapshots.agreed(), "snapshot")
+                if (snapshots.matchCount() > 0) {
+                    terminal.line(Text.count(snapshots.matchCount(), "snapshot")
                             + " with the state that the journal gives there");
                 }
                 if (result.tornBytes() > 0) {

@@ -6,7 +6,7 @@ import io.stowage.client.blocking.Outcome;
 import io.stowage.common.text.Printable;
 import io.stowage.common.text.Quantity;
 import io.stowage.common.text.ToolException;
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import io.stowage.server.health.LicenceFindings;
 import io.stowage.tools.connect.ActionCommand;
 import java.util.Locale;
@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
         description = "Change the licence. What is not given stays as it is. A service manager may overwrite it.")
 final class SetLicence extends ActionCommand {
     private static final Set<String> UNLIMITED = Set.of("unlimited", "none");
-    private static final long LEAST_CAPACITY_BYTES = 1L << 20;
+    private static final long MIN_CAPACITY_BYTES = 1L << 20;
 
     @Option(names = "--nodes", paramLabel = "COUNT", description = "Maximum number of nodes, or 'unlimited'.")
     private @Nullable String nodes;
@@ -65,7 +65,7 @@ final class SetLicence extends ActionCommand {
         }
         final Outcome outcome = operator.command(() -> operator.client()
                 .licence(licence.maxNodes(), licence.maxChunks(), licence.maxRawBytes(), licence.expiryMs()));
-        return tell(outcome, LicenceCommand.text(licence, nowMs), "licence", LicenceCommand.json(licence, nowMs));
+        return printOutcome(outcome, LicenceCommand.text(licence, nowMs), "licence", LicenceCommand.json(licence, nowMs));
     }
 
     private Licence changed(final Licence old, final long nowMs) {
@@ -76,7 +76,7 @@ final class SetLicence extends ActionCommand {
                 old.chunks(),
                 read("--capacity", capacity, SetLicence::size, old.maxRawBytes()),
                 old.usedRawBytes(),
-                read("--expires", expires, text -> TypedExpiry.read(text, nowMs), old.expiryMs()));
+                read("--expires", expires, text -> ExpiryParser.parse(text, nowMs), old.expiryMs()));
     }
 
     private long read(
@@ -85,7 +85,7 @@ final class SetLicence extends ActionCommand {
             return old;
         }
         try {
-            return UNLIMITED.contains(Typed.value(text).toLowerCase(Locale.ROOT)) ? 0 : reader.applyAsLong(text);
+            return UNLIMITED.contains(UserInput.value(text).toLowerCase(Locale.ROOT)) ? 0 : reader.applyAsLong(text);
         } catch (final IllegalArgumentException wrong) {
             throw new ParameterException(
                     spec().commandLine(), option + " '" + Printable.of(text) + "': " + wrong.getMessage(), wrong);
@@ -102,7 +102,7 @@ final class SetLicence extends ActionCommand {
 
     private static long size(final String text) {
         final long bytes = Quantity.SIZE.read(text);
-        if (bytes != 0 && bytes < LEAST_CAPACITY_BYTES) {
+        if (bytes != 0 && bytes < MIN_CAPACITY_BYTES) {
             throw new IllegalArgumentException("it is only " + bytes + " bytes; write it with a unit, like 500TB");
         }
         return bytes;

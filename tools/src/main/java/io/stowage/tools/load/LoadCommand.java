@@ -60,9 +60,9 @@ public final class LoadCommand extends TableCommand {
     protected Listing<?> listing(final BlockingOperator operator) {
         final List<Column<Row>> columns = new ArrayList<>();
         if (level == Level.CLUSTER || level == Level.ZONE) {
-            columns.add(Column.<Row>word(level.name(), Row::key).minor(level == Level.CLUSTER ? 1 : 0));
+            columns.add(Column.<Row>word(level.name(), Row::key).optional(level == Level.CLUSTER ? 1 : 0));
         } else {
-            columns.add(Column.<Row>figure(level.name(), Row::key).or(row -> List.of(String.valueOf(row.name))));
+            columns.add(Column.<Row>figure(level.name(), Row::key).withAliases(row -> List.of(String.valueOf(row.name))));
             columns.add(Column.word("NAME", row -> String.valueOf(row.name)));
         }
         columns.add(figure("READ IOPS", Quantity.COUNT, IoLoad::readIops, Text::count));

@@ -17,7 +17,7 @@ import io.stowage.tools.cli.Group;
 import io.stowage.tools.cli.Listing;
 import io.stowage.tools.connect.ActionCommand;
 import io.stowage.tools.connect.ListCommand;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.connect.TableCommand;
 import io.stowage.tools.drain.DrainCommands;
 import io.stowage.tools.node.stop.MayStop;
@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             NodeCommand.Register.class,
             NodeCommand.Move.class,
             NodeCommand.Rename.class,
-            DrainCommands.OfNodes.class,
+            DrainCommands.DrainNodes.class,
             NodeDrains.Replace.class,
             NodeDrains.Remove.class,
             NodeCommand.Maintenance.class,
@@ -68,26 +68,26 @@ public final class NodeCommand extends Group {
                 rows,
                 node -> json(node, used.apply(node)),
                 List.of(
-                        Column.<NodeRow>figure("NODE", NodeRow::node).or(node -> List.of(node.name(), node.dataIp())),
+                        Column.<NodeRow>figure("NODE", NodeRow::node).withAliases(node -> List.of(node.name(), node.dataIp())),
                         Column.word("NAME", NodeRow::name),
-                        Column.<NodeRow>word("DATA IP", NodeRow::dataIp).minor(1),
-                        Column.<NodeRow>word("ZONE", NodeRow::zone).minor(4),
-                        Column.<NodeRow>word("RACK", NodeRow::rack).minor(3),
+                        Column.<NodeRow>word("DATA IP", NodeRow::dataIp).optional(1),
+                        Column.<NodeRow>word("ZONE", NodeRow::zone).optional(4),
+                        Column.<NodeRow>word("RACK", NodeRow::rack).optional(3),
                         Column.<NodeRow>word("BRICK", node -> node.brick().isEmpty() ? "-" : node.brick())
-                                .minor(6),
+                                .optional(6),
                         Column.figure("CHUNKS", NodeRow::chunks),
                         Column.word("STATE", node -> used.apply(node).state()),
                         Column.<NodeRow>size(
                                         "CAPACITY", node -> used.apply(node).capacityBytes())
-                                .minor(2),
+                                .optional(2),
                         Column.<NodeRow>size(
                                         "ALLOCATED", node -> used.apply(node).capacityAllocated())
-                                .minor(5),
+                                .optional(5),
                         Column.share(
                                 "FULL",
                                 node -> used.apply(node).capacityAllocated(),
                                 node -> used.apply(node).capacityBytes()),
-                        Column.word("MAINTENANCE", NodeCommand::maintenance).minor(isMaintained ? 0 : 7)),
+                        Column.word("MAINTENANCE", NodeCommand::maintenance).optional(isMaintained ? 0 : 7)),
                 NONE);
     }
 
@@ -127,7 +127,7 @@ public final class NodeCommand extends Group {
     @Command(name = "show", description = "Show one node: location, state, last keepalive, free space and chunks.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Override
         protected Page page(final BlockingOperator operator) {
@@ -135,7 +135,7 @@ public final class NodeCommand extends Group {
             final NodeRow found = find(operator, node);
             final Fleet fleet = Fleet.of(operator);
             return NodePage.of(
-                    found, listing(List.of(found), fleet.chunks()).member().apply(found), fleet, operator);
+                    found, listing(List.of(found), fleet.chunks()).toJson().apply(found), fleet, operator);
         }
     }
 
@@ -160,7 +160,7 @@ public final class NodeCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             final Created created = operator.registerNode(ip, name, zone, rack, brick);
-            return tell(created.outcome(), "node " + created.id() + " is registered", "node", created.id());
+            return printOutcome(created.outcome(), "node " + created.id() + " is registered", "node", created.id());
         }
     }
 
@@ -168,7 +168,7 @@ public final class NodeCommand extends Group {
     @Command(name = "rename", description = "Change a node's host name.")
     static final class Rename extends ActionCommand {
         @Parameters(index = "0", paramLabel = "NODE", description = "Node: its id, name or IP.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Parameters(index = "1", paramLabel = "NAME", description = "New host name.")
         private String name = "";
@@ -182,13 +182,13 @@ public final class NodeCommand extends Group {
             final int node = named.node(operator);
             final NodeRow found = find(operator, node);
             // The engine allows duplicate node names, but they would be ambiguous in commands.
-            for (final NodeRow other : FleetSearch.called(operator.nodes(), name.strip())) {
+            for (final NodeRow other : FleetSearch.nodesNamed(operator.nodes(), name.strip())) {
                 if (other.node() != node) {
                     throw new ToolException("'" + name + "' is already the name of node " + other.node() + " ("
                             + other.dataIp() + "); choose another name, or rename that node first");
                 }
             }
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().renameNode(node, name)),
                     "node " + node + " is " + name + " now, not " + found.name(),
                     "node",
@@ -200,7 +200,7 @@ public final class NodeCommand extends Group {
     @Command(name = "move", description = "Move a node and its chunks to another location in the topology.")
     static final class Move extends ActionCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Option(names = "--zone", required = true, description = "Zone.")
         private String zone = "";
@@ -214,7 +214,7 @@ public final class NodeCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             final int node = named.node(operator);
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().moveNode(node, zone, rack, brick)),
                     "node " + node + " is located in " + zone + '/' + rack + (brick.isEmpty() ? "" : '/' + brick),
                     "node",
@@ -228,7 +228,7 @@ public final class NodeCommand extends Group {
             description = "Start or end a node's maintenance, during which its chunks receive no new segments.")
     static final class Maintenance extends ActionCommand {
         @Parameters(index = "0", paramLabel = "NODE", description = "Node: its id, name or IP.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Parameters(
                 index = "1",
@@ -247,9 +247,9 @@ public final class NodeCommand extends Group {
                 names = "--for",
                 paramLabel = "TIME",
                 description = "End maintenance automatically after this time, as in 2h.")
-        private @Nullable String lasts;
+        private @Nullable String duration;
 
-        private long lastsMs;
+        private long durationMs;
 
         @Override
         protected void check() {
@@ -260,12 +260,12 @@ public final class NodeCommand extends Group {
                 throw new ParameterException(spec().commandLine(), "--minutes must not be negative: " + minutes);
             }
             try {
-                lastsMs = lasts == null
+                durationMs = duration == null
                         ? TimeUnit.MINUTES.toMillis(minutes)
-                        : TimeUnit.NANOSECONDS.toMillis(Quantity.TIME.read(lasts));
+                        : TimeUnit.NANOSECONDS.toMillis(Quantity.TIME.read(duration));
             } catch (final IllegalArgumentException notATime) {
                 throw new ParameterException(
-                        spec().commandLine(), "'" + lasts + "' of --for: " + notATime.getMessage(), notATime);
+                        spec().commandLine(), "'" + duration + "' of --for: " + notATime.getMessage(), notATime);
             }
         }
 
@@ -274,8 +274,8 @@ public final class NodeCommand extends Group {
             final int node = named.node(operator);
             final boolean on = switched.equals("on");
             // Use the server's clock, because the server enforces the deadline.
-            final long untilMs = lastsMs == 0 ? 0 : operator.status().timeMs() + lastsMs;
-            return tell(
+            final long untilMs = durationMs == 0 ? 0 : operator.status().timeMs() + durationMs;
+            return printOutcome(
                     operator.command(() -> operator.client().maintenance(node, untilMs, on)),
                     "node " + node
                             + (on ? " is in maintenance: its chunks receive no new segments" : " is back in service"),

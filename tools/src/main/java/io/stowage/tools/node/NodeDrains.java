@@ -9,7 +9,7 @@ import io.stowage.common.text.ToolException;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.connect.ActionCommand;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.drain.Drain;
 import io.stowage.tools.drain.DrainOptions;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ final class NodeDrains {
     /** The base of the commands that drain one node. */
     abstract static class OneNode extends ActionCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Mixin
         private Confirmation confirmation = new Confirmation();
@@ -79,7 +79,7 @@ final class NodeDrains {
 
         /** Returns the node's name for confirmation prompts. */
         final String label(final NodeRow node) {
-            return "node " + named.with(node.node());
+            return "node " + named.label(node.node());
         }
     }
 
@@ -94,20 +94,20 @@ final class NodeDrains {
             final int id = node.node();
             final String question =
                     "Unregister " + label(node) + (chunks.isEmpty() ? "" : " with " + Drain.names(chunks)) + '?';
-            return drain(operator, fleet, chunks, question, drain -> forget(operator, fleet, id, chunks, drain));
+            return drain(operator, fleet, chunks, question, drain -> unregisterNode(operator, fleet, id, chunks, drain));
         }
 
-        private int forget(
+        private int unregisterNode(
                 final BlockingOperator operator,
                 final Fleet fleet,
                 final int id,
                 final List<ChunkRow> chunks,
                 final Drain drain) {
             if (!drain.isDone()) {
-                return tell(
+                return printOutcome(
                         drain.outcome(), drain.unfinished("node " + id + " is not empty yet"), drain.json("node", id));
             }
-            return tell(
+            return printOutcome(
                     operator.command(() -> operator.client().removeNode(id)),
                     "node " + id + " is removed"
                             + (chunks.isEmpty()
@@ -150,7 +150,7 @@ final class NodeDrains {
                     fleet,
                     old,
                     question,
-                    drain -> tell(
+                    drain -> printOutcome(
                             drain.outcome(),
                             drain.isDone() ? done : drain.unfinished("node " + id + " is not empty yet"),
                             drain.json("node", id)));
@@ -167,11 +167,11 @@ final class NodeDrains {
             }
             final Integer last = upTo;
             final List<ChunkRow> old = chunks.stream()
-                    .takeWhile(chunk -> last == null ? isGoing(chunk) : chunk.chunk() <= last)
+                    .takeWhile(chunk -> last == null ? isDeadOrRemoving(chunk) : chunk.chunk() <= last)
                     .toList();
             final String all = "stowage node replace " + name + " --up-to "
                     + chunks.getLast().chunk();
-            if (last == null && chunks.stream().skip(old.size()).anyMatch(Replace::isGoing)) {
+            if (last == null && chunks.stream().skip(old.size()).anyMatch(Replace::isDeadOrRemoving)) {
                 throw new ToolException("nothing was done: " + name + " has " + Drain.names(chunks)
                         + ", some of them working. To empty all: '" + all + "'; for one disk: 'stowage chunk replace'");
             }
@@ -183,7 +183,7 @@ final class NodeDrains {
             return old;
         }
 
-        private static boolean isGoing(final ChunkRow chunk) {
+        private static boolean isDeadOrRemoving(final ChunkRow chunk) {
             return FleetSearch.isDead(chunk) || chunk.adminState() != AdminState.IN_USE;
         }
     }

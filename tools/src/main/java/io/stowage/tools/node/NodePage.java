@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** The output of {@code node show}: a node's location, last keepalive, free space and chunks. */
 final class NodePage {
     /** The chunk list columns that are omitted, because the page header already shows them. */
-    private static final Set<String> OF_THE_NODE = Set.of("NODE", "ZONE", "RACK", "BRICK");
+    private static final Set<String> NODE_COLUMNS = Set.of("NODE", "ZONE", "RACK", "BRICK");
 
     private NodePage() {}
 
@@ -45,13 +45,13 @@ final class NodePage {
         final ChunkLoads loads = new ChunkLoads(fleet.chunks(), operator.space());
         final Listing<ChunkRow> all = ChunkLists.listing(chunks, fleet, loads, operator);
         final List<Column<ChunkRow>> columns = all.columns().stream()
-                .filter(column -> !OF_THE_NODE.contains(column.title()))
+                .filter(column -> !NODE_COLUMNS.contains(column.title()))
                 .toList();
         final Listing<ChunkRow> disks =
-                new Listing<>(all.rows(), all.member(), columns, "no chunks; start 'stowage agent' there");
-        final long heardMs =
+                new Listing<>(all.rows(), all.toJson(), columns, "no chunks; start 'stowage agent' there");
+        final long lastKeepAliveMs =
                 chunks.stream().mapToLong(ChunkRow::lastKeepAliveMs).max().orElse(0);
-        json.put("lastKeepAlive", heardMs);
+        json.put("lastKeepAlive", lastKeepAliveMs);
         json.put("disks", disks.json());
         final DiskLines health = DiskLines.of(operator, fleet, chunk -> fleet.nodeOf(chunk) == node.node());
         json.put("diskHealth", health.json());
@@ -71,18 +71,18 @@ final class NodePage {
                             ? "'stowage node maintenance " + node.node() + " off'"
                             : time(node.maintenanceUntilMs())));
         }
-        lines.add("last seen " + Text.ago(heardMs, operator.status().timeMs())
-                + (heardMs == 0 ? "" : ", " + time(heardMs)));
+        lines.add("last seen " + Text.ago(lastKeepAliveMs, operator.status().timeMs())
+                + (lastKeepAliveMs == 0 ? "" : ", " + time(lastKeepAliveMs)));
         lines.add("holds     " + loads.total(chunks));
-        lines.add("space     " + room(chunks, ChunkRow::capacityBytes, ChunkRow::capacityAllocated));
+        lines.add("space     " + describeFreeSpace(chunks, ChunkRow::capacityBytes, ChunkRow::capacityAllocated));
         if (chunks.stream().anyMatch(chunk -> chunk.performanceBytes() > 0)) {
-            lines.add("perform.  " + room(chunks, ChunkRow::performanceBytes, ChunkRow::performanceAllocated));
+            lines.add("perform.  " + describeFreeSpace(chunks, ChunkRow::performanceBytes, ChunkRow::performanceAllocated));
         }
         lines.add("load      " + LoadText.line(load));
-        return Page.of(json, look -> String.join("\n", lines) + "\n\n" + disks.text(look) + health.text());
+        return Page.of(json, style -> String.join("\n", lines) + "\n\n" + disks.text(style) + health.text());
     }
 
-    private static String room(
+    private static String describeFreeSpace(
             final List<ChunkRow> chunks,
             final ToLongFunction<ChunkRow> capacity,
             final ToLongFunction<ChunkRow> allocated) {

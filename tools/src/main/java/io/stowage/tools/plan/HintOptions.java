@@ -86,7 +86,7 @@ public final class HintOptions {
         @Override
         public Redundancy convert(final String text) {
             try {
-                return Redundancy.read(text);
+                return Redundancy.parse(text);
             } catch (final IllegalArgumentException wrong) {
                 throw new TypeConversionException("'" + text + "' cannot be used: " + wrong.getMessage());
             }

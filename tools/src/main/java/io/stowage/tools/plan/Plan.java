@@ -11,7 +11,7 @@ import io.stowage.engine.Limits;
 import io.stowage.planner.InventoryLoader;
 import io.stowage.planner.Sandbox;
 import io.stowage.planner.StateCopy;
-import io.stowage.planner.Understood;
+import io.stowage.planner.InventorySummary;
 import io.stowage.planner.WhatIfPage;
 import io.stowage.planner.inventory.Inventories;
 import io.stowage.planner.inventory.Inventory;
@@ -64,7 +64,7 @@ import picocli.CommandLine.Spec;
             "  a table    CSV with headings like node, rack, disks, disk size, used"
         })
 public final class Plan implements Callable<Integer> {
-    private static final List<String> OF_A_SERVER = List.of("--connect", "--dir", "--secrets", "--cluster", "--config");
+    private static final List<String> SERVER_OPTIONS = List.of("--connect", "--dir", "--secrets", "--cluster", "--config");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -112,15 +112,15 @@ public final class Plan implements Callable<Integer> {
         if (!files.isEmpty()) {
             final Inventory inventory = Inventories.read(files, terminal.in(), hints.hints());
             try (Sandbox sandbox = InventoryLoader.load(inventory)) {
-                return answer(sandbox, Understood.of(inventory, sandbox));
+                return printPlan(sandbox, InventorySummary.of(inventory, sandbox));
             }
         } else if (directory != null) {
             try (Sandbox sandbox =
                     ofDirectory(directory, point, Invocation.of(spec).overrides(), terminal)) {
                 final Instant time = Instant.ofEpochMilli(sandbox.local().nowMs());
-                return answer(
+                return printPlan(
                         sandbox,
-                        Understood.of(
+                        InventorySummary.of(
                                 "the journal of " + directory + " at " + time,
                                 sandbox,
                                 hints.hints().redundancy()));
@@ -128,9 +128,9 @@ public final class Plan implements Callable<Integer> {
         } else {
             try (ServerConnection connection = connect.open();
                     Sandbox sandbox = copy(connection)) {
-                return answer(
+                return printPlan(
                         sandbox,
-                        Understood.of(
+                        InventorySummary.of(
                                 connection.serverName(), sandbox, hints.hints().redundancy()));
             }
         }
@@ -142,18 +142,18 @@ public final class Plan implements Callable<Integer> {
         }
     }
 
-    private int answer(final Sandbox sandbox, final Understood understood) {
+    private int printPlan(final Sandbox sandbox, final InventorySummary summary) {
         final Instant now = point.equals(PointInLog.END)
                 ? Instant.now()
                 : Instant.ofEpochMilli(sandbox.local().nowMs());
-        final Page page = whatIf.whatIf().page(sandbox, understood, now);
+        final Page page = whatIf.whatIf().page(sandbox, summary, now);
         final Terminal terminal = Invocation.of(spec).terminal();
-        terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
+        terminal.line(json ? Json.page(page.json()) : page.text(terminal.style()));
         return page instanceof WhatIfPage answer && !answer.forecast().isFeasible() ? ExitCode.NO : ExitCode.OK;
     }
 
     private void check() {
-        final ParseResult told = spec.commandLine().getParseResult();
+        final ParseResult parsed = spec.commandLine().getParseResult();
         final List<String> sources = new ArrayList<>();
         if (!files.isEmpty()) {
             sources.add("files (--of)");
@@ -162,34 +162,34 @@ public final class Plan implements Callable<Integer> {
             sources.add("a data directory (" + directory + ')');
         }
         final List<String> ofServer =
-                OF_A_SERVER.stream().filter(told::hasMatchedOption).toList();
+                SERVER_OPTIONS.stream().filter(parsed::hasMatchedOption).toList();
         if (!ofServer.isEmpty()) {
             sources.add("a server (" + String.join(", ", ofServer) + ')');
         }
         if (sources.size() > 1) {
-            throw wrong(
+            throw usageError(
                     "you named " + String.join(" and ", sources) + ", and a plan is for one of them; keep only one");
         }
         if (directory != null && Files.isRegularFile(directory)) {
-            throw wrong(directory + " is a file; an inventory is read by --of " + directory);
+            throw usageError(directory + " is a file; an inventory is read by --of " + directory);
         }
-        if (directory == null && told.hasMatchedOption("--at")) {
-            throw wrong("--at is a point in a journal; name its data directory");
+        if (directory == null && parsed.hasMatchedOption("--at")) {
+            throw usageError("--at is a point in a journal; name its data directory");
         }
-        if (!whatIf.whatIf().isAsked() && whatIf.speed != null) {
-            throw wrong("--speed is for a what-if; name one, like --balance");
+        if (!whatIf.whatIf().hasOptions() && whatIf.speed != null) {
+            throw usageError("--speed is for a what-if; name one, like --balance");
         }
         for (final OptionSpec hint :
                 Objects.requireNonNull(spec.mixins().get("hints")).options()) {
             if (files.isEmpty()
                     && !hint.longestName().equals("--redundancy")
-                    && told.hasMatchedOption(hint.longestName())) {
-                throw wrong(hint.longestName() + " says how to read the files of --of; name them, or leave it out");
+                    && parsed.hasMatchedOption(hint.longestName())) {
+                throw usageError(hint.longestName() + " says how to read the files of --of; name them, or leave it out");
             }
         }
     }
 
-    private ParameterException wrong(final String message) {
+    private ParameterException usageError(final String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 

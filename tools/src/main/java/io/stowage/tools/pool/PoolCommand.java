@@ -10,7 +10,7 @@ import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.cli.Listing;
 import io.stowage.tools.connect.ActionCommand;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.connect.TableCommand;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -46,7 +46,7 @@ public final class PoolCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             final Created created = operator.createPool(name);
-            return tell(created.outcome(), "pool " + created.id() + " exists: " + name, "pool", created.id());
+            return printOutcome(created.outcome(), "pool " + created.id() + " exists: " + name, "pool", created.id());
         }
     }
 
@@ -54,7 +54,7 @@ public final class PoolCommand extends Group {
     @Command(name = "remove", description = "Remove an empty storage pool.")
     static final class Remove extends ActionCommand {
         @Parameters(paramLabel = "POOL", description = "Pool: its id or name.")
-        private Named named = Named.NONE;
+        private IdOrName named = IdOrName.NONE;
 
         @Mixin
         private Confirmation confirmation = new Confirmation();
@@ -62,8 +62,8 @@ public final class PoolCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             final int pool = named.pool(operator);
-            confirmation.require("Remove pool " + named.with(pool) + "?");
-            return tell(
+            confirmation.require("Remove pool " + named.label(pool) + "?");
+            return printOutcome(
                     operator.command(() -> operator.client().removePool(pool)),
                     "pool " + pool + " is removed",
                     "pool",

@@ -12,7 +12,7 @@ import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.PoolSafety;
-import io.stowage.server.health.SurvivalWords;
+import io.stowage.server.health.SurvivalText;
 import io.stowage.server.health.TierState;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Listing;
@@ -57,7 +57,7 @@ public final class PoolList {
             return tiers.stream()
                     .filter(tier -> !tier.isEmpty())
                     .min(PoolSafety.WORST_FIRST)
-                    .map(SurvivalWords::brief)
+                    .map(SurvivalText::brief)
                     .orElse("-");
         }
     }
@@ -81,27 +81,27 @@ public final class PoolList {
                 .toList();
         final List<Column<Row>> columns = new ArrayList<>(List.of(
                 Column.<Row>figure("POOL", row -> row.pool().pool())
-                        .or(row -> List.of(row.pool().name())),
+                        .withAliases(row -> List.of(row.pool().name())),
                 Column.word("NAME", row -> row.pool().name()),
                 Column.figure("CHUNKS", row -> row.pool().chunks()),
                 Column.word("STATE", row -> row.usage().state()),
                 Column.size("USED", row -> row.capacity().usedBytes()),
                 Column.size("USABLE", row -> row.capacity().usableBytes()),
                 full("FULL", Row::capacity),
-                Column.<Row>size("CAPACITY", row -> row.usage().capacityBytes()).minor(1),
-                Column.<Row>size("LOST", row -> row.capacity().lostBytes()).minor(3),
-                Column.<Row>size("KEPT", row -> row.capacity().keptBytes()).minor(4),
+                Column.<Row>size("CAPACITY", row -> row.usage().capacityBytes()).optional(1),
+                Column.<Row>size("LOST", row -> row.capacity().lostBytes()).optional(3),
+                Column.<Row>size("KEPT", row -> row.capacity().keptBytes()).optional(4),
                 Column.<Row>size("ALLOCATED", row -> row.usage().capacityAllocated())
-                        .minor(6)));
+                        .optional(6)));
         if (rows.stream().anyMatch(row -> row.performance().rawBytes() > 0)) {
             columns.add(Column.<Row>size(
                             "PERFORMANCE USABLE", row -> row.performance().usableBytes())
-                    .minor(5));
-            columns.add(full("PERFORMANCE FULL", Row::performance).minor(2));
-            columns.add(Column.word("SINK", Row::sinkMode).minor(2));
+                    .optional(5));
+            columns.add(full("PERFORMANCE FULL", Row::performance).optional(2));
+            columns.add(Column.word("SINK", Row::sinkMode).optional(2));
         }
         if (safety.pools().stream().anyMatch(tier -> !tier.isEmpty())) {
-            columns.add(Column.word("SURVIVES", Row::survives).minor(1));
+            columns.add(Column.word("SURVIVES", Row::survives).optional(1));
         }
         return new Listing<>(rows, Row::json, columns, "no storage pools");
     }

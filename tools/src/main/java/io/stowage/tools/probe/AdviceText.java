@@ -1,6 +1,6 @@
 package io.stowage.tools.probe;
 
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,8 +20,8 @@ final class AdviceText {
      *
      * @param settings the source of the server's settings, for the heading.
      */
-    static String of(final List<Advice> advice, final String settings, final Look look) {
-        final int width = Math.max(WIDTH_MIN, look.width());
+    static String of(final List<Advice> advice, final String settings, final OutputStyle style) {
+        final int width = Math.max(WIDTH_MIN, style.width());
         final List<String> lines = new ArrayList<>(List.of("advice for a server with " + settings));
         for (final Advice each : advice.stream()
                 .sorted(Comparator.comparing(one -> one.verdict() != Advice.Verdict.CHANGE))

@@ -1,6 +1,6 @@
 package io.stowage.tools.probe;
 
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Text;
 import io.stowage.probe.DiskHealth;
 import io.stowage.probe.DiskHealthReport;
@@ -18,12 +18,12 @@ final class DiskText {
 
     private DiskText() {}
 
-    static String health(final List<DiskHealth> disks, final Look look) {
+    static String health(final List<DiskHealth> disks, final OutputStyle style) {
         final List<DiskHealthReport> rows = disks.stream()
                 .flatMap(disk -> disk.report().toOptional().stream())
                 .toList();
         final List<String> lines = new ArrayList<>();
-        lines.add(rows.isEmpty() ? "health of disks" : table(rows, look));
+        lines.add(rows.isEmpty() ? "health of disks" : table(rows, style));
         for (final DiskHealthReport row : rows) {
             if (row.failing() || !row.warnings().isEmpty()) {
                 lines.add("  " + row.device() + ": "
@@ -35,7 +35,7 @@ final class DiskText {
         return String.join("\n", lines);
     }
 
-    private static String table(final List<DiskHealthReport> rows, final Look look) {
+    private static String table(final List<DiskHealthReport> rows, final OutputStyle style) {
         return Table.of(
                 rows,
                 List.of(
@@ -44,7 +44,7 @@ final class DiskText {
                         Column.figure("WEAR", row -> percent(row.percentageUsed())),
                         Column.figure("SPARE", row -> percent(row.sparePercent())),
                         Column.<DiskHealthReport>figure("FAILS AT", row -> percent(row.spareThresholdPercent()))
-                                .minor(2),
+                                .optional(2),
                         Column.figure(
                                 "ERRORS",
                                 row -> row.mediaErrors().map(Text::count).orElse(NONE)),
@@ -53,9 +53,9 @@ final class DiskText {
                                 row -> row.temperatureCelsius()
                                         .map(degrees -> degrees + " C")
                                         .orElse(NONE)),
-                        Column.word("MODEL", DiskHealthReport::model).minor(1),
+                        Column.word("MODEL", DiskHealthReport::model).optional(1),
                         Column.word("SERIAL", DiskHealthReport::serial)),
-                look);
+                style);
     }
 
     static String speed(final Probe.Speed speed) {

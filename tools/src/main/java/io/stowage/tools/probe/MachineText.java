@@ -1,6 +1,6 @@
 package io.stowage.tools.probe;
 
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Text;
 import io.stowage.probe.BlockDeviceReport;
 import io.stowage.probe.CpuReport;
@@ -53,7 +53,7 @@ final class MachineText {
         return String.join("\n", lines);
     }
 
-    static String fileSystems(final NodeReport report, final Look look) {
+    static String fileSystems(final NodeReport report, final OutputStyle style) {
         final Reading<List<FileSystemReport>> reading = report.fileSystems();
         final Optional<String> why = reading.whyUnavailable();
         if (why.isPresent()) {
@@ -70,19 +70,19 @@ final class MachineText {
                         Column.word("TYPE", FileSystemReport::type),
                         Column.word("DEVICE", FileSystemReport::device),
                         Column.<FileSystemReport>word("NUMBER", row -> blank(row.deviceNumber()))
-                                .minor(2),
+                                .optional(2),
                         Column.word("DISKS", row -> disksBehind(report, row.mountPoint())),
-                        Column.word("KIND", FileSystemReport::kind).minor(1),
+                        Column.word("KIND", FileSystemReport::kind).optional(1),
                         Column.figure("SIZE", row -> bytes(row.space().map(FileSystemSpace::totalBytes))),
                         Column.figure("AVAILABLE", row -> bytes(row.space().map(FileSystemSpace::availableBytes))),
                         Column.word("", row -> row.readOnly() ? "read-only" : "")),
-                look);
+                style);
         final Set<String> reasons = new LinkedHashSet<>();
         rows.forEach(row -> row.space().whyUnavailable().ifPresent(reasons::add));
         return withReasons(table, reasons);
     }
 
-    static String blockDevices(final NodeReport report, final Look look) {
+    static String blockDevices(final NodeReport report, final OutputStyle style) {
         final Reading<List<BlockDeviceReport>> reading = report.blockDevices();
         final Optional<String> why = reading.whyUnavailable();
         if (why.isPresent()) {
@@ -101,20 +101,20 @@ final class MachineText {
                         Column.word("DEVICE", BlockDeviceReport::node),
                         Column.<BlockDeviceReport>word(
                                         "NUMBER", row -> row.deviceNumber().orElse(UNKNOWN))
-                                .minor(4),
+                                .optional(4),
                         Column.figure("SIZE", row -> bytes(row.sizeBytes())),
                         Column.word("MEDIA", row -> media(report, row)),
                         Column.figure("BLOCK", row -> block(row)),
                         Column.word("NUMA", row -> text(row.numaNode())),
                         Column.<BlockDeviceReport>word("SCHEDULER", row -> text(row.scheduler()))
-                                .minor(3),
+                                .optional(3),
                         Column.<BlockDeviceReport>word("CACHE", row -> text(row.writeCache()))
-                                .minor(2),
+                                .optional(2),
                         Column.<BlockDeviceReport>word(
                                         "MODEL", row -> row.model().orElse("-"))
-                                .minor(1),
+                                .optional(1),
                         Column.word("", row -> row.readOnly().orElse(false) ? "read-only" : "")),
-                look);
+                style);
         final Set<String> reasons = new LinkedHashSet<>();
         rows.forEach(row -> row.geometry().whyUnavailable().ifPresent(reasons::add));
         return withReasons(table, reasons);

@@ -56,7 +56,7 @@ final class NetworkText {
                 false);
         final List<CardAddress> addresses = rows.stream()
                 .flatMap(row -> row.addresses().stream()
-                        .filter(NetworkText::leadsHere)
+                        .filter(NetworkText::isRoutable)
                         .map(address -> new CardAddress(address, row.name())))
                 .toList();
         if (addresses.isEmpty()) {
@@ -79,11 +79,11 @@ final class NetworkText {
     private static boolean isShown(final NetworkCardReport card) {
         return card.kind().equals(NetworkCardReport.HARDWARE)
                 || !card.members().isEmpty()
-                || card.addresses().stream().anyMatch(NetworkText::leadsHere);
+                || card.addresses().stream().anyMatch(NetworkText::isRoutable);
     }
 
     /** Returns whether other machines can use an address: it is neither loopback nor IPv6 link-local. */
-    private static boolean leadsHere(final Address address) {
+    private static boolean isRoutable(final Address address) {
         return !address.ip().startsWith("127.")
                 && !address.ip().equals("::1")
                 && !address.ip().startsWith("fe80:");

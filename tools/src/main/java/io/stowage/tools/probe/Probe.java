@@ -2,7 +2,7 @@ package io.stowage.tools.probe;
 
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.ToolException;
 import io.stowage.probe.DirectReadLatency;
@@ -123,7 +123,7 @@ public final class Probe implements Runnable {
     }
 
     private Advisor advisor() {
-        if (directory.isTold() && !Files.isDirectory(directory.path())) {
+        if (directory.isSpecified() && !Files.isDirectory(directory.path())) {
             throw new ToolException(
                     "there is no data directory " + directory.path() + "; specify the server's with --dir");
         }
@@ -172,14 +172,14 @@ public final class Probe implements Runnable {
                 "speeds", speeds,
                 "advice", advice,
                 "elapsedNs", report.elapsedNs());
-        return Page.of(json, (final Look look) -> {
+        return Page.of(json, (final OutputStyle style) -> {
             final List<String> parts = new ArrayList<>();
             parts.add("stowage " + Version.text() + " at " + now.truncatedTo(ChronoUnit.SECONDS) + '\n'
                     + MachineText.summary(report));
-            parts.add(MachineText.fileSystems(report, look));
-            parts.add(MachineText.blockDevices(report, look));
+            parts.add(MachineText.fileSystems(report, style));
+            parts.add(MachineText.blockDevices(report, style));
             if (!report.disks().orElse(List.of()).isEmpty()) {
-                parts.add(DiskText.health(report.disks().orElse(List.of()), look));
+                parts.add(DiskText.health(report.disks().orElse(List.of()), style));
             }
             parts.add(NetworkText.of(report.networkCards()));
             if (!latencies.isEmpty()) {
@@ -188,7 +188,7 @@ public final class Probe implements Runnable {
             speeds.forEach(each -> parts.add(DiskText.speed(each)));
             if (!advice.isEmpty()) {
                 final Path file = configurationFile();
-                parts.add(AdviceText.of(advice, file == null ? "no configuration file" : file.toString(), look));
+                parts.add(AdviceText.of(advice, file == null ? "no configuration file" : file.toString(), style));
             }
             return String.join("\n\n", parts);
         });

@@ -7,16 +7,16 @@ import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.common.status.BalancePage;
-import io.stowage.common.status.HeadroomWords;
+import io.stowage.common.status.HeadroomText;
 import io.stowage.common.status.Lines;
-import io.stowage.common.status.PoolWithout;
+import io.stowage.common.status.PoolAfterRemoval;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
-import io.stowage.server.health.MoveWords;
+import io.stowage.server.health.MoveText;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Table;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public final class BalancePreview {
     private static final int LISTED = 5;
 
     /** The smallest extent size. Smaller amounts are rounding errors, and are not shown. */
-    private static final long LEAST_BYTES = 1 << 20;
+    private static final long MIN_SHOWN_BYTES = 1 << 20;
 
     private final Fleet fleet;
     private final BalanceRow row;
@@ -66,7 +66,7 @@ public final class BalancePreview {
                 .reduce(1, Math::max);
         final HeadroomRow balanced = row.state() == BalanceState.EVEN
                 ? now
-                : new PoolWithout(fleet, state.config(), row.pool(), Set.of())
+                : new PoolAfterRemoval(fleet, state.config(), row.pool(), Set.of())
                         .headroom(
                                 row.tier(),
                                 widest,
@@ -88,14 +88,14 @@ public final class BalancePreview {
         final List<BalancePreview> pools = state.moves().balance().pools().stream()
                 .map(row -> new BalancePreview(state, fleet, row, headroom, losses, safety))
                 .toList();
-        return Page.of(pools.stream().map(BalancePreview::json).toList(), look -> {
+        return Page.of(pools.stream().map(BalancePreview::json).toList(), style -> {
             final Lines lines = new Lines();
-            pools.forEach(pool -> pool.addTo(lines, look, listsAll));
+            pools.forEach(pool -> pool.addTo(lines, style, listsAll));
             return pools.isEmpty() ? "no pool has a chunk with capacity yet" : lines.text();
         });
     }
 
-    private void addTo(final Lines lines, final Look look, final boolean listsAll) {
+    private void addTo(final Lines lines, final OutputStyle style, final boolean listsAll) {
         final boolean isEven = row.state() == BalanceState.EVEN;
         BalancePage.addState(lines, fleet, row);
         if (isEven) {
@@ -106,7 +106,7 @@ public final class BalancePreview {
                                             ? ""
                                             : "; " + Text.bytes(row.toMoveBytes())
                                                     + " exceed the targets, too little to start (BALANCE_START_PPM)"))
-                    .add("fill", MoveWords.fill(row.emptiestPpm(), row.fullestPpm()));
+                    .add("fill", MoveText.fill(row.emptiestPpm(), row.fullestPpm()));
         } else {
             lines.add(
                             "to move",
@@ -117,20 +117,20 @@ public final class BalancePreview {
                                             : "; " + Text.bytes(row.underWayBytes()) + " more are under way"))
                     .add(
                             "fill",
-                            MoveWords.fill(row.emptiestPpm(), row.fullestPpm()) + " now, "
-                                    + MoveWords.fill(row.emptiestAfterPpm(), row.fullestAfterPpm()) + " afterwards")
+                            MoveText.fill(row.emptiestPpm(), row.fullestPpm()) + " now, "
+                                    + MoveText.fill(row.emptiestAfterPpm(), row.fullestAfterPpm()) + " afterwards")
                     .add(
                             "time",
                             row.state() == BalanceState.NO_SLOTS
                                     ? "without end"
-                                    : MoveWords.range(row.soonestMs(), row.latestMs())
+                                    : MoveText.range(row.soonestMs(), row.latestMs())
                                             + (row.latestMs() == 0 ? "" : " of running, at the current slots")
                                             + "; the busiest chunk copies " + Text.bytes(row.busiestBytes()));
         }
         lines.add("spread", bound.stream().map(BoundDomain::text).toList());
         if (now != null && afterwards != null && now.allocatedBytes() > 0) {
-            final String before = HeadroomWords.losable(now, false, isUnprotected);
-            final String after = HeadroomWords.losable(afterwards, false, isUnprotected);
+            final String before = HeadroomText.losable(now, false, isUnprotected);
+            final String after = HeadroomText.losable(afterwards, false, isUnprotected);
             lines.add(
                     "rebuild",
                     before.equals(after)
@@ -138,11 +138,11 @@ public final class BalancePreview {
                             : List.of("now " + before, "afterwards " + after));
         }
         if (listsAll || !isEven) {
-            addTable(lines, look, listsAll || targets.size() <= 2 * LISTED);
+            addTable(lines, style, listsAll || targets.size() <= 2 * LISTED);
         }
     }
 
-    private void addTable(final Lines lines, final Look look, final boolean listsAll) {
+    private void addTable(final Lines lines, final OutputStyle style, final boolean listsAll) {
         final List<TargetRow> listed = listsAll
                 ? targets
                 : Stream.concat(targets.stream().limit(LISTED), targets.stream().skip(targets.size() - LISTED))
@@ -153,13 +153,13 @@ public final class BalancePreview {
                         List.of(
                                 Column.figure("CHUNK", TargetRow::chunk),
                                 Column.<TargetRow>word("ADDRESS", chunk -> fleet.chunkName(chunk.chunk())),
-                                Column.size("HOLDS", TargetRow::loadBytes).minor(2),
+                                Column.size("HOLDS", TargetRow::loadBytes).optional(2),
                                 Column.share("FULL", TargetRow::loadBytes, TargetRow::capacityBytes),
                                 Column.share("TARGET", TargetRow::targetBytes, TargetRow::capacityBytes),
-                                Column.<TargetRow>figure("GIVES", chunk -> some(gives(chunk))),
-                                Column.<TargetRow>figure("GAINS", chunk -> some(gains(chunk))),
-                                Column.word("ROLE", TargetRow::role).minor(1)),
-                        look));
+                                Column.<TargetRow>figure("GIVES", chunk -> bytesOrDash(outBytes(chunk))),
+                                Column.<TargetRow>figure("GAINS", chunk -> bytesOrDash(inBytes(chunk))),
+                                Column.word("ROLE", TargetRow::role).optional(1)),
+                        style));
         if (!listsAll) {
             lines.verbatim(Text.count(targets.size() - listed.size(), "chunk") + " between these; --all lists them");
         }
@@ -186,35 +186,35 @@ public final class BalancePreview {
                                 "capacityBytes", chunk.capacityBytes(),
                                 "loadBytes", chunk.loadBytes(),
                                 "targetBytes", chunk.targetBytes(),
-                                "outBytes", gives(chunk),
-                                "inBytes", gains(chunk)))
+                                "outBytes", outBytes(chunk),
+                                "inBytes", inBytes(chunk)))
                         .toList());
         return json;
     }
 
-    private static @Nullable Map<String, @Nullable Object> losable(final @Nullable HeadroomRow room) {
-        return room == null
+    private static @Nullable Map<String, @Nullable Object> losable(final @Nullable HeadroomRow headroomRow) {
+        return headroomRow == null
                 ? null
                 : Json.object(
                         "chunks",
-                        room.losableChunks(),
+                        headroomRow.losableChunks(),
                         "nodes",
-                        room.losableNodes(),
+                        headroomRow.losableNodes(),
                         "racks",
-                        room.losableRacks(),
+                        headroomRow.losableRacks(),
                         "zones",
-                        room.losableZones());
+                        headroomRow.losableZones());
     }
 
-    private static long gives(final TargetRow chunk) {
+    private static long outBytes(final TargetRow chunk) {
         return Math.max(0, chunk.loadBytes() - chunk.targetBytes());
     }
 
-    private static long gains(final TargetRow chunk) {
+    private static long inBytes(final TargetRow chunk) {
         return Math.max(0, chunk.targetBytes() - chunk.loadBytes());
     }
 
-    private static String some(final long bytes) {
-        return bytes < LEAST_BYTES ? "-" : Text.bytes(bytes);
+    private static String bytesOrDash(final long bytes) {
+        return bytes < MIN_SHOWN_BYTES ? "-" : Text.bytes(bytes);
     }
 }

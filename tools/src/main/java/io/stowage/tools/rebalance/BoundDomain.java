@@ -25,7 +25,7 @@ record BoundDomain(String domain, long targetPpm, long poolPpm) {
      * The tolerance for treating two fills as equal. Targets are whole bytes, so the fills within one domain differ
      * slightly.
      */
-    private static final long ALIKE_PPM = 500;
+    private static final long TOLERANCE_PPM = 500;
 
     /**
      * Returns the largest failure domains whose chunks are all constrained to the same fill, different from the pool's.
@@ -64,10 +64,10 @@ record BoundDomain(String domain, long targetPpm, long poolPpm) {
         final List<BoundDomain> found = new ArrayList<>();
         domains.forEach((name, own) -> {
             final long ppm = ppm(own);
-            final boolean isWhole = own.stream()
+            final boolean isUniformlyBound = own.stream()
                     .allMatch(chunk ->
-                            chunk.role() == BalanceRole.BOUND && Math.abs(ppm(List.of(chunk)) - ppm) <= ALIKE_PPM);
-            if (isWhole && Math.abs(ppm - poolPpm) > ALIKE_PPM) {
+                            chunk.role() == BalanceRole.BOUND && Math.abs(ppm(List.of(chunk)) - ppm) <= TOLERANCE_PPM);
+            if (isUniformlyBound && Math.abs(ppm - poolPpm) > TOLERANCE_PPM) {
                 found.add(new BoundDomain(name, ppm, poolPpm));
             } else if (levels.size() > 1) {
                 found.addAll(find(fleet, own, levels.subList(1, levels.size()), poolPpm));

@@ -16,8 +16,8 @@ import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.connect.ActionCommand;
 import io.stowage.tools.connect.ListCommand;
-import io.stowage.tools.connect.Named;
-import io.stowage.tools.connect.Steering;
+import io.stowage.tools.connect.IdOrName;
+import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.drain.Drain;
 import io.stowage.tools.drain.NodeChoice;
 import java.time.Instant;
@@ -60,7 +60,7 @@ public final class RebalanceCommand extends Group {
     static final class Status extends ListCommand {
         @Override
         protected Page page(final BlockingOperator operator) {
-            Steering.require(operator, SUBJECT);
+            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
             return BalancePage.of(operator);
         }
     }
@@ -76,7 +76,7 @@ public final class RebalanceCommand extends Group {
 
         @Override
         protected Page page(final BlockingOperator operator) {
-            Steering.require(operator, SUBJECT);
+            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
             return BalancePreview.of(operator, all);
         }
     }
@@ -88,8 +88,8 @@ public final class RebalanceCommand extends Group {
     static final class Pause extends ActionCommand {
         @Override
         protected int run(final BlockingOperator operator) {
-            Steering.require(operator, SUBJECT);
-            return tell(
+            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
+            return printOutcome(
                     operator.command(() -> operator.client().pauseRebalance(true)),
                     "balance and spread repair are paused: running copies will finish; drains and rebuilds continue",
                     "paused",
@@ -102,10 +102,10 @@ public final class RebalanceCommand extends Group {
     static final class Resume extends ActionCommand {
         @Override
         protected int run(final BlockingOperator operator) {
-            Steering.require(operator, SUBJECT);
+            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
             final Outcome outcome = operator.command(() -> operator.client().pauseRebalance(false));
             final BalanceStatus status = operator.moves().balance();
-            return tell(
+            return printOutcome(
                     outcome,
                     status.inWindow()
                             ? "balance may run again"
@@ -131,12 +131,12 @@ public final class RebalanceCommand extends Group {
                         "Hours as in 22:00-06:00, days as in Sat,Sun or mon-fri, a time zone as in Europe/Berlin or UTC-5 (default: this machine's); or always.")
         private List<String> words = new ArrayList<>();
 
-        private @Nullable TypedWindow typed;
+        private @Nullable ParsedWindow typed;
 
         @Override
         protected void check() {
             try {
-                typed = words.isEmpty() ? null : TypedWindow.read(String.join(" ", words));
+                typed = words.isEmpty() ? null : ParsedWindow.parse(String.join(" ", words));
             } catch (final IllegalArgumentException notAWindow) {
                 throw new ParameterException(spec().commandLine(), String.valueOf(notAWindow.getMessage()), notAWindow);
             }
@@ -144,7 +144,7 @@ public final class RebalanceCommand extends Group {
 
         @Override
         protected int run(final BlockingOperator operator) {
-            Steering.require(operator, SUBJECT);
+            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
             final ClusterStatus cluster = operator.status();
             if (typed == null) {
                 return show(operator, new Outcome(ResultCode.OK, Reason.NONE, 0, 0, cluster.position()), "");
@@ -162,7 +162,7 @@ public final class RebalanceCommand extends Group {
 
         private int show(final BlockingOperator operator, final Outcome outcome, final String note) {
             final BalanceStatus status = operator.moves().balance();
-            return tell(
+            return printOutcome(
                     outcome,
                     new Lines()
                             .add("window", BalancePage.window(status))
@@ -185,7 +185,7 @@ public final class RebalanceCommand extends Group {
         private NodeChoice nodes = new NodeChoice();
 
         @Option(names = "--chunk", paramLabel = "CHUNK", split = ",", description = "Chunks: id, or HOST:PORT.")
-        private List<Named> chunks = new ArrayList<>();
+        private List<IdOrName> chunks = new ArrayList<>();
 
         @Override
         protected final void check() {
@@ -194,18 +194,18 @@ public final class RebalanceCommand extends Group {
             }
         }
 
-        final int leaveOut(final BlockingOperator operator, final boolean on, final String done) {
-            Steering.require(operator, SUBJECT);
+        final int setExcluded(final BlockingOperator operator, final boolean on, final String done) {
+            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
             final Fleet fleet = Fleet.of(operator);
             final List<ChunkRow> chosen = Stream.concat(
-                            nodes.chunks(fleet).stream(), Named.rows(fleet, chunks).stream())
+                            nodes.chunks(fleet).stream(), IdOrName.rows(fleet, chunks).stream())
                     .distinct()
                     .toList();
             if (chosen.isEmpty()) {
                 throw new ToolException("nothing was done: no chunk matches");
             }
-            return tell(
-                    inTurn(operator, chosen, chunk -> operator.client().leaveOutOfBalance(chunk.chunk(), on)),
+            return printOutcome(
+                    sendEach(operator, chosen, chunk -> operator.client().leaveOutOfBalance(chunk.chunk(), on)),
                     done + Drain.names(chosen),
                     "chunks",
                     chosen.stream().map(ChunkRow::chunk).toList());
@@ -220,7 +220,7 @@ public final class RebalanceCommand extends Group {
     static final class Exclude extends Participation {
         @Override
         protected int run(final BlockingOperator operator) {
-            return leaveOut(operator, true, "balance moves no data to or from ");
+            return setExcluded(operator, true, "balance moves no data to or from ");
         }
     }
 
@@ -229,7 +229,7 @@ public final class RebalanceCommand extends Group {
     static final class Include extends Participation {
         @Override
         protected int run(final BlockingOperator operator) {
-            return leaveOut(operator, false, "balance includes ");
+            return setExcluded(operator, false, "balance includes ");
         }
     }
 }

@@ -25,8 +25,8 @@ public final class RecoverCommand extends Group {
     static final class Status extends ListCommand {
         @Override
         protected Page page(final BlockingOperator operator) {
-            final Observation seen = observe(operator);
-            return Recovery.of(operator, seen).page(Diagnosis.of(seen));
+            final Observation observation = observe(operator);
+            return Recovery.of(operator, observation).page(Diagnosis.of(observation));
         }
     }
 }

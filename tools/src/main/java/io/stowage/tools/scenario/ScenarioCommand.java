@@ -54,7 +54,7 @@ public final class ScenarioCommand implements Runnable {
 
     @Override
     public void run() {
-        if (connect.isTold()) {
+        if (connect.isSpecified()) {
             try (ServerConnection connection = connect.open();
                     BlockingOperator operator = connect.operator(connection);
                     ScenarioTarget target = new ServerTarget(operator)) {

@@ -83,12 +83,12 @@ public final class Serve implements Runnable {
             if (afresh.length > 0) {
                 terminal.error(defaultsWarning());
             }
-            terminal.line(greeting(server));
+            terminal.line(readyMessage(server));
             terminal.flush();
-            while (running.goesOn() && server.isRunning()) {
-                running.rest(WATCH_INTERVAL_NS);
+            while (running.shouldContinue() && server.isRunning()) {
+                running.sleep(WATCH_INTERVAL_NS);
             }
-            requireSound(server);
+            throwIfFailed(server);
         }
     }
 
@@ -103,7 +103,7 @@ public final class Serve implements Runnable {
         if (afresh.length > 0) {
             throw new ParameterException(spec.commandLine(), "--afresh applies only to a standalone server");
         }
-        NameLookups.keepShortly();
+        DnsCache.useShortTtl();
         final Terminal terminal = Invocation.of(spec).terminal();
         try (Running running = options.running();
                 ExitDeadline deadline = ExitDeadline.start("member", terminal);
@@ -113,8 +113,8 @@ public final class Serve implements Runnable {
                     + server.context().clusterId() + " from " + directory + " on UDP "
                     + server.context().members().member(server.memberId()).ingress());
             terminal.flush();
-            while (running.goesOn() && server.isRunning()) {
-                running.rest(WATCH_INTERVAL_NS);
+            while (running.shouldContinue() && server.isRunning()) {
+                running.sleep(WATCH_INTERVAL_NS);
             }
             final Throwable failure = server.failure();
             if (failure != null) {
@@ -130,7 +130,7 @@ public final class Serve implements Runnable {
     }
 
     /** Returns the line that is printed when the server is ready. */
-    public static String greeting(final StandaloneServer server) {
+    public static String readyMessage(final StandaloneServer server) {
         return "serving cluster " + server.clusterId() + " from "
                 + server.context().directory() + " on shared memory"
                 + (server.endpoint() == null ? "" : " and UDP " + server.endpoint());
@@ -141,7 +141,7 @@ public final class Serve implements Runnable {
      *
      * @throws ToolException with the cause, if it has.
      */
-    public static void requireSound(final StandaloneServer server) {
+    public static void throwIfFailed(final StandaloneServer server) {
         final Throwable failure = server.failure();
         if (failure != null) {
             throw new ToolException("the server stopped: " + failure.getMessage(), failure);

@@ -46,16 +46,16 @@ public final class ServerOptions {
     public Settings settings() {
         final Settings settings =
                 Settings.load(directory.configurationFile(), Invocation.of(spec).overrides());
-        final Map<Key, @Nullable String> told = new EnumMap<>(Key.class);
+        final Map<Key, @Nullable String> overrides = new EnumMap<>(Key.class);
         if (port != null) {
             if (port < 0 || port > PORT_MAX) {
                 throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
             }
             final String host = HostPort.beforePort(settings.string(Key.SERVER_ENDPOINT));
-            told.put(Key.SERVER_ENDPOINT, (host.isEmpty() ? "localhost" : host) + ':' + port);
+            overrides.put(Key.SERVER_ENDPOINT, (host.isEmpty() ? "localhost" : host) + ':' + port);
         }
-        final Settings all = settings.with(told);
-        all.doubts().forEach(doubt -> Invocation.of(spec).terminal().error("warning: " + doubt));
+        final Settings all = settings.with(overrides);
+        all.unitWarnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
         return all;
     }
 

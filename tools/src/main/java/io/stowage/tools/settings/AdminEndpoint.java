@@ -20,15 +20,15 @@ public final class AdminEndpoint {
      * @return null if the listener is disabled.
      */
     public static @Nullable AdminSettings of(final Settings settings, final String endpoint) {
-        final String told = settings.string(Key.ADMIN_ENDPOINT).strip();
-        if (told.isEmpty() || told.equalsIgnoreCase("none")) {
+        final String configured = settings.string(Key.ADMIN_ENDPOINT).strip();
+        if (configured.isEmpty() || configured.equalsIgnoreCase("none")) {
             return null;
         }
         final HostPort admin;
         try {
-            admin = HostPort.parse(told, portOf(endpoint));
+            admin = HostPort.parse(configured, portOf(endpoint));
         } catch (final IllegalArgumentException e) {
-            throw settings.bad(Key.ADMIN_ENDPOINT, "it " + e.getMessage() + "; write HOST, HOST:PORT, or none");
+            throw settings.invalidValue(Key.ADMIN_ENDPOINT, "it " + e.getMessage() + "; write HOST, HOST:PORT, or none");
         }
         return new AdminSettings(admin.host(), admin.port(), Version.text())
                 .withHostNames(List.of(settings.string(Key.ADMIN_HOST_NAMES).split(",", -1)));
@@ -44,12 +44,12 @@ public final class AdminEndpoint {
      * @return the new value of {@code admin.endpoint}.
      */
     public static String movedTo(final Settings settings, final String host, final boolean isHostShared) {
-        final AdminSettings told = of(settings, ":0");
-        if (told == null) {
+        final AdminSettings configured = of(settings, ":0");
+        if (configured == null) {
             return "none";
         }
-        final String moved = movedHost(told.host(), host);
-        return told.port() == 0 || isHostShared ? moved : moved + ':' + told.port();
+        final String moved = movedHost(configured.host(), host);
+        return configured.port() == 0 || isHostShared ? moved : moved + ':' + configured.port();
     }
 
     /**

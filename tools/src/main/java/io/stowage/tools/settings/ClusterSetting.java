@@ -3,7 +3,7 @@ package io.stowage.tools.settings;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.text.Quantity;
 import io.stowage.common.text.Text;
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.state.Setting;
 import io.stowage.scenario.NearestName;
@@ -101,7 +101,7 @@ public final class ClusterSetting {
      */
     public static long value(final ConfigKey key, final String text) {
         final List<String> names = NAMED.getOrDefault(key, List.of());
-        final int named = names.indexOf(Typed.value(text).toUpperCase(Locale.ROOT));
+        final int named = names.indexOf(UserInput.value(text).toUpperCase(Locale.ROOT));
         if (named >= 0) {
             return named;
         }
@@ -127,16 +127,16 @@ public final class ClusterSetting {
      *
      * @return a value such as {@code 85 %}, or an empty string if the text is plausible.
      */
-    public static String likelier(final ConfigKey key, final String text) {
+    public static String suggestWithUnit(final ConfigKey key, final String text) {
         final Setting setting = Setting.ofCode(key.value());
         final Quantity quantity = quantity(key);
-        final long usual = setting == null ? 0 : usual(setting) * (quantity == Quantity.TIME ? NS_PER_MS : 1);
-        final String likelier = quantity.likelier(text, usual);
-        return setting != null && !likelier.isEmpty() && value(key, likelier) <= setting.maximum() ? likelier : "";
+        final long typical = setting == null ? 0 : typicalValue(setting) * (quantity == Quantity.TIME ? NS_PER_MS : 1);
+        final String suggestion = quantity.suggestUnit(text, typical);
+        return setting != null && !suggestion.isEmpty() && value(key, suggestion) <= setting.maximum() ? suggestion : "";
     }
 
     /** Returns a setting's typical value: its default, or 10 % for the headroom limit, whose default is AUTO. */
-    private static long usual(final Setting setting) {
+    private static long typicalValue(final Setting setting) {
         return setting == Setting.REBUILD_HEADROOM_MAX_PPM ? TENTH_PPM : setting.defaultValue();
     }
 

@@ -35,12 +35,12 @@ public final class ConfigurationFile {
             }
             appendComment(file, key.meaning());
             final String name = key.path().substring(own.length() + 1);
-            final String told = left.remove(key);
+            final String value = left.remove(key);
             file.append("  ")
-                    .append(told == null ? "#" : "")
+                    .append(value == null ? "#" : "")
                     .append(name)
                     .append(" = ")
-                    .append(quoted(key, told == null ? key.defaultText() : told))
+                    .append(quoted(key, value == null ? key.defaultText() : value))
                     .append('\n');
         }
         return file.append("}\n").toString();

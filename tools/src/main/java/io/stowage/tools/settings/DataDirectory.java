@@ -2,7 +2,7 @@ package io.stowage.tools.settings;
 
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import io.stowage.server.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ public final class DataDirectory {
             names = {"-d", "--dir"},
             paramLabel = "DIR",
             description = "Data directory. Default: $" + Settings.DIRECTORY_VARIABLE + ", else ~/.stowage.")
-    private @Nullable Path told;
+    private @Nullable Path directoryOption;
 
     @Option(
             names = "--config",
@@ -45,7 +45,7 @@ public final class DataDirectory {
      * processes use the same path.
      */
     public Path path() {
-        final Path path = (told == null ? defaultPath() : told).toAbsolutePath().normalize();
+        final Path path = (directoryOption == null ? defaultPath() : directoryOption).toAbsolutePath().normalize();
         try {
             return Files.exists(path) ? path.toRealPath() : path;
         } catch (final IOException e) {
@@ -59,9 +59,9 @@ public final class DataDirectory {
      */
     public Path ofServerOrMember() {
         final Path path = path();
-        final boolean isServers =
+        final boolean isServerDirectory =
                 Stream.of(Settings.FILE, SECRETS, "journal").anyMatch(name -> Files.exists(path.resolve(name)));
-        if (configuration != null || isServers || !Files.isDirectory(path)) {
+        if (configuration != null || isServerDirectory || !Files.isDirectory(path)) {
             return path;
         }
         try (Stream<Path> below = Files.list(path)) {
@@ -79,23 +79,23 @@ public final class DataDirectory {
      * Throws if an explicitly specified directory does not exist, so that a typing error cannot make a command fall
      * back to another server.
      */
-    public void requireThere() {
-        if (isTold() && !Files.isDirectory(path())) {
+    public void requireExists() {
+        if (isSpecified() && !Files.isDirectory(path())) {
             throw new ToolException("there is no data directory " + path() + "; name one with --dir or $"
                     + Settings.DIRECTORY_VARIABLE + ", or a server with --connect");
         }
     }
 
     /** Returns whether the directory was specified with {@code --dir} or the environment variable. */
-    public boolean isTold() {
-        return told != null || !variable().isEmpty();
+    public boolean isSpecified() {
+        return directoryOption != null || !variable().isEmpty();
     }
 
     /** Creates the data directory if necessary, and returns its real path. */
     public Path create() {
         final Path path = path();
         try {
-            OwnerOnly.createFolder(path);
+            OwnerOnly.createDirectory(path);
             return path.toRealPath();
         } catch (final IOException e) {
             throw new ToolException(
@@ -131,7 +131,7 @@ public final class DataDirectory {
     }
 
     private static String variable() {
-        return Typed.value(Objects.requireNonNullElse(System.getenv(Settings.DIRECTORY_VARIABLE), ""));
+        return UserInput.value(Objects.requireNonNullElse(System.getenv(Settings.DIRECTORY_VARIABLE), ""));
     }
 
     private static String reason(final IOException e) {

@@ -36,8 +36,8 @@ public enum MachineSecrets {
     }
 
     /** Returns the path of this role's secrets file in a directory. The file need not exist. */
-    public Path in(final Path folder) {
-        return folder.resolve("secrets." + machine);
+    public Path in(final Path directory) {
+        return directory.resolve("secrets." + machine);
     }
 
     /** Returns only this role's secret. */
@@ -46,32 +46,32 @@ public enum MachineSecrets {
     }
 
     /** Returns the per-role secrets files that already exist in a directory. */
-    public static List<Path> existing(final Path folder) {
+    public static List<Path> existing(final Path directory) {
         final List<Path> found = new ArrayList<>();
         for (final MachineSecrets each : values()) {
-            if (Files.exists(each.in(folder))) {
-                found.add(each.in(folder));
+            if (Files.exists(each.in(directory))) {
+                found.add(each.in(directory));
             }
         }
         return found;
     }
 
     /** Writes the missing secrets files of the roles that have a secret, and returns their paths. */
-    public static List<Path> writeMissing(final Path folder, final Secrets secrets) {
+    public static List<Path> writeMissing(final Path directory, final Secrets secrets) {
         final List<Path> written = new ArrayList<>();
         for (final MachineSecrets each : values()) {
-            if (!Files.exists(each.in(folder)) && secrets.of(each.role) != null) {
-                SecretsFile.write(each.in(folder), secrets.only(each.role));
-                written.add(each.in(folder));
+            if (!Files.exists(each.in(directory)) && secrets.of(each.role) != null) {
+                SecretsFile.write(each.in(directory), secrets.only(each.role));
+                written.add(each.in(directory));
             }
         }
         return written;
     }
 
     /** Writes the secrets files of all roles. */
-    public static void write(final Path folder, final Secrets secrets) {
+    public static void write(final Path directory, final Secrets secrets) {
         for (final MachineSecrets each : values()) {
-            SecretsFile.write(each.in(folder), secrets.only(each.role));
+            SecretsFile.write(each.in(directory), secrets.only(each.role));
         }
     }
 }

@@ -85,7 +85,7 @@ public final class MemberFiles {
             values.put(Key.CLUSTER_MEMBERS, endpoints.toString());
             values.put(Key.CLUSTER_MEMBER, Integer.toString(member.id()));
             try {
-                OwnerOnly.createFolder(directory);
+                OwnerOnly.createDirectory(directory);
                 DurableFiles.write(
                         directory.resolve(Settings.FILE),
                         ConfigurationFile.text(values),
@@ -98,7 +98,7 @@ public final class MemberFiles {
         }
         MachineSecrets.write(root, secrets);
         try {
-            DurableFiles.forceFolder(root);
+            DurableFiles.forceDirectory(root);
         } catch (final IOException e) {
             throw new ToolException(root + " cannot be written: " + e.getMessage(), e);
         }
@@ -136,16 +136,16 @@ public final class MemberFiles {
             return used;
         }
         final Path file = directory.resolve(Settings.FILE);
-        final String told =
+        final String configured =
                 Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.MEDIA_AERON_DIRECTORY);
-        return told.isEmpty() ? MediaContext.defaultAeronDirectoryName(directory) : told;
+        return configured.isEmpty() ? MediaContext.defaultAeronDirectoryName(directory) : configured;
     }
 
     /**
      * Returns the ID of the member whose state is in a data directory. The result is empty if no member has started
      * there, or if the member list has moved it, so that it may run elsewhere.
      */
-    public static OptionalInt livesIn(final Path directory) {
+    public static OptionalInt residentMember(final Path directory) {
         final OptionalInt member = configuredMember(directory);
         final boolean isHere = member.isPresent()
                 && Files.exists(directory.resolve("cluster"))
@@ -158,9 +158,9 @@ public final class MemberFiles {
      */
     public static OptionalInt configuredMember(final Path directory) {
         final Path file = directory.resolve(Settings.FILE);
-        final String told =
+        final String configured =
                 Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.CLUSTER_MEMBER);
-        return told.isEmpty() ? HostDirectory.memberNumber(directory) : OptionalInt.of(Integer.parseInt(told));
+        return configured.isEmpty() ? HostDirectory.memberNumber(directory) : OptionalInt.of(Integer.parseInt(configured));
     }
 
     /**

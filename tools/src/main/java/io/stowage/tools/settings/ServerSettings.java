@@ -1,6 +1,6 @@
 package io.stowage.tools.settings;
 
-import io.stowage.api.HttpsDoor;
+import io.stowage.api.HttpsListener;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.common.config.Settings;
@@ -36,9 +36,9 @@ public final class ServerSettings {
         final StandaloneServer.Context context = new StandaloneServer.Context(
                         config(settings, directory, key -> !key.section().equals("cluster")))
                 .directory(directory)
-                .limits(limitsOfOne(settings, directory))
+                .limits(standaloneLimits(settings, directory))
                 .datagramPort(datagramPort(settings))
-                .https(host -> new HttpsDoor(host, ConfigurationFile.text(settings.told())));
+                .https(host -> new HttpsListener(host, ConfigurationFile.text(settings.explicitValues())));
         context.admin(Console.on(AdminEndpoint.of(settings, settings.string(Key.SERVER_ENDPOINT)), context));
         final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
         if (!cluster.isEmpty()) {
@@ -57,7 +57,7 @@ public final class ServerSettings {
             final Settings settings, final Path directory, final @Nullable Integer member) {
         final String cluster = settings.string(Key.SERVER_CLUSTER_ID);
         if (cluster.isEmpty()) {
-            throw settings.bad(
+            throw settings.invalidValue(
                     Key.SERVER_CLUSTER_ID,
                     "all members need the same UUID; 'stowage init --members' writes the files of all of them");
         }
@@ -66,7 +66,7 @@ public final class ServerSettings {
                 .directory(directory)
                 .clusterId(uuid(settings, cluster))
                 .members(settings.string(Key.CLUSTER_MEMBERS))
-                .https(host -> new HttpsDoor(host, ConfigurationFile.text(settings.told())))
+                .https(host -> new HttpsListener(host, ConfigurationFile.text(settings.explicitValues())))
                 .memberId(member == null ? member(settings) : member);
         context.admin(Console.on(
                 AdminEndpoint.of(
@@ -91,31 +91,31 @@ public final class ServerSettings {
                 CpuSet.parse(cpus);
             }
         } catch (final IllegalArgumentException e) {
-            throw settings.bad(Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is not a list of CPUs"));
+            throw settings.invalidValue(Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is not a list of CPUs"));
         }
         return config;
     }
 
     private static int datagramPort(final Settings settings) {
-        final String told = settings.string(Key.SERVER_DATAGRAM_PORT).strip().toLowerCase(Locale.ROOT);
+        final String configured = settings.string(Key.SERVER_DATAGRAM_PORT).strip().toLowerCase(Locale.ROOT);
         final String endpoint = settings.string(Key.SERVER_ENDPOINT);
         try {
-            if (told.equals("none") || endpoint.isEmpty()) {
+            if (configured.equals("none") || endpoint.isEmpty()) {
                 return StandaloneServer.Context.NO_DATAGRAMS;
             }
             // An invalid endpoint is reported by the server itself.
-            final int port = told.equals("next")
+            final int port = configured.equals("next")
                     ? Protocol.nextPort(HostPort.parseLenient(endpoint).port())
-                    : Integer.parseInt(told);
+                    : Integer.parseInt(configured);
             if (port >= 0 && port <= MAX_PORT) {
                 return port;
             }
         } catch (final IllegalArgumentException noPort) {
-            if (told.equals("next")) {
+            if (configured.equals("next")) {
                 return StandaloneServer.Context.NO_DATAGRAMS;
             }
         }
-        throw settings.bad(Key.SERVER_DATAGRAM_PORT, "write next, none, or a port from 1 to " + MAX_PORT);
+        throw settings.invalidValue(Key.SERVER_DATAGRAM_PORT, "write next, none, or a port from 1 to " + MAX_PORT);
     }
 
     private static int member(final Settings settings) {
@@ -123,7 +123,7 @@ public final class ServerSettings {
         try {
             return Integer.parseInt(member);
         } catch (final NumberFormatException notANumber) {
-            throw settings.bad(
+            throw settings.invalidValue(
                     Key.CLUSTER_MEMBER,
                     "specify which of the members " + settings.string(Key.CLUSTER_MEMBERS)
                             + " this is: set its number here or with --member");
@@ -142,9 +142,9 @@ public final class ServerSettings {
      * Returns the table limits of a standalone server. Unless it is configured, the limit on extent managers is the one
      * stored in the data directory, or else the standalone default.
      */
-    private static Limits limitsOfOne(final Settings settings, final Path directory) {
+    private static Limits standaloneLimits(final Settings settings, final Path directory) {
         final Limits limits = limits(settings);
-        if (settings.isTold(Key.LIMIT_EXTENT_MANAGERS)) {
+        if (settings.isSet(Key.LIMIT_EXTENT_MANAGERS)) {
             return limits;
         }
         final Limits kept = LimitsFile.read(directory);
@@ -170,7 +170,7 @@ public final class ServerSettings {
         try {
             return UUID.fromString(text);
         } catch (final IllegalArgumentException notAUuid) {
-            throw settings.bad(Key.SERVER_CLUSTER_ID, "it is not a UUID");
+            throw settings.invalidValue(Key.SERVER_CLUSTER_ID, "it is not a UUID");
         }
     }
 }

@@ -7,7 +7,7 @@ import io.stowage.sim.mutation.Finding;
 import io.stowage.sim.mutation.MutationCheck;
 import io.stowage.sim.mutation.MutationResult;
 import io.stowage.sim.mutation.MutationTable;
-import io.stowage.sim.shrink.Shrunk;
+import io.stowage.sim.shrink.ShrunkFailure;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Progress;
 import io.stowage.tools.cli.Terminal;
@@ -52,7 +52,7 @@ final class MutationReport {
             }
         }
         final List<MutationResult> inOrder = results();
-        final Optional<Shrunk> small = shrinks ? shrink(inOrder.getFirst(), progress) : Optional.empty();
+        final Optional<ShrunkFailure> small = shrinks ? shrink(inOrder.getFirst(), progress) : Optional.empty();
         progress.clear();
         if (json) {
             inOrder.forEach(result -> terminal.line(Json.line(jsonOf(result, small))));
@@ -72,7 +72,7 @@ final class MutationReport {
 
     private void await(final Future<?> check, final int faults, final Progress progress) {
         while (!check.isDone()) {
-            progress.sayIfDue(() -> results().size() + " of " + faults + " faults checked");
+            progress.printIfDue(() -> results().size() + " of " + faults + " faults checked");
             Progress.pause();
         }
         try {
@@ -97,18 +97,18 @@ final class MutationReport {
         }
     }
 
-    private Optional<Shrunk> shrink(final MutationResult result, final Progress progress) {
+    private Optional<ShrunkFailure> shrink(final MutationResult result, final Progress progress) {
         final Finding found = result.first();
         return found == null
                 ? Optional.empty()
-                : result.fault().openShrinker().shrink(found.seeds(), steps, line -> progress.sayIfDue(() -> line));
+                : result.fault().openShrinker().shrink(found.seeds(), steps, line -> progress.printIfDue(() -> line));
     }
 
-    private static Map<String, @Nullable Object> jsonOf(final MutationResult result, final Optional<Shrunk> small) {
+    private static Map<String, @Nullable Object> jsonOf(final MutationResult result, final Optional<ShrunkFailure> small) {
         final Finding first = result.first();
         final Map<String, @Nullable Object> page = Json.object(
                 "fault", result.fault().name(),
-                "law", result.fault().law(),
+                "law", result.fault().invariant(),
                 "found", result.found(),
                 "foundBy", first == null ? null : first.check(),
                 "seeds", first == null ? result.tried() : first.seeds(),

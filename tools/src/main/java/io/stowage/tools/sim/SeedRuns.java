@@ -22,7 +22,7 @@ final class SeedRuns {
     private final AtomicInteger working = new AtomicInteger();
     private final Supplier<OptionalLong> seeds;
     private final LongFunction<SimulationResult> simulation;
-    private final BooleanSupplier goesOn;
+    private final BooleanSupplier shouldContinue;
 
     /**
      * Creates the runner without starting it.
@@ -33,10 +33,10 @@ final class SeedRuns {
     SeedRuns(
             final Supplier<OptionalLong> seeds,
             final LongFunction<SimulationResult> simulation,
-            final BooleanSupplier goesOn) {
+            final BooleanSupplier shouldContinue) {
         this.seeds = seeds;
         this.simulation = simulation;
-        this.goesOn = goesOn;
+        this.shouldContinue = shouldContinue;
     }
 
     /** Runs simulations until the seeds are exhausted or a stop is requested. */
@@ -95,7 +95,7 @@ final class SeedRuns {
 
     private OptionalLong next() {
         synchronized (seeds) {
-            return goesOn.getAsBoolean() && error.get() == null ? seeds.get() : OptionalLong.empty();
+            return shouldContinue.getAsBoolean() && error.get() == null ? seeds.get() : OptionalLong.empty();
         }
     }
 }

@@ -10,7 +10,7 @@ import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
-import io.stowage.tools.connect.OptionFigures;
+import io.stowage.tools.connect.OptionConverters;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
@@ -62,7 +62,7 @@ public final class Sim implements Callable<Integer> {
     @Option(
             names = "--swarm",
             paramLabel = "MINUTES",
-            converter = OptionFigures.Minutes.class,
+            converter = OptionConverters.Minutes.class,
             description =
                     "Run consecutive seeds until the time is up or Ctrl-C, one simulation per thread; prints the totals.")
     private @Nullable Double swarmMinutes;
@@ -163,7 +163,7 @@ public final class Sim implements Callable<Integer> {
                 this::options,
                 disks ? DiskSimulation::run : safety ? SafetySimulation::run : Simulation::run);
         if (seeds == null && swarmMinutes == null) {
-            return report.one(firstSeed(), seed == null);
+            return report.runOne(firstSeed(), seed == null);
         }
         try (Running running =
                 Running.until(swarmMinutes == null ? null : swarmMinutes * SECONDS_PER_MINUTE, spec.commandLine())) {
@@ -173,7 +173,7 @@ public final class Sim implements Callable<Integer> {
 
     private Integer range(final SimReport report, final Running running, final SeedRange range, final int workers) {
         final AtomicLong next = new AtomicLong(range.from());
-        return report.many(
+        return report.runMany(
                 () -> next.get() <= range.to() ? OptionalLong.of(next.getAndIncrement()) : OptionalLong.empty(),
                 running,
                 (int) Math.min(workers, range.size()),
@@ -182,8 +182,8 @@ public final class Sim implements Callable<Integer> {
 
     private Integer swarm(final SimReport report, final Running running, final int workers) {
         final AtomicLong next = new AtomicLong(firstSeed());
-        return report.many(
-                () -> OptionalLong.of(next.getAndIncrement()), running, workers, SimReport.UNTIL_THE_TIME_IS_OVER);
+        return report.runMany(
+                () -> OptionalLong.of(next.getAndIncrement()), running, workers, SimReport.TIME_LIMITED);
     }
 
     private long firstSeed() {
@@ -191,19 +191,19 @@ public final class Sim implements Callable<Integer> {
     }
 
     private SimulationOptions options(final long oneSeed) {
-        SimulationOptions told =
+        SimulationOptions options =
                 SimulationOptions.of(oneSeed, steps).with(mistake).withFleet(chunks, ems);
         for (final String kind : without) {
-            told = told.without(kind);
+            options = options.without(kind);
         }
-        return told;
+        return options;
     }
 
     private List<Fault> faults() {
         try {
             return fault == null ? MutationCheck.faults() : List.of(MutationCheck.fault(fault));
         } catch (final IllegalArgumentException unknown) {
-            throw wrong(String.valueOf(unknown.getMessage()));
+            throw usageError(String.valueOf(unknown.getMessage()));
         }
     }
 
@@ -212,45 +212,45 @@ public final class Sim implements Callable<Integer> {
             checkMutations();
         }
         if (seeds != null && (seed != null || swarmMinutes != null)) {
-            throw wrong("--seeds names all seeds; leave out " + (seed != null ? "--seed" : "--swarm"));
+            throw usageError("--seeds names all seeds; leave out " + (seed != null ? "--seed" : "--swarm"));
         }
         if (swarmMinutes != null && !(swarmMinutes > 0)) {
-            throw wrong("--swarm must be above 0 minutes, not " + swarmMinutes);
+            throw usageError("--swarm must be above 0 minutes, not " + swarmMinutes);
         }
         if (steps < 1 || steps > STEPS_MAX) {
-            throw wrong("--steps must be between 1 and " + STEPS_MAX + ", not " + steps);
+            throw usageError("--steps must be between 1 and " + STEPS_MAX + ", not " + steps);
         }
         if (chunks < 1 || chunks > SimulationOptions.CHUNKS_MAX) {
-            throw wrong("--chunks must be between 1 and " + SimulationOptions.CHUNKS_MAX + ", not " + chunks);
+            throw usageError("--chunks must be between 1 and " + SimulationOptions.CHUNKS_MAX + ", not " + chunks);
         }
         if (ems < 1 || ems > SimulationOptions.EMS_MAX) {
-            throw wrong("--ems must be between 1 and " + SimulationOptions.EMS_MAX + ", not " + ems);
+            throw usageError("--ems must be between 1 and " + SimulationOptions.EMS_MAX + ", not " + ems);
         }
         if (threads != null && (threads < 1 || threads > THREADS_MAX)) {
-            throw wrong("--threads must be between 1 and " + THREADS_MAX + ", not " + threads);
+            throw usageError("--threads must be between 1 and " + THREADS_MAX + ", not " + threads);
         }
     }
 
     private void checkDisks() {
         if (safety) {
-            throw wrong("--disks and --safety are different kinds of simulation; leave one out");
+            throw usageError("--disks and --safety are different kinds of simulation; leave one out");
         }
         refuseWith("--disks", List.of("--mutations", "--fault", "--mistake", "--ems"));
         if (steps > DiskSimulation.STEPS_MAX || chunks > DiskSimulation.CHUNKS_MAX) {
-            throw wrong("--disks takes at most " + DiskSimulation.STEPS_MAX + " steps and " + DiskSimulation.CHUNKS_MAX
+            throw usageError("--disks takes at most " + DiskSimulation.STEPS_MAX + " steps and " + DiskSimulation.CHUNKS_MAX
                     + " chunks; run more seeds instead");
         }
     }
 
     private void checkSafety() {
         if (mutations || fault != null) {
-            throw wrong("each fault chooses its kind of history; leave out --safety");
+            throw usageError("each fault chooses its kind of history; leave out --safety");
         }
         refuseWith("--safety", List.of("--mistake"));
         if (steps > SafetySimulation.STEPS_MAX
                 || chunks > SafetySimulation.CHUNKS_MAX
                 || ems > SafetySimulation.EMS_MAX) {
-            throw wrong(
+            throw usageError(
                     "--safety takes at most " + SafetySimulation.STEPS_MAX + " steps, " + SafetySimulation.CHUNKS_MAX
                             + " chunks and " + SafetySimulation.EMS_MAX + " extent managers; run more seeds instead");
         }
@@ -259,7 +259,7 @@ public final class Sim implements Callable<Integer> {
     private void refuseWith(final String kind, final List<String> options) {
         for (final String option : options) {
             if (isGiven(option)) {
-                throw wrong(option + " applies only to the space simulation; leave it out, or " + kind);
+                throw usageError(option + " applies only to the space simulation; leave it out, or " + kind);
             }
         }
     }
@@ -271,18 +271,18 @@ public final class Sim implements Callable<Integer> {
     private void checkMutations() {
         final String option = mutations ? "--mutations" : "--fault";
         if (mutations && fault != null) {
-            throw wrong("--mutations takes all faults; leave out --fault");
+            throw usageError("--mutations takes all faults; leave out --fault");
         }
         if (seed != null || swarmMinutes != null || mistake != Mistake.NONE) {
-            throw wrong(option + " takes --seeds and --steps; leave out "
+            throw usageError(option + " takes --seeds and --steps; leave out "
                     + (seed != null ? "--seed" : swarmMinutes != null ? "--swarm" : "--mistake"));
         }
         if (seeds != null && (seeds.from() != 1 || seeds.to() > Integer.MAX_VALUE)) {
-            throw wrong(option + " begins with seed 1; write --seeds " + seeds.to());
+            throw usageError(option + " begins with seed 1; write --seeds " + seeds.to());
         }
     }
 
-    private ParameterException wrong(final String what) {
+    private ParameterException usageError(final String what) {
         return new ParameterException(spec.commandLine(), what);
     }
 }

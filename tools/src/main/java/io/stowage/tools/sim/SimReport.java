@@ -3,7 +3,7 @@ package io.stowage.tools.sim;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
 import io.stowage.sim.shrink.Shrinker;
-import io.stowage.sim.shrink.Shrunk;
+import io.stowage.sim.shrink.ShrunkFailure;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.sim.simulation.SimulationResult;
 import io.stowage.tools.cli.ExitCode;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs simulations and prints their results as text or JSON. */
 final class SimReport {
     /** The expected seed count of a run that is limited by time instead. */
-    static final long UNTIL_THE_TIME_IS_OVER = -1;
+    static final long TIME_LIMITED = -1;
 
     private static final int BAR_WIDTH = 30;
     private static final double MS_PER_SECOND = 1_000;
@@ -52,7 +52,7 @@ final class SimReport {
      * Runs one seed and returns the exit code. A randomly chosen seed is printed first, so that it is known even after
      * a crash.
      */
-    int one(final long seed, final boolean isFresh) {
+    int runOne(final long seed, final boolean isFresh) {
         if (isFresh && !json) {
             terminal.line("seed " + seed);
             terminal.flush();
@@ -80,10 +80,10 @@ final class SimReport {
      * Runs seeds in parallel until they are exhausted or the run is stopped, prints the totals, and returns the exit
      * code.
      */
-    int many(final Supplier<OptionalLong> seeds, final Running running, final int threads, final long expected) {
+    int runMany(final Supplier<OptionalLong> seeds, final Running running, final int threads, final long expected) {
         final SimTotals totals = new SimTotals();
         final Progress progress = new Progress(terminal);
-        new SeedRuns(seeds, seed -> simulation.apply(options.apply(seed)), running::goesOn)
+        new SeedRuns(seeds, seed -> simulation.apply(options.apply(seed)), running::shouldContinue)
                 .run(
                         threads,
                         result -> {
@@ -93,7 +93,7 @@ final class SimReport {
                                 terminal.error(failure(result));
                             }
                         },
-                        () -> progress.sayIfDue(() -> progressLine(totals, expected, running.elapsedSeconds())));
+                        () -> progress.printIfDue(() -> progressLine(totals, expected, running.elapsedSeconds())));
         progress.clear();
         final double seconds = running.elapsedSeconds();
         if (json) {
@@ -109,7 +109,7 @@ final class SimReport {
     }
 
     /** Shrinks the first failure to a minimal reproduction. Returns empty if nothing failed or shrinking is off. */
-    private Optional<Shrunk> shrunk(final List<SimulationResult> results) {
+    private Optional<ShrunkFailure> shrunk(final List<SimulationResult> results) {
         final Optional<SimulationResult> failed = results.stream()
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst();
@@ -118,14 +118,14 @@ final class SimReport {
         }
         terminal.flush();
         final Progress progress = new Progress(terminal);
-        final Optional<Shrunk> small =
-                Shrinker.shrink(options.apply(failed.get().seed()), line -> progress.sayIfDue(() -> line));
+        final Optional<ShrunkFailure> small =
+                Shrinker.shrink(options.apply(failed.get().seed()), line -> progress.printIfDue(() -> line));
         progress.clear();
         return small;
     }
 
     /** Prints a shrunk failure and how to reproduce it. */
-    static void print(final Terminal terminal, final Shrunk small) {
+    static void print(final Terminal terminal, final ShrunkFailure small) {
         terminal.line("the smallest run found: stowage sim " + small.arguments());
         terminal.line("  " + small.violation());
         if (!small.scenario().isEmpty()) {
@@ -136,7 +136,7 @@ final class SimReport {
     }
 
     private static String progressLine(final SimTotals totals, final long expected, final double seconds) {
-        final String done = expected == UNTIL_THE_TIME_IS_OVER
+        final String done = expected == TIME_LIMITED
                 ? Text.count(totals.seeds(), "seed")
                 : Text.bar(totals.seeds(), expected, BAR_WIDTH) + ' ' + Text.count(totals.seeds()) + " of "
                         + Text.count(expected, "seed");

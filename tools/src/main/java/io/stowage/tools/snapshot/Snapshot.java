@@ -50,8 +50,8 @@ public final class Snapshot implements Runnable {
         final Settings settings =
                 JournalDirectory.settings(directory, dataDirectory.configurationFile(), stowage.overrides());
         final Progress progress = new Progress(terminal);
-        final SnapshotMaker.Made made = new SnapshotMaker(directory, ServerSettings.limits(settings))
-                .make((entries, position, timestampMs) -> progress.sayIfDue(
+        final SnapshotMaker.Result made = new SnapshotMaker(directory, ServerSettings.limits(settings))
+                .make((entries, position, timestampMs) -> progress.printIfDue(
                         () -> "replayed " + Text.count(entries) + " commands, position " + Text.count(position)));
         progress.clear();
         made.warnings().forEach(terminal::error);

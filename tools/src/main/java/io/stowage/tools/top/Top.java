@@ -29,9 +29,9 @@ public final class Top extends ClientCommand {
      * The interval between queries of all chunks. It is longer than the redraw interval, because these queries are
      * expensive for the server.
      */
-    private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long FULL_QUERY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final long FIRST_MS = 1_000;
+    private static final long FIRST_SAMPLE_MS = 1_000;
 
     @Option(names = "--once", description = "Show one page, after a second in which the load is measured.")
     private boolean once;
@@ -40,9 +40,9 @@ public final class Top extends ClientCommand {
     private OutputOptions output = new OutputOptions();
 
     private @Nullable ClusterStatus before;
-    private @Nullable Observation seen;
+    private @Nullable Observation lastObservation;
     private @Nullable Recovery recovery;
-    private long lookedNs;
+    private long observedNs;
 
     /** Instantiated by picocli. */
     public Top() {}
@@ -50,35 +50,35 @@ public final class Top extends ClientCommand {
     @Override
     protected int run(final BlockingOperator operator) {
         if (!once) {
-            output.live(REDRAW_SECONDS);
+            output.watchByDefault(REDRAW_SECONDS);
         }
         output.show(() -> page(operator), operator::poll);
         return ExitCode.OK;
     }
 
     private Page page(final BlockingOperator operator) {
-        final ClusterStatus earlier = before == null ? first(operator) : before;
+        final ClusterStatus earlier = before == null ? firstSample(operator) : before;
         final ClusterStatus now = operator.status();
         before = now;
-        Observation looked = seen;
+        Observation observation = lastObservation;
         Recovery recovering = recovery;
-        if (looked == null || recovering == null || System.nanoTime() - lookedNs > LOOK_NS) {
-            looked = observe(operator).withFleet(operator);
-            recovering = Recovery.of(operator, looked);
-            seen = looked;
+        if (observation == null || recovering == null || System.nanoTime() - observedNs > FULL_QUERY_INTERVAL_NS) {
+            observation = observe(operator).withFleet(operator);
+            recovering = Recovery.of(operator, observation);
+            lastObservation = observation;
             recovery = recovering;
-            lookedNs = System.nanoTime();
+            observedNs = System.nanoTime();
         }
-        final TopPage page = new TopPage(looked, Rates.between(earlier, now), now, recovering);
+        final TopPage page = new TopPage(observation, Rates.between(earlier, now), now, recovering);
         final int height = terminal().isScreen() ? terminal().size().height() : ScreenSize.PAGE;
-        return Page.of(page.json(), look -> page.text(look, height));
+        return Page.of(page.json(), style -> page.text(style, height));
     }
 
     /** Takes a first status sample and waits one second, because rates need two samples. */
-    private static ClusterStatus first(final BlockingOperator operator) {
+    private static ClusterStatus firstSample(final BlockingOperator operator) {
         final ClusterStatus status = operator.status();
         final long startNs = System.nanoTime();
-        while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(FIRST_MS)) {
+        while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(FIRST_SAMPLE_MS)) {
             operator.poll();
             try {
                 TimeUnit.MILLISECONDS.sleep(20);

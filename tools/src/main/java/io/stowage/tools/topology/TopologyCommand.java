@@ -9,7 +9,7 @@ import io.stowage.common.status.Usage;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Fleet;
-import io.stowage.tools.chunk.PlaceColumns;
+import io.stowage.tools.chunk.LocationColumns;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.cli.ListOptions;
@@ -48,14 +48,14 @@ public final class TopologyCommand extends Group {
             })
     static final class Show extends ListCommand {
         /** The most lines that the default depth may produce on a terminal. */
-        private static final int MANY = 200;
+        private static final int MAX_TERMINAL_LINES = 200;
 
         @Option(
                 names = "--depth",
                 paramLabel = "LEVEL",
                 description =
                         "Lowest level to show: ${COMPLETION-CANDIDATES}. Default: CHUNK; on a terminal, a higher level if that exceeds "
-                                + MANY + " lines.")
+                                + MAX_TERMINAL_LINES + " lines.")
         private @Nullable Depth depth;
 
         @Mixin
@@ -64,12 +64,12 @@ public final class TopologyCommand extends Group {
         @Override
         protected Page page(final BlockingOperator operator) {
             final Fleet fleet = Fleet.of(operator);
-            final Listing<Leaf> leaves = chosen.choose(leaves(fleet));
+            final Listing<Leaf> leaves = chosen.filter(leaves(fleet));
             final List<Map<String, @Nullable Object>> json = json(operator.topology(), leaves.rows());
             if (leaves.rows().isEmpty()) {
                 return Page.of(json, leaves.whenEmpty());
             }
-            final Depth shown = depth == null ? readable(leaves.rows()) : depth;
+            final Depth shown = depth == null ? defaultDepth(leaves.rows()) : depth;
             final List<Branch> lines = lines(leaves.rows(), shown);
             final Listing<Branch> tree =
                     new Listing<>(chosen.first(lines), branch -> Map.of(), TopologyTree.COLUMNS, "");
@@ -77,7 +77,7 @@ public final class TopologyCommand extends Group {
                     ? "\n--depth CHUNK shows all chunks of the " + Text.count(nodes(leaves.rows()), "node")
                             + ", --rack RACK those of one rack"
                     : "";
-            return Page.of(json, look -> tree.text(look) + more);
+            return Page.of(json, style -> tree.text(style) + more);
         }
 
         private List<Branch> lines(final List<Leaf> leaves, final Depth down) {
@@ -88,10 +88,10 @@ public final class TopologyCommand extends Group {
          * Returns the default depth: the deepest that stays within the line limit on a terminal, and the full depth
          * otherwise.
          */
-        private Depth readable(final List<Leaf> leaves) {
+        private Depth defaultDepth(final List<Leaf> leaves) {
             return Stream.of(Depth.CHUNK, Depth.NODE, Depth.RACK)
                     .filter(down ->
-                            !terminal().isScreen() || lines(leaves, down).size() <= MANY)
+                            !terminal().isScreen() || lines(leaves, down).size() <= MAX_TERMINAL_LINES)
                     .findFirst()
                     .orElse(Depth.ZONE);
         }
@@ -108,9 +108,9 @@ public final class TopologyCommand extends Group {
                     fleet.chunks().stream().collect(Collectors.groupingBy(ChunkRow::node));
             final List<Leaf> leaves = new ArrayList<>();
             for (final NodeRow node : fleet.nodes()) {
-                final List<ChunkRow> there = chunks.getOrDefault(node.node(), List.of());
-                there.forEach(chunk -> leaves.add(new Leaf(node, chunk)));
-                if (there.isEmpty()) {
+                final List<ChunkRow> nodeChunks = chunks.getOrDefault(node.node(), List.of());
+                nodeChunks.forEach(chunk -> leaves.add(new Leaf(node, chunk)));
+                if (nodeChunks.isEmpty()) {
                     leaves.add(new Leaf(node, null));
                 }
             }
@@ -118,8 +118,8 @@ public final class TopologyCommand extends Group {
                     Column.word(
                             "CHUNK",
                             leaf -> leaf.chunk() == null ? "-" : leaf.chunk().chunk()),
-                    PlaceColumns.node(fleet, leaf -> leaf.node().node()),
-                    PlaceColumns.pool(
+                    LocationColumns.node(fleet, leaf -> leaf.node().node()),
+                    LocationColumns.pool(
                             fleet,
                             leaf -> leaf.chunk() == null ? 0 : leaf.chunk().pool()),
                     Column.word("STATE", Leaf::state),
@@ -129,7 +129,7 @@ public final class TopologyCommand extends Group {
                             "FULL",
                             leaf -> leaf.usage().capacityAllocated(),
                             leaf -> leaf.usage().capacityBytes())));
-            columns.addAll(PlaceColumns.domains(fleet, leaf -> leaf.node().node()));
+            columns.addAll(LocationColumns.domains(fleet, leaf -> leaf.node().node()));
             return new Listing<>(leaves, leaf -> Map.of(), columns, "no topology yet: no node is registered");
         }
 

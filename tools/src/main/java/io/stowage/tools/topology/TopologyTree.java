@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class TopologyTree {
     static final List<Column<Branch>> COLUMNS = List.of(
             Column.<Branch>word("NAME", branch -> "  ".repeat(branch.indent()) + branch.name())
-                    .or(branch -> List.of(branch.name())),
-            Column.<Branch>count("NODES", Branch::nodes).minor(2),
+                    .withAliases(branch -> List.of(branch.name())),
+            Column.<Branch>count("NODES", Branch::nodes).optional(2),
             Column.count("CHUNKS", branch -> branch.usage().chunks()),
             Column.word("STATE", Branch::state),
             Column.size("CAPACITY", branch -> branch.usage().capacityBytes()),
             Column.<Branch>size("ALLOCATED", branch -> branch.usage().capacityAllocated())
-                    .minor(1),
+                    .optional(1),
             Column.share(
                     "FULL",
                     branch -> branch.usage().capacityAllocated(),
@@ -82,11 +82,11 @@ final class TopologyTree {
         }
         final List<Branch> branches = new ArrayList<>();
         final List<Leaf> withoutBrick = new ArrayList<>();
-        by(leaves, key(level)).forEach((key, there) -> {
+        by(leaves, key(level)).forEach((key, group) -> {
             if (key.isEmpty()) {
-                withoutBrick.addAll(there);
+                withoutBrick.addAll(group);
             } else {
-                branches.add(branch(indent, name(level, there.getFirst()), there));
+                branches.add(branch(indent, name(level, group.getFirst()), group));
             }
         });
         branches.sort(Comparator.comparing(Branch::name, NaturalOrder::compare));

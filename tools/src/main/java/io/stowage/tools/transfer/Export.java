@@ -69,17 +69,17 @@ public final class Export implements Runnable {
             final Setting known =
                     Setting.ofCode(ConfigKey.valueOf(of(setting, "key")).value());
             if (known != null && value != known.defaultValue()) {
-                say(terminal, "setConfig", "key", of(setting, "key"), "value", value);
+                printCommand(terminal, "setConfig", "key", of(setting, "key"), "value", value);
             }
         }
         final Map<String, Map<String, String>> pools = listing.rows(engine, StateListing.Kind.POOL);
         pools.values().stream()
                 .map(pool -> of(pool, "name"))
                 .filter(name -> !name.equals(DEFAULT_POOL))
-                .forEach(name -> say(terminal, "createPool", "name", name));
+                .forEach(name -> printCommand(terminal, "createPool", "name", name));
         for (final Map<String, String> node :
                 listing.rows(engine, StateListing.Kind.NODE).values()) {
-            say(
+            printCommand(
                     terminal,
                     "registerNode",
                     "dataIp",
@@ -98,7 +98,7 @@ public final class Export implements Runnable {
         final Set<String> addresses = new HashSet<>();
         chunks.forEach(chunk -> addresses.add(of(chunk, "ip") + ' ' + of(chunk, "port")));
         for (final Map<String, String> chunk : chunks) {
-            say(
+            printCommand(
                     terminal,
                     "registerChunk",
                     "chunk",
@@ -133,8 +133,8 @@ public final class Export implements Runnable {
         for (final Map<String, String> em :
                 listing.rows(engine, StateListing.Kind.EM).values()) {
             final long id = Long.parseLong(of(em, "em"));
-            say(terminal, "connectEm", "em", id, "incarnation", Long.parseLong(of(em, "incarnation")));
-            say(
+            printCommand(terminal, "connectEm", "em", id, "incarnation", Long.parseLong(of(em, "incarnation")));
+            printCommand(
                     terminal,
                     "reportSpace",
                     "em",
@@ -166,7 +166,7 @@ public final class Export implements Runnable {
         return row.getOrDefault(field, "");
     }
 
-    private static void say(final Terminal terminal, final String command, final @Nullable Object... fields) {
+    private static void printCommand(final Terminal terminal, final String command, final @Nullable Object... fields) {
         final Map<String, @Nullable Object> line = Json.object("command", command);
         Json.object(fields).forEach((name, value) -> {
             if (!"".equals(value)) {

@@ -137,7 +137,7 @@ public final class Import implements Runnable {
             for (final String name : List.of("limits.conf", "snapshots", "journal")) {
                 Files.move(work.resolve(name), path.resolve(name));
             }
-            DurableFiles.forceFolder(path);
+            DurableFiles.forceDirectory(path);
         } catch (final IOException e) {
             throw new ToolException(
                     path + " cannot be written (" + e.getMessage() + "); empty it, and run the command again", e);

@@ -135,9 +135,9 @@ final class LiveView {
                         Column.word("DIRECTORY", row -> row.chunk().site().directory())),
                 terminal.hasColour()));
         for (final Row row : rows) {
-            if (!row.chunk().trouble().isEmpty()) {
+            if (!row.chunk().problem().isEmpty()) {
                 terminal.line(
-                        "chunk " + row.chunk().chunk() + ": " + row.chunk().trouble());
+                        "chunk " + row.chunk().chunk() + ": " + row.chunk().problem());
             }
         }
     }

@@ -72,11 +72,11 @@ public final class Up implements Runnable {
                     ServerConnection connection = ServerConnection.of(server, TIMEOUT_NS);
                     BlockingOperator operator =
                             BlockingOperator.connect(connection.newSession(Role.OPERATOR), TIMEOUT_NS)) {
-                terminal.line(Serve.greeting(server));
+                terminal.line(Serve.readyMessage(server));
                 final FirstStart firstStart = new FirstStart(operator, terminal);
                 firstStart.allowOneNode();
                 try (NodeAgent agent = agentOptions.start(settings, directory, connection)) {
-                    settle(running, operator, agent, server);
+                    awaitChunks(running, operator, agent, server);
                     // False if stopped before the chunks were accepted, in which case their sizes are unknown.
                     if (agent.isSettled()) {
                         firstStart.sizeExtents(agent);
@@ -99,33 +99,33 @@ public final class Up implements Runnable {
             final NodeAgent agent,
             final StandaloneServer server) {
         final LiveView view = new LiveView(terminal, operator, agent, server);
-        while (running.goesOn()) {
-            Serve.requireSound(server);
+        while (running.shouldContinue()) {
+            Serve.throwIfFailed(server);
             running.idle(agent.poll() + operator.poll());
             if (!noView) {
                 try {
                     view.showIfDue(running.elapsedSeconds());
                 } catch (final StowageException unanswered) {
-                    Serve.requireSound(server);
+                    Serve.throwIfFailed(server);
                     throw unanswered;
                 }
             }
         }
     }
 
-    private static void settle(
+    private static void awaitChunks(
             final Running running,
             final BlockingOperator operator,
             final NodeAgent agent,
             final StandaloneServer server) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (running.goesOn() && !agent.isSettled()) {
+        while (running.shouldContinue() && !agent.isSettled()) {
             running.idle(agent.poll() + operator.poll());
-            Serve.requireSound(server);
+            Serve.throwIfFailed(server);
             if (System.nanoTime() - deadlineNs >= 0) {
                 throw new ToolException("the chunks of this machine were not accepted within "
                         + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS) + " s ("
-                        + agent.chunks().getFirst().trouble() + "); see " + LOG + " in the data directory");
+                        + agent.chunks().getFirst().problem() + "); see " + LOG + " in the data directory");
             }
         }
     }
@@ -138,7 +138,7 @@ public final class Up implements Runnable {
                     + Text.bytes(chunk.site().capacityBytes()) + "  "
                     + chunk.site().directory() + "  ("
                     + chunk.fileSystemName() + ")"
-                    + (chunk.trouble().isEmpty() ? "" : "  " + chunk.trouble()));
+                    + (chunk.problem().isEmpty() ? "" : "  " + chunk.problem()));
         }
         final String dir =
                 directory.equals(Path.of(System.getProperty("user.home"), ".stowage")) ? "" : " --dir " + directory;

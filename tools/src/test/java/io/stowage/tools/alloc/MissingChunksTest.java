@@ -22,7 +22,7 @@ class MissingChunksTest {
     }
 
     @Test
-    void shouldNotBlameTheNodesForWhatTheRequestExcludes() {
+    void shouldNameExclusionsAsTheCause() {
         final MissingChunks missing = missing(new Funnel(3, 3, 3, 3, 3, 3, 3, 0), true);
 
         assertThat(missing.why("with room")).contains("3 chunks have it, but too many are excluded");
@@ -30,7 +30,7 @@ class MissingChunksTest {
     }
 
     @Test
-    void shouldGuessWhatHelpsWhereAnOlderServerTellsNoReason() {
+    void shouldInferARemedyIfAnOlderServerSendsNoReason() {
         assertThat(missing(new Funnel(3, 3, 3, 3, 3, 3, 1, 0), false).remedy(Reason.NONE))
                 .startsWith("request less");
     }

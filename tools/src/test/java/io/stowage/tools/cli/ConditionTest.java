@@ -12,15 +12,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConditionTest {
     private static final long NOW_MS = 1_000_000;
 
-    private record Row(int id, String state, long bytes, long free, long heardMs) {}
+    private record Row(int id, String state, long bytes, long free, long lastSeenMs) {}
 
     private static final Row ROW = new Row(17, "LOST REMOVING", 3L << 40, 1L << 40, NOW_MS - 90_000);
     private static final List<Column<Row>> COLUMNS = List.of(
-            Column.<Row>figure("CHUNK", Row::id).or(row -> List.of("n3:10201")),
+            Column.<Row>figure("CHUNK", Row::id).withAliases(row -> List.of("n3:10201")),
             Column.word("STATE", Row::state),
             Column.size("THICK USED", Row::bytes),
             Column.share("FULL", Row::free, Row::bytes),
-            Column.ago("HEARD", Row::heardMs, NOW_MS));
+            Column.ago("HEARD", Row::lastSeenMs, NOW_MS));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -44,17 +44,17 @@ class ConditionTest {
             HEARD>1min           | true
             HEARD>2min           | false
             """)
-    void shouldChoose(final String text, final boolean isChosen) {
-        assertThat(holds(text)).isEqualTo(isChosen);
+    void shouldMatchRows(final String text, final boolean isMatch) {
+        assertThat(matches(text)).isEqualTo(isMatch);
     }
 
-    private static boolean holds(final String text) {
-        final Condition condition = Condition.read(text);
+    private static boolean matches(final String text) {
+        final Condition condition = Condition.parse(text);
         final Column<Row> in = COLUMNS.stream()
-                .filter(column -> column.isCalled(condition.column()))
+                .filter(column -> column.hasName(condition.column()))
                 .findFirst()
                 .orElseThrow();
-        return condition.on(in).test(ROW);
+        return condition.toPredicate(in).test(ROW);
     }
 
     @ParameterizedTest
@@ -67,16 +67,16 @@ class ConditionTest {
             THICK USED>2 | '2' cannot be used: it has no unit; write 2 TiB
             FULL>much  | 'much' cannot be used: it is not a share; write it like 85%
             """)
-    void shouldSayHowToWriteOne(final String text, final String message) {
-        assertThatThrownBy(() -> holds(text.strip()))
+    void shouldExplainAnInvalidCondition(final String text, final String message) {
+        assertThatThrownBy(() -> matches(text.strip()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void shouldHoldForNobodyWhereNothingIsMeasured() {
+    void shouldNotMatchAnUndefinedValue() {
         final Column<Row> nothing = Column.share("FULL", row -> 0, row -> 0);
 
-        assertThat(Condition.read("FULL>=0%").on(nothing).test(ROW)).isFalse();
+        assertThat(Condition.parse("FULL>=0%").toPredicate(nothing).test(ROW)).isFalse();
     }
 }

@@ -3,7 +3,7 @@ package io.stowage.tools.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.probe.Reading;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -25,48 +25,48 @@ class PageTest {
     }
 
     @Test
-    void shouldShowRowsToPeopleAndPrograms() {
+    void shouldRenderRowsAsTextAndJson() {
         final Listing<Row> listing = listing(new Row(7, "HEALTHY"), new Row(1000, "LOST"));
 
-        assertThat(listing.text(Look.PLAIN)).isEqualTo("   ID  STATE\n    7  HEALTHY\n 1000  LOST");
+        assertThat(listing.text(OutputStyle.PLAIN)).isEqualTo("   ID  STATE\n    7  HEALTHY\n 1000  LOST");
         assertThat(Json.page(listing.json()))
                 .isEqualTo("[\n{\"id\":7,\"state\":\"HEALTHY\"},\n{\"id\":1000,\"state\":\"LOST\"}\n]");
     }
 
     @Test
-    void shouldColourStatesOnAScreenOnly() {
-        assertThat(listing(new Row(1, "HEALTHY")).text(new Look(true, 80))).contains("\033[32mHEALTHY\033[0m");
-        assertThat(listing(new Row(1, "LOST")).text(new Look(true, 80))).contains("\033[31mLOST\033[0m");
+    void shouldColourStatesIfColourIsEnabled() {
+        assertThat(listing(new Row(1, "HEALTHY")).text(new OutputStyle(true, 80))).contains("\033[32mHEALTHY\033[0m");
+        assertThat(listing(new Row(1, "LOST")).text(new OutputStyle(true, 80))).contains("\033[31mLOST\033[0m");
     }
 
     @Test
-    void shouldLeaveOutWhatMattersLeastOnANarrowScreen() {
+    void shouldDropMinorColumnsOnANarrowTerminal() {
         final Listing<Row> listing = new Listing<>(
                 List.of(new Row(7, "HEALTHY")),
                 row -> Json.object("id", row.id()),
                 List.of(
                         Column.figure("ID", Row::id),
-                        Column.<Row>word("STATE", Row::state).minor(1),
-                        Column.<Row>word("SOMETHING LONG", Row::state).minor(2)),
+                        Column.<Row>word("STATE", Row::state).optional(1),
+                        Column.<Row>word("SOMETHING LONG", Row::state).optional(2)),
                 "");
 
-        assertThat(listing.text(Look.PLAIN)).isEqualTo(" ID  STATE    SOMETHING LONG\n  7  HEALTHY  HEALTHY");
-        assertThat(listing.text(new Look(false, 28))).isEqualTo(listing.text(Look.PLAIN));
-        assertThat(listing.text(new Look(false, 27)))
+        assertThat(listing.text(OutputStyle.PLAIN)).isEqualTo(" ID  STATE    SOMETHING LONG\n  7  HEALTHY  HEALTHY");
+        assertThat(listing.text(new OutputStyle(false, 28))).isEqualTo(listing.text(OutputStyle.PLAIN));
+        assertThat(listing.text(new OutputStyle(false, 27)))
                 .isEqualTo(" ID  STATE\n  7  HEALTHY\nnot shown: SOMETHING LONG; --wide shows all");
-        assertThat(listing.text(new Look(false, 1)))
+        assertThat(listing.text(new OutputStyle(false, 1)))
                 .isEqualTo(" ID\n  7\nnot shown: STATE, SOMETHING LONG; --wide shows all");
     }
 
     @ParameterizedTest
     @CsvSource({"24 80, 80, 24", "50 213, 213, 50", "0 0, 80, 24", "1 1, 40, 10", "unknown, 80, 24"})
-    void shouldReadTheSizeOfAScreen(final String told, final int width, final int height) {
-        assertThat(ScreenSize.read(told + "\n")).isEqualTo(new ScreenSize(width, height));
+    void shouldParseTheTerminalSize(final String sttyOutput, final int width, final int height) {
+        assertThat(ScreenSize.read(sttyOutput + "\n")).isEqualTo(new ScreenSize(width, height));
     }
 
     @Test
-    void shouldSayThatThereIsNothing() {
-        assertThat(listing().text(Look.PLAIN)).isEqualTo("nothing there");
+    void shouldRenderAnEmptyListing() {
+        assertThat(listing().text(OutputStyle.PLAIN)).isEqualTo("nothing there");
         assertThat(Json.page(listing().json())).isEqualTo("[]");
     }
 

@@ -17,19 +17,19 @@ import tools.jackson.databind.json.JsonMapper;
 class PrintableTest {
     private static final char ESCAPE = 27;
     private static final String CLEARS_THE_SCREEN = "rack" + ESCAPE + "[2J";
-    private static final String TURNS_THE_LINE = "rack\u202Egpj.exe";
+    private static final String RIGHT_TO_LEFT_OVERRIDE = "rack\u202Egpj.exe";
     private static final String FORGES_A_LINE = "rack\nstowage: all is well";
 
     @Test
-    void shouldShowWhatATerminalWouldObey() {
+    void shouldEscapeControlCharacters() {
         assertThat(Printable.of(CLEARS_THE_SCREEN)).isEqualTo("rack\\u001b[2J");
-        assertThat(Printable.of(TURNS_THE_LINE)).isEqualTo("rack\\u202egpj.exe");
+        assertThat(Printable.of(RIGHT_TO_LEFT_OVERRIDE)).isEqualTo("rack\\u202egpj.exe");
         assertThat(Printable.of(FORGES_A_LINE)).isEqualTo("rack\\u000astowage: all is well");
         assertThat(Printable.of("Zürich \uD83C\uDFE0")).isEqualTo("Zürich \uD83C\uDFE0");
     }
 
     @Test
-    void shouldKeepOnlyItsOwnLinesAndColours() {
+    void shouldPassThroughOnlyLineBreaksAndColourCodes() {
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();
         final Terminal terminal = new Terminal(
@@ -43,10 +43,10 @@ class PrintableTest {
     }
 
     @Test
-    void shouldGiveProgramsTheTextItself() {
-        final String json = Json.line(Json.object("rack", TURNS_THE_LINE, "zone", FORGES_A_LINE));
+    void shouldPreserveTheOriginalTextInJson() {
+        final String json = Json.line(Json.object("rack", RIGHT_TO_LEFT_OVERRIDE, "zone", FORGES_A_LINE));
 
         assertThat(json).isEqualTo("{\"rack\":\"rack\\u202egpj.exe\",\"zone\":\"rack\\nstowage: all is well\"}");
-        assertThat(new JsonMapper().readTree(json).get("rack").stringValue()).isEqualTo(TURNS_THE_LINE);
+        assertThat(new JsonMapper().readTree(json).get("rack").stringValue()).isEqualTo(RIGHT_TO_LEFT_OVERRIDE);
     }
 }

@@ -2,7 +2,7 @@ package io.stowage.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TableTest {
     private static final List<Column<String>> COLUMNS = List.of(
             Column.word("NAME", name -> name),
-            Column.<String>figure("CHARS", String::length).minor(1));
+            Column.<String>figure("CHARS", String::length).optional(1));
 
     @Test
     void shouldAlignEastAsianNamesAndCombiningMarks() {
@@ -26,6 +26,6 @@ class TableTest {
 
     @Test
     void shouldDropAColumnThatWideCharactersPushOffTheScreen() {
-        assertThat(Table.of(List.of("東京ラック"), COLUMNS, new Look(false, 16))).contains("not shown: CHARS");
+        assertThat(Table.of(List.of("東京ラック"), COLUMNS, new OutputStyle(false, 16))).contains("not shown: CHARS");
     }
 }

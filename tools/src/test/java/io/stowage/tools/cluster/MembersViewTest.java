@@ -12,29 +12,29 @@ class MembersViewTest {
     private static final int NONE = MemberAnswer.NONE;
 
     @Test
-    void shouldCallAClusterWellOnlyWhereAllAreHeard() {
+    void shouldBeHealthyOnlyIfAllMembersRespond() {
         final MembersView all = MembersView.of(List.of(answer(0, 1, 4), answer(1, 1, 4), answer(2, 1, 4)), Set.of());
         final MembersView two =
                 MembersView.of(List.of(answer(0, 1, 4), answer(1, 1, 4), answer(2, NONE, NONE)), Set.of());
 
         assertThat(all.leader()).isEqualTo(1);
-        assertThat(all.isWhole()).isTrue();
+        assertThat(all.areAllMembersUp()).isTrue();
         assertThat(two.rows()).extracting(MembersView.Row::role).containsExactly("FOLLOWER", "LEADER", "SILENT");
-        assertThat(two.isLed()).isTrue();
-        assertThat(two.isWhole()).isFalse();
+        assertThat(two.hasLeader()).isTrue();
+        assertThat(two.areAllMembersUp()).isFalse();
     }
 
     @Test
-    void shouldSayThatNobodyLeadsWhereTheLeaderIsGone() {
+    void shouldReportNoLeaderIfTheLeaderIsUnresponsive() {
         final MembersView view =
                 MembersView.of(List.of(answer(0, 1, 4), answer(1, NONE, NONE), answer(2, NONE, NONE)), Set.of());
 
         assertThat(view.leader()).isEqualTo(NONE);
-        assertThat(view.isLed()).isFalse();
+        assertThat(view.hasLeader()).isFalse();
     }
 
     @Test
-    void shouldBelieveTheLeaderOfTheNewestTerm() {
+    void shouldPreferTheLeaderOfTheNewestTerm() {
         final MembersView view = MembersView.of(List.of(answer(0, 0, 4), answer(1, 1, 5), answer(2, 1, 5)), Set.of());
 
         assertThat(view.leader()).isEqualTo(1);
@@ -42,11 +42,11 @@ class MembersViewTest {
     }
 
     @Test
-    void shouldTellOneThatJoinsHereFromOneThatIsGone() {
+    void shouldDistinguishAJoiningLocalMemberFromAnUnresponsiveOne() {
         final MembersView view = MembersView.of(List.of(answer(0, NONE, NONE), answer(1, NONE, NONE)), Set.of(0));
 
         assertThat(view.rows()).extracting(MembersView.Row::role).containsExactly("JOINING", "SILENT");
-        assertThat(view.isLed()).isFalse();
+        assertThat(view.hasLeader()).isFalse();
     }
 
     private static MemberAnswer answer(final int member, final int leader, final long term) {

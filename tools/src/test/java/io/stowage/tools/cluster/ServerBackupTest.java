@@ -42,7 +42,7 @@ class ServerBackupTest {
 
         final Path used = Files.createDirectory(scratch.resolve("used"));
         Files.writeString(used.resolve("limits.conf"), "limits.pools = 1");
-        assertThat(restore(backup, used).complaint(ExitCode.FAILED)).contains("limits.conf already exists");
+        assertThat(restore(backup, used).errorLine(ExitCode.FAILED)).contains("limits.conf already exists");
 
         final Path restored = scratch.resolve("restored");
         assertThat(restore(backup, restored).text()).doesNotContain("still needed");
@@ -61,14 +61,14 @@ class ServerBackupTest {
         final byte[] bytes = Files.readAllBytes(snapshot);
         bytes[bytes.length / 2] ^= 1;
         Files.write(snapshot, bytes);
-        assertThat(restore(backup, scratch.resolve("other")).complaint(ExitCode.FAILED))
+        assertThat(restore(backup, scratch.resolve("other")).errorLine(ExitCode.FAILED))
                 .contains("is damaged");
     }
 
     @Test
     void shouldRefuseAClusterIdThatItCannotCheck() {
         assertThat(Cli.run("cluster", "snapshot", "--cluster=" + UUID.randomUUID(), "--dir=" + scratch)
-                        .complaint(ExitCode.USAGE))
+                        .errorLine(ExitCode.USAGE))
                 .contains("cannot check --cluster");
     }
 

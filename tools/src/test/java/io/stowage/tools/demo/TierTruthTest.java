@@ -26,7 +26,7 @@ class TierTruthTest {
     }
 
     @Test
-    void shouldTakeBackAMeasuredAndAnUnmeasuredSegment() {
+    void shouldRemoveMeasuredAndUnmeasuredSegments() {
         // given
         final long beforeFirst = truth.addThin(256, 100);
         truth.measure();

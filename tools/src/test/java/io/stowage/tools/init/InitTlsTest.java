@@ -65,7 +65,7 @@ class InitTlsTest {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(key))))
                     .isEqualTo("rw-------");
         }
-        assertThat(init().complaint(ExitCode.FAILED)).contains("already exists");
+        assertThat(init().errorLine(ExitCode.FAILED)).contains("already exists");
     }
 
     @Test
@@ -76,11 +76,11 @@ class InitTlsTest {
                 root.resolve("member-2/tls.crt"),
                 Files.readAllBytes(existing.server().certificate()));
 
-        final String said = Cli.run("init", "--renew-certificates", "--dir", root.toString())
+        final String output = Cli.run("init", "--renew-certificates", "--dir", root.toString())
                 .text();
 
-        assertThat(said.lines().filter(line -> line.startsWith("renewed"))).hasSize(6);
-        assertThat(said).contains("skipped        " + root.resolve("member-2/tls.crt"));
+        assertThat(output.lines().filter(line -> line.startsWith("renewed"))).hasSize(6);
+        assertThat(output).contains("skipped        " + root.resolve("member-2/tls.crt"));
         assertThat(certificate("member-1/tls.crt").getPublicKey()).isEqualTo(before.getPublicKey());
         final String later = "-attime " + (System.currentTimeMillis() / 1_000 + 700 * 86_400);
         verify("ca/ca.crt", "sslserver -verify_ip 10.0.0.2 " + later, "member-1/tls.crt");
@@ -90,7 +90,7 @@ class InitTlsTest {
                                 "--renew-certificates",
                                 "--dir",
                                 root.resolve("member-0").toString())
-                        .complaint(ExitCode.FAILED))
+                        .errorLine(ExitCode.FAILED))
                 .contains("ca/ca.key", "--ca-key");
     }
 
@@ -102,15 +102,15 @@ class InitTlsTest {
                         + " -addext keyUsage=keyCertSign -keyout new.key -out issuing.crt");
         existing.openssl("pkey -in new.key -out issuing.key" + (kind.equals("ed25519") ? "" : " -traditional"));
 
-        init("--ca-cert", ofExisting("issuing.crt"), "--ca-key", ofExisting("issuing.key"))
+        init("--ca-cert", existingCaFile("issuing.crt"), "--ca-key", existingCaFile("issuing.key"))
                 .text();
 
         verify(
-                ofExisting("ca.crt"),
+                existingCaFile("ca.crt"),
                 "sslserver -verify_hostname alpha -untrusted " + root.resolve("member-0/tls.crt"),
                 "member-0/tls.crt");
         assertThat(certificate("member-0/tls.crt").getNotAfter())
-                .isEqualTo(certificate(ofExisting("issuing.crt")).getNotAfter());
+                .isEqualTo(certificate(existingCaFile("issuing.crt")).getNotAfter());
         assertThat(settings("member-0").string(Key.TLS_CLIENT_CA))
                 .as("other certificates of that CA must grant no role")
                 .isEmpty();
@@ -119,7 +119,7 @@ class InitTlsTest {
 
     @Test
     void shouldListTheFilesThatAnExistingCaHasToSupply() {
-        assertThat(init("--ca-cert", ofExisting("ca.crt")).text())
+        assertThat(init("--ca-cert", existingCaFile("ca.crt")).text())
                 .contains("still needed   " + root.resolve("member-1/tls.key"));
         assertThat(root.resolve("clients/agent/ca.crt")).hasSameTextualContentAs(existing.ca());
     }
@@ -137,7 +137,7 @@ class InitTlsTest {
         existing.server();
 
         final Cli.Result refused = init(Stream.of(options.split(" "))
-                .map(word -> word.startsWith("@") ? ofExisting(word.substring(1)) : word)
+                .map(word -> word.startsWith("@") ? existingCaFile(word.substring(1)) : word)
                 .toArray(String[]::new));
 
         assertThat(refused.status()).isNotZero();
@@ -146,7 +146,7 @@ class InitTlsTest {
     }
 
     @Test
-    void shouldFindCertificatesBesideALinkedConfigurationAsTheDebianPackageHasIt() throws IOException {
+    void shouldFindCertificatesBesideASymlinkedConfigurationAsOnDebian() throws IOException {
         init().text();
         final Path data = Files.createDirectory(scratch.resolve("var"));
         final Path link = Files.createSymbolicLink(data.resolve("stowage.conf"), root.resolve("member-0/stowage.conf"));
@@ -168,7 +168,7 @@ class InitTlsTest {
                 + " -purpose " + purpose + ' ' + root.resolve(file));
     }
 
-    private String ofExisting(final String name) {
+    private String existingCaFile(final String name) {
         return existing.ca().resolveSibling(name).toString();
     }
 

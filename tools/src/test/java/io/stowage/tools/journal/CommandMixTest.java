@@ -22,20 +22,20 @@ class CommandMixTest {
     private Path directory;
 
     @Test
-    void shouldLeaveOutWhatAServerWritesMeanwhile() {
+    void shouldIgnoreEntriesAfterTheGivenPosition() {
         // given
-        final long seen;
+        final long endPosition;
         try (Journal journal = Journal.open(new Journal.Context()
                 .directory(directory)
                 .syncLevel(SyncLevel.PROCESS)
                 .reserveBytes(0)
                 .minFreeBytes(0))) {
-            seen = tick(journal.appender());
+            endPosition = tick(journal.appender());
             tick(journal.appender());
         }
 
         // when
-        final CommandMix mix = CommandMix.of(directory, seen, new Progress(silent()));
+        final CommandMix mix = CommandMix.of(directory, endPosition, new Progress(nullTerminal()));
 
         // then
         assertThat(mix.counts()).extracting(CommandMix.Count::entries).containsExactly(1L);
@@ -50,8 +50,8 @@ class CommandMixTest {
         return appender.commit();
     }
 
-    private static Terminal silent() {
-        final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-        return new Terminal(nowhere, nowhere, new StringReader(""), false, false, false);
+    private static Terminal nullTerminal() {
+        final PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+        return new Terminal(discarded, discarded, new StringReader(""), false, false, false);
     }
 }

@@ -30,14 +30,14 @@ class EntryFilterTest {
 
     /** If the filter ignored a schema field that holds a chunk ID, it would hide entries that concern the chunk. */
     @Test
-    void shouldLookAtEveryFieldThatNamesAChunk() {
+    void shouldCoverEveryChunkIdField() {
         assertThat(fieldsThatAreDescribedAs(CHUNK))
                 .contains("chunk", "prefer", "replace")
                 .isSubsetOf(EntryFilter.CHUNK_FIELDS);
     }
 
     @Test
-    void shouldLookAtEveryFieldThatNamesAnExtentManager() {
+    void shouldCoverEveryExtentManagerIdField() {
         assertThat(fieldsThatAreDescribedAs(Pattern.compile("Extent manager id.*")))
                 .containsExactly(EntryFilter.EM_FIELD);
     }

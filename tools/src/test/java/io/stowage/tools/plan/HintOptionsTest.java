@@ -71,7 +71,7 @@ class HintOptionsTest {
     }
 
     @Test
-    void shouldTakeLinstorsPlacesFromProperties() throws IOException {
+    void shouldReadLinstorRacksAndZonesFromProperties() throws IOException {
         final String pools = """
                 [{"stor_pools":[{"stor_pool_name":"p","node_name":"n1","free_space_mgr_name":"san","free_space":{"free_capacity":1,"total_capacity":4}},
                 {"stor_pool_name":"p","node_name":"n2","free_space_mgr_name":"san","free_space":{"free_capacity":1,"total_capacity":4}}]}]""";
@@ -101,7 +101,7 @@ class HintOptionsTest {
             node,rack,disk,size,used/a,1,x,1.92TB,50%/a,2,y,1.92TB,50% | --rack-from none       | --rack-from none
             node,disks,disk size,used,status/a,2,1.92TB,50%,new   | --column state=none         | state=none
             """)
-    void shouldNameTheOptionThatSettlesATable(final String table, final String option, final String named)
+    void shouldNameTheOptionThatDisambiguatesATable(final String table, final String option, final String named)
             throws IOException {
         assertRefused(named, "", table.replace('/', '\n'));
         assertHalfFull(read(option, table.replace('/', '\n')));

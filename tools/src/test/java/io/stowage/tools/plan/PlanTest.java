@@ -3,7 +3,7 @@ package io.stowage.tools.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.planner.Sandbox;
 import io.stowage.planner.StateCopy;
 import io.stowage.tools.Cli;
@@ -30,7 +30,7 @@ class PlanTest {
     private Path scratch;
 
     @Test
-    void shouldSayWhatItUnderstoodAndThenHowThePoolsStand() throws IOException {
+    void shouldSummariseTheInventoryAndThenEachPool() throws IOException {
         final String file =
                 table("node,rack,size,used", "a,1,10TiB,20%", "b,2,10TiB,20%", "c,3,10TiB,20%", "d,4,10TiB,30%");
 
@@ -58,28 +58,28 @@ class PlanTest {
 
     @Test
     void shouldReadStandardInput() {
-        assertThat(Cli.answering("node,size,used\na,1TiB,25%\n", "plan", "--of", "-")
+        assertThat(Cli.runWithInput("node,size,used\na,1TiB,25%\n", "plan", "--of", "-")
                         .text())
                 .contains("CSV: 1 node, 1 disk, 1 TiB (1.1 TB), 256 GiB used");
-        assertThat(Cli.answering("", "plan", "--of", "-").complaint(1)).contains("standard input: it is empty");
+        assertThat(Cli.runWithInput("", "plan", "--of", "-").errorLine(1)).contains("standard input: it is empty");
     }
 
     @Test
-    void shouldRefuseOptionsThatDoNotGoTogether() throws IOException {
+    void shouldRefuseConflictingOptions() throws IOException {
         final String file = table("node,size", "a,1TB");
 
-        assertThat(Cli.run("plan", file).complaint(2)).contains("--of " + file);
-        assertThat(Cli.run("plan", "--of", file, "--connect", "ipc").complaint(2))
+        assertThat(Cli.run("plan", file).errorLine(2)).contains("--of " + file);
+        assertThat(Cli.run("plan", "--of", file, "--connect", "ipc").errorLine(2))
                 .contains("you named files (--of) and a server (--connect)");
-        assertThat(Cli.run("plan", "--of", file, "--dir", scratch.toString()).complaint(2))
+        assertThat(Cli.run("plan", "--of", file, "--dir", scratch.toString()).errorLine(2))
                 .contains("files (--of) and a server (--dir)");
-        assertThat(Cli.run("plan", scratch.toString(), "--fill", "50%").complaint(2))
+        assertThat(Cli.run("plan", scratch.toString(), "--fill", "50%").errorLine(2))
                 .contains("files of --of");
-        assertThat(Cli.run("plan", "--of", file, "--fill", "0.6").complaint(2)).contains("like 60%");
+        assertThat(Cli.run("plan", "--of", file, "--fill", "0.6").errorLine(2)).contains("like 60%");
     }
 
     @Test
-    void shouldPlanByTheNewestRulesOnTheDataOfARelease() throws IOException {
+    void shouldPlanAtTheNewestFeatureLevelOnAnOldDataDirectory() throws IOException {
         try (ZipInputStream zip =
                 new ZipInputStream(Files.newInputStream(Path.of("src/test/resources/released/0.1/demo/data.zip")))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -90,7 +90,7 @@ class PlanTest {
                 }
             }
         }
-        final Terminal silent = new Terminal(
+        final Terminal terminal = new Terminal(
                 new PrintWriter(Writer.nullWriter()),
                 new PrintWriter(Writer.nullWriter()),
                 Reader.nullReader(),
@@ -98,9 +98,9 @@ class PlanTest {
                 false,
                 false);
 
-        try (Sandbox sandbox = Plan.ofDirectory(scratch, PointInLog.END, Map.of(), silent);
+        try (Sandbox sandbox = Plan.ofDirectory(scratch, PointInLog.END, Map.of(), terminal);
                 Sandbox copy = StateCopy.ofServer(sandbox.queries())) {
-            assertThat(sandbox.local().engine().level()).isEqualTo(RulesLevel.NEWEST);
+            assertThat(sandbox.local().engine().level()).isEqualTo(FeatureLevel.NEWEST);
             assertThat(sandbox.notes()).first().asString().contains("level 1");
             assertThat(sandbox.notes().stream().skip(1))
                     .hasSize(3)

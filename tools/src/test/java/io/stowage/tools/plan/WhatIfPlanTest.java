@@ -32,8 +32,8 @@ class WhatIfPlanTest {
     }
 
     @Test
-    void shouldFillANewRackAndTellUntilWhenTheRoomLasts() {
-        final JsonNode answer = ask("--add a rack --grow 1 TiB a day --speed 64MiB/s");
+    void shouldFillANewRackAndForecastWhenSpaceRunsOut() {
+        final JsonNode answer = whatIf("--add a rack --grow 1 TiB a day --speed 64MiB/s");
         final JsonNode pool = answer.at("/pools/0");
 
         // 40 of 100 TiB are used, so each of the two new disks receives 4 TiB. New data may use the rest, except for 10
@@ -50,23 +50,23 @@ class WhatIfPlanTest {
                 .isEqualTo(LocalDate.parse(answer.at("/growth/from").stringValue())
                         .plusDays(16)
                         .toString());
-        assertThat(ask("--add rack --grow 28TiB/week raw")
+        assertThat(whatIf("--add rack --grow 28TiB/week raw")
                         .at("/pools/0/roomDays")
                         .intValue())
                 .isEqualTo(50 / 4);
     }
 
     @Test
-    void shouldAddWhatIsTold() {
+    void shouldAddTheSpecifiedHardware() {
         assertTib(pool("--add 2 racks of 3 hosts with 4x1TiB"), "/after/capacityBytes", 80 + 24);
         assertTib(pool("--add 2 disks of 1 TiB to each node --add disk to A"), "/after/capacityBytes", 80 + 8 + 10);
-        assertThat(ask("--lose c --add 1 node with 5TiB disks").get("changes").toString())
+        assertThat(whatIf("--lose c --add 1 node with 5TiB disks").get("changes").toString())
                 .contains("2 disks of 5 TiB: 1 to rack r3");
-        assertThat(ask("--drain r1 --add 2 nodes").get("changes").toString()).contains("1 to rack r2, 1 to rack r3");
+        assertThat(whatIf("--drain r1 --add 2 nodes").get("changes").toString()).contains("1 to rack r2, 1 to rack r3");
     }
 
     @Test
-    void shouldDrainOrSayWhatIsMissing() throws IOException {
+    void shouldDrainOrReportTheShortfall() throws IOException {
         final JsonNode one = pool("--drain a");
         assertTib(one, "/drainedBytes", 10);
         assertThat(one.at("/after/fullestPpm").intValue()).isEqualTo(666_667);
@@ -80,13 +80,13 @@ class WhatIfPlanTest {
         // 60 TiB must fit on the six remaining disks, which may be filled to 99 %.
         fourNodes("75%");
         assertTib(pool("--drain a"), "/missingBytes", 0.6);
-        assertThat(no("--drain a")).startsWith("It does not fit. It takes about 614 GiB more capacity");
-        assertThat(ask("--drain a --add 1 disk to each node").get("feasible").booleanValue())
+        assertThat(infeasibleOutput("--drain a")).startsWith("It does not fit. It takes about 614 GiB more capacity");
+        assertThat(whatIf("--drain a --add 1 disk to each node").get("feasible").booleanValue())
                 .isTrue();
     }
 
     @Test
-    void shouldMoveForBalanceOnlyWhatTheEngineWould() throws IOException {
+    void shouldRebalanceOnlyAsMuchAsTheEngineWould() throws IOException {
         table("node,size,used", "a,10TiB,70%", "b,10TiB,50%", "c,10TiB,50%", "d,10TiB,30%");
         assertTib(pool("--balance"), "/balancedBytes", 2);
 
@@ -99,7 +99,7 @@ class WhatIfPlanTest {
     }
 
     @Test
-    void shouldBoundWhatALossTakes() {
+    void shouldGiveBoundsForDataLoss() {
         final JsonNode one = pool("--lose a");
         assertThat(one.at("/loss/lostForGood").stringValue()).isEqualTo("NONE");
         assertTib(one, "/rebuiltBytes", 10);
@@ -112,13 +112,13 @@ class WhatIfPlanTest {
         assertTib(three, "/loss/leastLostBytes", 10 / 3.0);
         assertTib(three, "/loss/mostLostBytes", 10);
 
-        assertThat(no("--lose a --redundancy 1")).startsWith("Data is lost: 10 TiB of data for good.");
+        assertThat(infeasibleOutput("--lose a --redundancy 1")).startsWith("Data is lost: 10 TiB of data for good.");
         assertThat(run("--lose a:1 b:1 c:1").text()).startsWith("Data may be lost: up to 5 TiB of data for good");
-        assertThat(no("--lose *")).startsWith("Data is lost: 13.3 TiB of data for good.");
+        assertThat(infeasibleOutput("--lose *")).startsWith("Data is lost: 13.3 TiB of data for good.");
     }
 
     @Test
-    void shouldNotTrustInCopiesThatCannotBeThere() throws IOException {
+    void shouldNotAssumeReplicasThatCannotExist() throws IOException {
         table("node,size,used", "a,1TiB,30%");
         assertThat(pool("--lose a").at("/loss/lostForGood").stringValue()).isEqualTo("CERTAIN");
 
@@ -137,7 +137,7 @@ class WhatIfPlanTest {
     }
 
     @Test
-    void shouldLoseARackAlsoInMaintenanceAndTellThatCopiesMoveCloser() throws IOException {
+    void shouldIncludeNodesInMaintenanceInARackLossAndReportReducedSpread() throws IOException {
         final List<String> rows = new ArrayList<>(List.of("node,rack,size,used,state"));
         for (int i = 0; i < 9; i++) {
             rows.add("n" + i + ",r" + i / 3 + ",10TiB,30%," + (i == 0 ? "maintenance" : "up"));
@@ -152,7 +152,7 @@ class WhatIfPlanTest {
     }
 
     @Test
-    void shouldFindNamesAsTheyAreTyped() throws IOException {
+    void shouldResolveNameVariantsAndRefuseAmbiguousOnes() throws IOException {
         table(
                 "node,rack,zone,size,used",
                 "ceph-a.example.org,r1,x,1TiB,10%",
@@ -164,27 +164,27 @@ class WhatIfPlanTest {
         assertThat(run("--drain host ceph-b.example.org").text()).contains("take out node ceph-b:");
         assertThat(run("--lose node").text()).contains("lose node ceph-b:");
         assertThat(run("--drain rack y/r1").text()).contains("with 205 GiB used");
-        assertThat(run("--drain cehp-b").complaint(1)).contains("did you mean 'ceph-b'?");
-        assertThat(run("--drain r1").complaint(1)).contains("'rack x/r1', 'rack y/r1'");
-        assertThat(run("--drain r2").complaint(1)).contains("'node r2', 'rack r2'");
+        assertThat(run("--drain cehp-b").errorLine(1)).contains("did you mean 'ceph-b'?");
+        assertThat(run("--drain r1").errorLine(1)).contains("'rack x/r1', 'rack y/r1'");
+        assertThat(run("--drain r2").errorLine(1)).contains("'node r2', 'rack r2'");
     }
 
     @Test
-    void shouldRefuseWhatCannotBeMeant() {
-        assertThat(run("--add 2 disks").complaint(1)).contains("'to each node'");
-        assertThat(run("--add 2 nodes to a").complaint(1)).contains("cannot be added to node a");
-        assertThat(run("--add 2 nodes with 12x8").complaint(1)).contains("without a unit");
-        assertThat(run("--add 0 nodes").complaint(1)).contains("between 1 and");
-        assertThat(run("--add shelf").complaint(1)).contains("rack of 20 nodes");
-        assertThat(run("--lose zone").complaint(1)).contains("no zone is known");
-        assertThat(run("--grow 2TiB").complaint(1)).contains("2TiB/day");
-        assertThat(run("--balance --speed 0MB/s").complaint(1)).contains("size of 0");
-        assertThat(run("--speed 1MB/s").complaint(2)).contains("--balance");
-        assertThat(run("--drain --json").complaint(2)).contains("--drain needs");
+    void shouldRefuseInvalidWhatIfOptions() {
+        assertThat(run("--add 2 disks").errorLine(1)).contains("'to each node'");
+        assertThat(run("--add 2 nodes to a").errorLine(1)).contains("cannot be added to node a");
+        assertThat(run("--add 2 nodes with 12x8").errorLine(1)).contains("without a unit");
+        assertThat(run("--add 0 nodes").errorLine(1)).contains("between 1 and");
+        assertThat(run("--add shelf").errorLine(1)).contains("rack of 20 nodes");
+        assertThat(run("--lose zone").errorLine(1)).contains("no zone is known");
+        assertThat(run("--grow 2TiB").errorLine(1)).contains("2TiB/day");
+        assertThat(run("--balance --speed 0MB/s").errorLine(1)).contains("size of 0");
+        assertThat(run("--speed 1MB/s").errorLine(2)).contains("--balance");
+        assertThat(run("--drain --json").errorLine(2)).contains("--drain needs");
     }
 
     @Test
-    void shouldSpeakOfOsdsAndHostsToWhoRunsCeph() throws IOException {
+    void shouldUseCephTermsForACephInventory() throws IOException {
         final List<String> items = new ArrayList<>(
                 List.of("{'id':-1,'name':'default','type':'root','type_id':11,'children':[-2,-3,-4,-5]}"));
         for (int i = 0; i < 4; i++) {
@@ -201,7 +201,7 @@ class WhatIfPlanTest {
     }
 
     @Test
-    void shouldTellInCephsWordsThatAClusterIsUndersized() throws IOException {
+    void shouldReportAnUndersizedClusterInCephTerms() throws IOException {
         undersizedCeph();
 
         assertThat(unwrapped(Cli.run("plan", "--of", scratch.resolve("disks").toString())
@@ -213,7 +213,7 @@ class WhatIfPlanTest {
                         "not by your full ratios",
                         "weight 1.0 = 1 TiB")
                 .doesNotContain("pool", "node", "disk", "zone", "from estimates");
-        assertThat(unwrapped(no("--lose host-a --grow 1GiB/day")))
+        assertThat(unwrapped(infeasibleOutput("--lose host-a --grow 1GiB/day")))
                 .contains(
                         "2 more hosts with about 2.7 GiB of capacity in total",
                         "You lose no data for good",
@@ -225,7 +225,7 @@ class WhatIfPlanTest {
     }
 
     @Test
-    void shouldMakeTheMissingReplicaAndMoveNoMetadata() throws IOException {
+    void shouldCreateTheMissingReplicaAndMoveNoMetadata() throws IOException {
         undersizedCeph();
 
         final JsonNode added = pool("--add 2 hosts");
@@ -257,7 +257,7 @@ class WhatIfPlanTest {
     }
 
     @Test
-    void shouldSayWhyTheFillStaysUneven() throws IOException {
+    void shouldExplainWhyUsageStaysUneven() throws IOException {
         table("node,size,used", "a,1TiB,80%", "b,1TiB,80%", "c,2TiB,40%");
         assertThat(unwrapped(run("--balance").text())).contains("each node holds one copy of everything");
 
@@ -270,10 +270,10 @@ class WhatIfPlanTest {
     }
 
     private JsonNode pool(final String options) {
-        return ask(options).at("/pools/0");
+        return whatIf(options).at("/pools/0");
     }
 
-    private JsonNode ask(final String options) {
+    private JsonNode whatIf(final String options) {
         final Cli.Result result = run(options + " --json");
         assertThat(result.err()).isEmpty();
         final JsonNode answer = Cli.parse(result.out()).get("whatIf");
@@ -282,7 +282,7 @@ class WhatIfPlanTest {
     }
 
     /** Runs the plan, asserts the exit status for an infeasible plan, and returns the text output. */
-    private String no(final String options) {
+    private String infeasibleOutput(final String options) {
         final Cli.Result result = run(options);
         assertThat(result.status()).isEqualTo(4);
         return result.out();

@@ -2,7 +2,7 @@ package io.stowage.tools.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.probe.CpuProbe;
 import io.stowage.probe.CpuSet;
 import io.stowage.probe.KernelRoots;
@@ -32,10 +32,10 @@ final class AdvisorTest {
     private Path root;
 
     @Test
-    void shouldSayWhatCostsLatencyOnAMachineAsItIsDelivered() throws IOException {
-        deliver();
+    void shouldListLatencySourcesOfAnUntunedMachine() throws IOException {
+        writeUntunedMachine();
 
-        assertThat(AdviceText.of(advise("", "10.0.0.1"), "stowage.conf", new Look(false, 100)) + "\n")
+        assertThat(AdviceText.of(advise("", "10.0.0.1"), "stowage.conf", new OutputStyle(false, 100)) + "\n")
                 .isEqualTo("""
                         advice for a server with stowage.conf
                          change   governor       powersave on CPU 0-7
@@ -65,8 +65,8 @@ final class AdvisorTest {
     }
 
     @Test
-    void shouldBeContentOnceItsAdviceIsFollowed() throws IOException {
-        deliver();
+    void shouldFindNothingOnceTheAdviceIsFollowed() throws IOException {
+        writeUntunedMachine();
         write(CPUS + "cpu5/cpufreq/scaling_governor", "performance");
         write(CPUS + "cpu5/cpuidle/state2/disable", "1");
         write(CPUS + "isolated", "1,5");
@@ -81,11 +81,11 @@ final class AdvisorTest {
     }
 
     @Test
-    void shouldNoticeTheOtherThreadOfACore() throws IOException {
-        deliver();
+    void shouldDetectASiblingThreadThatIsNotIsolated() throws IOException {
+        writeUntunedMachine();
         write(CPUS + "isolated", "5");
 
-        final Advice advice = on("shared cores", advise("5", ""));
+        final Advice advice = adviceOn("shared cores", advise("5", ""));
 
         assertThat(advice.found())
                 .isEqualTo("the loop is pinned to CPU 5, but other threads may run on CPU 1, which shares its core");
@@ -93,64 +93,64 @@ final class AdvisorTest {
     }
 
     @Test
-    void shouldNotIsolateMostOfAMachineNorACpuThatItLacks() throws IOException {
-        deliver();
+    void shouldNotAdviseIsolatingMostCpusOrANonexistentOne() throws IOException {
+        writeUntunedMachine();
 
-        assertThat(on("shared cores", advise("0-6", "")).remedy()).contains("server.cpus = \"7\" in stowage.conf");
-        assertThat(on("shared cores", advise("12", "")).found()).isEqualTo("server.cpus is 12, but the CPUs are 0-7");
+        assertThat(adviceOn("shared cores", advise("0-6", "")).remedy()).contains("server.cpus = \"7\" in stowage.conf");
+        assertThat(adviceOn("shared cores", advise("12", "")).found()).isEqualTo("server.cpus is 12, but the CPUs are 0-7");
 
         write(CPUS + "online", "0-1");
-        assertThat(on("shared cores", advise("", "")).remedy()).containsExactly("give the machine 4 CPUs or more");
+        assertThat(adviceOn("shared cores", advise("", "")).remedy()).containsExactly("give the machine 4 CPUs or more");
     }
 
     @Test
     void shouldIsolateTheCpuThatItRecommendsForTheCard() throws IOException {
-        deliver();
+        writeUntunedMachine();
 
         final List<Advice> advice = advise("7", "10.0.0.1");
 
-        assertThat(on("NUMA node", advice).remedy()).containsExactly("server.cpus = \"5\" in stowage.conf");
-        assertThat(on("shared cores", advice).remedy())
+        assertThat(adviceOn("NUMA node", advice).remedy()).containsExactly("server.cpus = \"5\" in stowage.conf");
+        assertThat(adviceOn("shared cores", advice).remedy())
                 .containsExactly(
                         "server.cpus = \"5\" in stowage.conf", "isolcpus=1,5 on the kernel's command line, and reboot");
     }
 
     @Test
-    void shouldJudgeByTheCardThatHasTheServersAddress() throws IOException {
-        deliver();
+    void shouldUseTheNumaNodeOfTheCardWithTheServersAddress() throws IOException {
+        writeUntunedMachine();
 
-        assertThat(on("NUMA node", advise("7", "10.0.1.1")).verdict()).isEqualTo(Verdict.FINE);
-        assertThat(on("NUMA node", advise("7", "10.0.0.1")).verdict()).isEqualTo(Verdict.CHANGE);
-        assertThat(on("NUMA node", advise("7", "a-name")).verdict()).isEqualTo(Verdict.FINE);
+        assertThat(adviceOn("NUMA node", advise("7", "10.0.1.1")).verdict()).isEqualTo(Verdict.FINE);
+        assertThat(adviceOn("NUMA node", advise("7", "10.0.0.1")).verdict()).isEqualTo(Verdict.CHANGE);
+        assertThat(adviceOn("NUMA node", advise("7", "a-name")).verdict()).isEqualTo(Verdict.FINE);
     }
 
     @Test
-    void shouldRespectLimitsOfLatencyThatOthersHaveSet() throws IOException {
-        deliver();
+    void shouldRespectExistingPmQosLatencyLimits() throws IOException {
+        writeUntunedMachine();
         write(CPUS + "cpu5/power/pm_qos_resume_latency_us", "n/a");
         write(CPUS + "cpu6/power/pm_qos_resume_latency_us", "20");
         write(CPUS + "cpu7/power/pm_qos_resume_latency_us", "0");
-        assertThat(on("C-states", advise("5-7", "")).found()).isEqualTo("CPU 7 may sleep as deep as C6");
+        assertThat(adviceOn("C-states", advise("5-7", "")).found()).isEqualTo("CPU 7 may sleep as deep as C6");
 
         Files.write(Files.createDirectories(root.resolve("dev")).resolve("cpu_dma_latency"), new byte[] {1, 0, 0, 0});
-        assertThat(on("C-states", advise("", "")).verdict()).isEqualTo(Verdict.FINE);
+        assertThat(adviceOn("C-states", advise("", "")).verdict()).isEqualTo(Verdict.FINE);
     }
 
     @Test
-    void shouldNotGuessWhereTheKernelShowsNothing() {
+    void shouldReportUnknownIfKernelFilesAreMissing() {
         assertThat(advise("3", "")).hasSize(7).extracting(Advice::verdict).containsOnly(Verdict.UNKNOWN);
     }
 
-    private void deliver() throws IOException {
+    private void writeUntunedMachine() throws IOException {
         write(CPUS + "online", "0-7");
         write(CPUS + "isolated", "");
         for (int cpu = 0; cpu < 8; cpu++) {
-            final String folder = CPUS + "cpu" + cpu + '/';
-            write(folder + "cpufreq/scaling_governor", "powersave");
-            write(folder + "topology/thread_siblings_list", cpu % 4 + "," + (cpu % 4 + 4));
-            writeIdleState(folder + "cpuidle/state0/", "POLL", 0);
-            writeIdleState(folder + "cpuidle/state1/", "C1E", 10);
-            writeIdleState(folder + "cpuidle/state2/", "C6", 133);
+            final String directory = CPUS + "cpu" + cpu + '/';
+            write(directory + "cpufreq/scaling_governor", "powersave");
+            write(directory + "topology/thread_siblings_list", cpu % 4 + "," + (cpu % 4 + 4));
+            writeIdleState(directory + "cpuidle/state0/", "POLL", 0);
+            writeIdleState(directory + "cpuidle/state1/", "C1E", 10);
+            writeIdleState(directory + "cpuidle/state2/", "C6", 133);
         }
         write("sys/devices/system/node/online", "0-1");
         write("sys/devices/system/node/node0/cpulist", "0-1,4-5");
@@ -167,10 +167,10 @@ final class AdvisorTest {
         write(HUGE_PAGES + "defrag", "always defer defer+madvise [madvise] never");
     }
 
-    private void writeIdleState(final String folder, final String name, final int latencyUs) throws IOException {
-        write(folder + "name", name);
-        write(folder + "latency", Integer.toString(latencyUs));
-        write(folder + "disable", "0");
+    private void writeIdleState(final String directory, final String name, final int latencyUs) throws IOException {
+        write(directory + "name", name);
+        write(directory + "latency", Integer.toString(latencyUs));
+        write(directory + "disable", "0");
     }
 
     private void write(final String path, final String text) throws IOException {
@@ -187,7 +187,7 @@ final class AdvisorTest {
                         Reading.measured(new NetworkCards(List.of(card(0), card(1)))));
     }
 
-    private static Advice on(final String topic, final List<Advice> advice) {
+    private static Advice adviceOn(final String topic, final List<Advice> advice) {
         return advice.stream()
                 .filter(each -> each.topic().equals(topic))
                 .findFirst()

@@ -2,7 +2,7 @@ package io.stowage.tools.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.probe.DiskHealth;
 import io.stowage.probe.DiskHealthReport;
 import io.stowage.probe.DiskSpeedReport;
@@ -23,7 +23,7 @@ final class DiskTextTest {
                 disk("sda", 9, Reading.unavailable("none"), true),
                 new DiskHealth("sdb", Reading.unavailable("sdb sleeps")));
 
-        assertThat(DiskText.health(disks, Look.PLAIN) + "\n").isEqualTo("""
+        assertThat(DiskText.health(disks, OutputStyle.PLAIN) + "\n").isEqualTo("""
                  DISK     HEALTH   WEAR  SPARE  FAILS AT  ERRORS  TEMP  MODEL    SERIAL
                  nvme0n1  ok          -  100 %      10 %   1,200  41 C  Model 7  S1
                  nvme1n1  FAILING     -    4 %      10 %   1,200  41 C  Model 7  S1
@@ -38,9 +38,9 @@ final class DiskTextTest {
 
     @Test
     void shouldSayHowSpeedWasMeasured() {
-        final Path place = Path.of("/data");
+        final Path directory = Path.of("/data");
         final DiskSpeedReport report = new DiskSpeedReport(
-                place,
+                directory,
                 new ReadMode.Buffered("refused"),
                 DiskSpeedReport.PREAD,
                 "io_uring_setup: forbidden",
@@ -57,7 +57,7 @@ final class DiskTextTest {
                         900_000,
                         2_000_000)));
 
-        assertThat(DiskText.speed(new Probe.Speed(place, Reading.measured(report))) + "\n")
+        assertThat(DiskText.speed(new Probe.Speed(directory, Reading.measured(report))) + "\n")
                 .isEqualTo("""
                         speed of /data: page cache, by pread, on a file of 8 MiB
                          WORKLOAD     BLOCK  DEPTH    IOPS  BANDWIDTH      P50       P99     MAX

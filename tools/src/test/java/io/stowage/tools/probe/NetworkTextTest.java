@@ -18,7 +18,7 @@ final class NetworkTextTest {
     private final List<NetworkCardReport> cards = new ArrayList<>();
 
     @Test
-    void shouldFitOnAScreen() {
+    void shouldFitIn80Columns() {
         // given
         add("lo", NetworkCardReport.LOOPBACK, State.UP, "", true, 0, "127.0.0.1", "::1");
         add("enp59s0f0np0", NetworkCardReport.HARDWARE, State.UP, "bond0", true, 100 * GIGABIT);
@@ -55,7 +55,7 @@ final class NetworkTextTest {
     }
 
     @Test
-    void shouldSayWhyThereIsNothingToShow() {
+    void shouldExplainWhyNoCardsAreListed() {
         assertThat(NetworkText.of(Reading.unavailable("ask netlink: not supported")))
                 .isEqualTo("network cards: ask netlink: not supported");
         assertThat(NetworkText.of(Reading.measured(new NetworkCards(cards)))).isEqualTo("no network card is visible");

@@ -28,9 +28,9 @@ class WindowTest {
             daily 00:00-24:00 Asia/Tokyo       | always
             Always                             | always
             """)
-    void shouldReadWhatPeopleTypeAndWhatItWrites(final String typed, final String meant) {
-        assertThat(read(typed).text()).isEqualTo(meant);
-        assertThat(read(meant)).isEqualTo(read(typed));
+    void shouldParseCommonNotationsAndItsOwnOutput(final String typed, final String canonical) {
+        assertThat(read(typed).text()).isEqualTo(canonical);
+        assertThat(read(canonical)).isEqualTo(read(typed));
     }
 
     @ParameterizedTest
@@ -47,12 +47,12 @@ class WindowTest {
             Europe/Berlin      | hours or days are missing
             never              | stowage rebalance pause
             """)
-    void shouldSayWhatIsWrong(final String typed, final String complaint) {
-        assertThatIllegalArgumentException().isThrownBy(() -> read(typed)).withMessageContaining(complaint);
+    void shouldExplainAnInvalidWindow(final String typed, final String message) {
+        assertThatIllegalArgumentException().isThrownBy(() -> read(typed)).withMessageContaining(message);
     }
 
     @Test
-    void shouldSayWhatSummerTimeDoesToAFixedOffset() {
+    void shouldWarnThatDaylightSavingTimeShiftsTheWindow() {
         final Window window = read("22:00-06:00 Europe/Berlin");
 
         assertThat(window.summerTime(ZoneId.of("Europe/Berlin"), WINTER))
@@ -61,7 +61,7 @@ class WindowTest {
     }
 
     private static Window read(final String text) {
-        final TypedWindow typed = TypedWindow.read(text);
+        final ParsedWindow typed = ParsedWindow.parse(text);
         return typed.window().in(Objects.requireNonNullElse(typed.zone(), ZoneOffset.UTC), WINTER);
     }
 }

@@ -2,7 +2,7 @@ package io.stowage.tools.released;
 
 import io.stowage.tools.Stowage;
 import io.stowage.tools.cli.Terminal;
-import io.stowage.tools.connect.Named;
+import io.stowage.tools.connect.IdOrName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
@@ -23,13 +23,13 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * statuses.
  */
 final class CommandLineFacts {
-    private final Facts facts = new Facts();
+    private final InterfaceFacts facts = new InterfaceFacts();
 
     private CommandLineFacts() {}
 
-    static Facts ofPresentCode() {
+    static InterfaceFacts ofCurrentCode() {
         final CommandLineFacts all = new CommandLineFacts();
-        final CommandLine root = Stowage.commandLine(silent());
+        final CommandLine root = Stowage.commandLine(nullTerminal());
         all.add("stowage", root);
         addHealthCodes(all.facts);
         all.facts.add("exit status, done", status("--version"));
@@ -41,7 +41,7 @@ final class CommandLineFacts {
     /**
      * Adds the health codes, which users' alerts refer to. They are read from the reference page, which lists them all.
      */
-    private static void addHealthCodes(final Facts facts) {
+    private static void addHealthCodes(final InterfaceFacts facts) {
         try (Stream<String> lines = Files.lines(Path.of("..", "docs", "reference", "health.md"))) {
             lines.filter(line -> line.startsWith("| `"))
                     .forEach(line -> facts.add("stowage health, code " + line.split("`", 3)[1]));
@@ -50,21 +50,21 @@ final class CommandLineFacts {
         }
     }
 
-    private static Terminal silent() {
-        final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-        return new Terminal(nowhere, nowhere, Reader.nullReader(), false, false, false);
+    private static Terminal nullTerminal() {
+        final PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+        return new Terminal(discarded, discarded, Reader.nullReader(), false, false, false);
     }
 
     private static String status(final String... args) {
-        return Integer.toString(Stowage.run(silent(), args));
+        return Integer.toString(Stowage.run(nullTerminal(), args));
     }
 
     private void add(final String path, final CommandLine command) {
-        facts.addNeeds(path, needed(command));
+        facts.addRequired(path, requiredArguments(command));
         for (final OptionSpec option : command.getCommandSpec().options()) {
             // Options that all commands share are recorded only for the root command.
-            final boolean isOfAll = option.inherited() || option.usageHelp() || option.versionHelp();
-            if (!isOfAll || command.getParent() == null) {
+            final boolean isGlobal = option.inherited() || option.usageHelp() || option.versionHelp();
+            if (!isGlobal || command.getParent() == null) {
                 for (final String name : option.names()) {
                     add(path + ' ' + name, option);
                 }
@@ -73,9 +73,9 @@ final class CommandLineFacts {
         for (final PositionalParamSpec parameter : command.getCommandSpec().positionalParameters()) {
             add(path + " parameter " + parameter.index(), parameter);
         }
-        for (final Map.Entry<String, CommandLine> below :
+        for (final Map.Entry<String, CommandLine> subcommand :
                 command.getSubcommands().entrySet()) {
-            add(path + ' ' + below.getKey(), below.getValue());
+            add(path + ' ' + subcommand.getKey(), subcommand.getValue());
         }
     }
 
@@ -83,7 +83,7 @@ final class CommandLineFacts {
      * Returns the command's required options and parameters, except those in an argument group, which has its own rules
      * for what is required.
      */
-    private static List<String> needed(final CommandLine command) {
+    private static List<String> requiredArguments(final CommandLine command) {
         return command.getCommandSpec().args().stream()
                 .filter(argument -> argument.required() && argument.group() == null)
                 .map(argument -> argument instanceof OptionSpec option
@@ -119,7 +119,7 @@ final class CommandLineFacts {
         } else if (type == double.class || type == Double.class) {
             // Record both, so that an option may change from integers to decimals without counting as a break.
             facts.add(name, "with a whole number", "with a decimal number");
-        } else if (type == Named.class) {
+        } else if (type == IdOrName.class) {
             // Record both, so that an option that took only IDs may also accept names without counting as a break.
             facts.add(name, "with a whole number", "with a text");
         } else {

@@ -28,28 +28,28 @@ final class ConfigurationFacts {
             Key.JOURNAL_SYNC, SyncLevel.values());
 
     /** Sample notations for each kind of value. Their parsed values must never change. */
-    private static final Map<Key.Kind, List<String>> WRITTEN = Map.of(
+    private static final Map<Key.Kind, List<String>> NOTATIONS = Map.of(
             Key.Kind.COUNT, List.of("50000"),
             Key.Kind.SIZE, List.of("65536", "64KiB", "256MiB", "1 GiB", "2GB"),
             Key.Kind.DURATION, List.of("100", "100ms", "15s", "5m", "5 minutes", "2h", "7d"),
             Key.Kind.TRUTH, List.of("true", "false", "yes", "no", "on", "off"),
             Key.Kind.LIST, List.of("a,b", "[a, b]", "[\"a\", \"b\"]"));
 
-    private static final List<String> WRITTEN_FOR_THE_CLUSTER =
+    private static final List<String> CLUSTER_NOTATIONS =
             List.of("50000", "64KiB", "256MiB", "1 GiB", "0.5%", "5%", "100ms", "15s", "5min");
 
-    private final Facts facts = new Facts();
+    private final InterfaceFacts facts = new InterfaceFacts();
 
     private ConfigurationFacts() {}
 
-    static Facts ofPresentCode() {
+    static InterfaceFacts ofCurrentCode() {
         final ConfigurationFacts all = new ConfigurationFacts();
         for (final Key key : Key.values()) {
             all.facts.add("key " + key.path(), key.kind().name().toLowerCase(Locale.ROOT));
             all.facts.add("variable " + key.variable(), "key " + key.path());
         }
         CHOICES.forEach(all::addChoices);
-        WRITTEN.forEach(all::addWritten);
+        NOTATIONS.forEach(all::addNotations);
         for (final Setting setting : Setting.values()) {
             all.add(setting);
         }
@@ -68,7 +68,7 @@ final class ConfigurationFacts {
         }
     }
 
-    private void addWritten(final Key.Kind kind, final List<String> texts) {
+    private void addNotations(final Key.Kind kind, final List<String> texts) {
         final Key key = Stream.of(Key.values())
                 .filter(one -> one.kind() == kind)
                 .findFirst()
@@ -96,7 +96,7 @@ final class ConfigurationFacts {
         final ConfigKey key = setting.key();
         final String name = "cluster setting " + key;
         facts.addRange(name, setting.minimum(), setting.maximum());
-        for (final String text : WRITTEN_FOR_THE_CLUSTER) {
+        for (final String text : CLUSTER_NOTATIONS) {
             try {
                 facts.add(name + " written " + text, Long.toString(ClusterSetting.value(key, text)));
             } catch (final IllegalArgumentException refused) {

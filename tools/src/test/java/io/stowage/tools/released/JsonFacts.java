@@ -18,7 +18,7 @@ final class JsonFacts {
      * reveals no fields, and the list of rival chunks in {@code explain} is empty whenever the random placement draws
      * the same chunk twice.
      */
-    private static final List<String> ASKED = """
+    private static final List<String> CHECKED_COMMANDS = """
             alloc                 | SERVER --replicas 3 --thick --count 20
             free                  | SERVER --thick --chunks 1
             status                | SERVER
@@ -61,7 +61,7 @@ final class JsonFacts {
             """.lines().toList();
 
     /** Commands whose JSON is not compared. */
-    static final Set<String> NOT_ASKED = Set.of(
+    static final Set<String> SKIPPED_COMMANDS = Set.of(
             // These print a result and a position, like some of the commands that are run, and each would cost a
             // session.
             "chunk cancel-removal",
@@ -123,18 +123,18 @@ final class JsonFacts {
     private JsonFacts() {}
 
     static Set<String> commands() {
-        return ASKED.stream()
+        return CHECKED_COMMANDS.stream()
                 .map(line -> line.substring(0, line.indexOf('|')).strip())
                 .collect(Collectors.toSet());
     }
 
-    static Facts ofPresentCode(final Path root) {
-        final Facts facts = new Facts();
-        try (OneMember member = OneMember.launch(root)) {
-            member.fill();
-            Cli.answering(SMALL_NODE, "scenario", "-", "--timeout", "60", "--connect", member.address())
+    static InterfaceFacts ofCurrentCode(final Path root) {
+        final InterfaceFacts facts = new InterfaceFacts();
+        try (SingleMemberCluster member = SingleMemberCluster.launch(root)) {
+            member.registerThreeNodes();
+            Cli.runWithInput(SMALL_NODE, "scenario", "-", "--timeout", "60", "--connect", member.address())
                     .text();
-            for (final String line : ASKED) {
+            for (final String line : CHECKED_COMMANDS) {
                 final int bar = line.indexOf('|');
                 final String command = line.substring(0, bar).strip();
                 final String arguments = line.substring(bar + 1)

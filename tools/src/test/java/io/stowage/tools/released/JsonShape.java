@@ -14,11 +14,11 @@ final class JsonShape {
     /**
      * Adds a line for each field, with its path, as in {@code stowage status --json, field headroom[].pool: whole number}.
      */
-    static void add(final Facts facts, final String name, final JsonNode value) {
+    static void add(final InterfaceFacts facts, final String name, final JsonNode value) {
         add(facts, name, ", field ", value);
     }
 
-    private static void add(final Facts facts, final String path, final String separator, final JsonNode value) {
+    private static void add(final InterfaceFacts facts, final String path, final String separator, final JsonNode value) {
         switch (value.getNodeType()) {
             case OBJECT -> {
                 facts.add(path, "object");

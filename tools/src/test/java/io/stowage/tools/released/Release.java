@@ -10,16 +10,16 @@ import java.util.stream.Stream;
  * A released version.
  *
  * @param name the version number, such as {@code 0.1}.
- * @param folder the directory with its recorded interfaces, which never change after the release.
+ * @param directory the directory with its recorded interfaces, which never change after the release.
  */
-record Release(String name, Path folder) {
+record Release(String name, Path directory) {
     static final Path RELEASES = Path.of("src", "test", "resources", "released");
 
     static List<Release> all() throws IOException {
-        try (Stream<Path> folders = Files.list(RELEASES)) {
-            return folders.filter(Files::isDirectory)
+        try (Stream<Path> directories = Files.list(RELEASES)) {
+            return directories.filter(Files::isDirectory)
                     .sorted()
-                    .map(folder -> new Release(folder.getFileName().toString(), folder))
+                    .map(directory -> new Release(directory.getFileName().toString(), directory))
                     .toList();
         }
     }
@@ -29,19 +29,19 @@ record Release(String name, Path folder) {
      *
      * @throws IllegalArgumentException if the name is not a version number, or that release already exists.
      */
-    static void write(final Path releases, final String name, final List<Promise> promises) throws IOException {
+    static void write(final Path releases, final String name, final List<CompatibilityCheck> checks) throws IOException {
         if (!name.matches("\\d+(\\.\\d+)+")) {
             throw new IllegalArgumentException("a release has a name like 0.2, not '" + name + "'");
         }
-        final Path folder = releases.resolve(name);
-        if (Files.exists(folder)) {
-            throw new IllegalArgumentException("Stowage " + name + " is released, and " + folder
+        final Path directory = releases.resolve(name);
+        if (Files.exists(directory)) {
+            throw new IllegalArgumentException("Stowage " + name + " is released, and " + directory
                     + " says what programs built on it rely on: that never changes. Name the new release.");
         }
-        Files.createDirectories(folder);
-        Corrections.writeNone(folder);
-        for (final Promise promise : promises) {
-            promise.write(folder);
+        Files.createDirectories(directory);
+        Corrections.writeEmpty(directory);
+        for (final CompatibilityCheck check : checks) {
+            check.write(directory);
         }
     }
 

@@ -27,41 +27,41 @@ class ReleasedInterfacesTest {
     @TempDir
     private static Path scratch;
 
-    private static final Map<String, Promise> PROMISES = Map.of(
-            "classes of the SDK", new SdkPromise(),
-            "messages", new SchemaPromise(),
-            "command line", new FactList("command-line.txt", CommandLineFacts::ofPresentCode),
-            "configuration", new FactList("configuration.txt", ConfigurationFacts::ofPresentCode),
-            "JSON of the commands", new FactList("json.txt", () -> JsonFacts.ofPresentCode(scratch)),
-            "scenarios", new ScenarioPromise());
+    private static final Map<String, CompatibilityCheck> CHECKS = Map.of(
+            "classes of the SDK", new SdkCompatibilityCheck(),
+            "messages", new SchemaCompatibilityCheck(),
+            "command line", new FactFileCheck("command-line.txt", CommandLineFacts::ofCurrentCode),
+            "configuration", new FactFileCheck("configuration.txt", ConfigurationFacts::ofCurrentCode),
+            "JSON of the commands", new FactFileCheck("json.txt", () -> JsonFacts.ofCurrentCode(scratch)),
+            "scenarios", new ScenarioCompatibilityCheck());
 
     @BeforeAll
     static void writeNewRelease() throws IOException {
         final String name = System.getenv("NEW_RELEASE");
         if (name != null) {
-            Release.write(Release.RELEASES, name, List.copyOf(PROMISES.values()));
+            Release.write(Release.RELEASES, name, List.copyOf(CHECKS.values()));
         }
     }
 
-    static Stream<Arguments> promises() throws IOException {
+    static Stream<Arguments> checks() throws IOException {
         return Release.all().stream()
-                .flatMap(release -> PROMISES.keySet().stream().sorted().map(name -> Arguments.of(release, name)));
+                .flatMap(release -> CHECKS.keySet().stream().sorted().map(name -> Arguments.of(release, name)));
     }
 
     @ParameterizedTest(name = "{0}: {1}")
-    @MethodSource("promises")
-    void shouldKeepWhatProgramsRelyOn(final Release release, final String name) throws IOException {
-        final Corrections corrections = Corrections.read(release.folder());
+    @MethodSource("checks")
+    void shouldStayCompatibleWithEachRelease(final Release release, final String name) throws IOException {
+        final Corrections corrections = Corrections.read(release.directory());
 
-        final List<Breach> breaches =
-                corrections.without(Objects.requireNonNull(PROMISES.get(name)).breaches(release.folder(), corrections));
+        final List<BreakingChange> changes =
+                corrections.uncorrected(Objects.requireNonNull(CHECKS.get(name)).breakingChanges(release.directory(), corrections));
 
-        if (!breaches.isEmpty()) {
-            throw new AssertionError(message(release, name, breaches));
+        if (!changes.isEmpty()) {
+            throw new AssertionError(message(release, name, changes));
         }
     }
 
-    private static String message(final Release release, final String name, final List<Breach> breaches) {
+    private static String message(final Release release, final String name, final List<BreakingChange> changes) {
         return """
                 This change breaks programs that were built on Stowage %1$s (%2$s):
 
@@ -73,12 +73,12 @@ class ReleasedInterfacesTest {
                 """.formatted(
                         release,
                         name,
-                        breaches.stream().map(breach -> "  - " + breach).collect(Collectors.joining("\n")),
-                        release.folder());
+                        changes.stream().map(change -> "  - " + change).collect(Collectors.joining("\n")),
+                        release.directory());
     }
 
     @Test
-    void shouldNeverChangeWhatAReleasePromised() {
+    void shouldRefuseToOverwriteARecordedRelease() {
         assertThatThrownBy(() -> Release.write(Release.RELEASES, "0.1", List.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Stowage 0.1 is released")
@@ -86,11 +86,11 @@ class ReleasedInterfacesTest {
     }
 
     @Test
-    void shouldAskEveryCommandThatPrintsJson() {
-        final List<String> commands = CommandLineFacts.ofPresentCode().lines().stream()
+    void shouldCheckOrExplicitlySkipEveryJsonCommand() {
+        final List<String> commands = CommandLineFacts.ofCurrentCode().lines().stream()
                 .filter(line -> line.contains(" --json: "))
                 .map(line -> line.substring("stowage ".length(), line.indexOf(" --json: ")))
-                .filter(command -> !JsonFacts.commands().contains(command) && !JsonFacts.NOT_ASKED.contains(command))
+                .filter(command -> !JsonFacts.commands().contains(command) && !JsonFacts.SKIPPED_COMMANDS.contains(command))
                 .toList();
 
         assertThat(commands)

@@ -15,9 +15,9 @@ import uk.co.real_logic.sbe.xml.Type;
  * Describes what clients rely on in an SBE schema: each field's offset and type, and the meaning of each ID and enum
  * value. Adding messages, enum values, or fields at the end of a block changes none of these facts.
  */
-record SchemaFacts(MessageSchema schema, Facts facts) {
+record SchemaFacts(MessageSchema schema, InterfaceFacts facts) {
     static SchemaFacts of(final MessageSchema schema) {
-        final SchemaFacts all = new SchemaFacts(schema, new Facts());
+        final SchemaFacts all = new SchemaFacts(schema, new InterfaceFacts());
         all.facts.add("schema", "id " + schema.id(), schema.byteOrder().toString());
         schema.types().forEach(all::add);
         schema.messages().forEach(all::add);
@@ -44,7 +44,7 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
     }
 
     private void add(final Message message) {
-        facts.add("message " + message.name(), "id " + message.id(), variable(message.fields()));
+        facts.add("message " + message.name(), "id " + message.id(), variableLengthParts(message.fields()));
         facts.add("message id " + message.id(), message.name());
         add("message " + message.name(), message.fields());
     }
@@ -53,10 +53,10 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
         for (final Field field : fields) {
             if (field.dimensionType() != null) {
                 final String group = parent + ", group " + field.name();
-                facts.add(group, "id " + field.id(), field.dimensionType().name(), variable(field.groupFields()));
+                facts.add(group, "id " + field.id(), field.dimensionType().name(), variableLengthParts(field.groupFields()));
                 add(group, field.groupFields());
             } else {
-                facts.add(parent + ", field " + field.name(), "id " + field.id(), typeOf(field.type()), place(field));
+                facts.add(parent + ", field " + field.name(), "id " + field.id(), typeOf(field.type()), position(field));
             }
         }
     }
@@ -65,7 +65,7 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
      * Describes the sequence of groups and variable-length fields that follows the fixed fields. It must not change: an
      * old client would mistake an added one for the start of the next message.
      */
-    private static String variable(final List<Field> fields) {
+    private static String variableLengthParts(final List<Field> fields) {
         final String names =
                 fields.stream().filter(SchemaFacts::isVariable).map(Field::name).collect(Collectors.joining(" and "));
         return names.isEmpty() ? "without groups and texts" : "followed by " + names;
@@ -79,7 +79,7 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
         return type instanceof CompositeType parts && parts.getType("varData") != null;
     }
 
-    private static String place(final Field field) {
+    private static String position(final Field field) {
         return isVariable(field) ? "at the end" : "at byte " + field.computedOffset();
     }
 
@@ -93,15 +93,15 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
      * Returns a breaking change for each field added since the release without a newer {@code sinceVersion}. A decoder
      * would read such a field beyond the end of an old message.
      */
-    List<Breach> newIn(final MessageSchema released) {
-        final List<Breach> unannounced = new ArrayList<>();
+    List<BreakingChange> unversionedAdditionsSince(final MessageSchema released) {
+        final List<BreakingChange> unversioned = new ArrayList<>();
         for (final Message message : schema.messages()) {
             final Message old = released.getMessage(message.id());
             if (old != null) {
-                compare("message " + message.name(), old.fields(), message.fields(), released.version(), unannounced);
+                compare("message " + message.name(), old.fields(), message.fields(), released.version(), unversioned);
             }
         }
-        return unannounced;
+        return unversioned;
     }
 
     private static void compare(
@@ -109,14 +109,14 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
             final List<Field> old,
             final List<Field> now,
             final int version,
-            final List<Breach> unannounced) {
+            final List<BreakingChange> unversioned) {
         for (final Field field : now) {
             final Field before = old.stream()
                     .filter(other -> other.name().equals(field.name()))
                     .findFirst()
                     .orElse(null);
             if (before == null && field.sinceVersion() <= version) {
-                unannounced.add(new Breach(
+                unversioned.add(new BreakingChange(
                         parent + ", field " + field.name(),
                         "is new, but does not say so; give it sinceVersion=\"" + (version + 1)
                                 + "\" and raise the schema's version to that"));
@@ -126,7 +126,7 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
                         before.groupFields(),
                         field.groupFields(),
                         version,
-                        unannounced);
+                        unversioned);
             }
         }
     }

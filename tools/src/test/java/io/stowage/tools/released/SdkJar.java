@@ -48,7 +48,7 @@ final class SdkJar {
     private static final Set<String> INTERNAL =
             Set.of("io/stowage/client/keeper/Keeper", "io/stowage/client/keeper/KeeperSettings");
 
-    private static final Pattern OURS = Pattern.compile("L(io/stowage/[\\w/$]+)");
+    private static final Pattern STOWAGE_TYPE = Pattern.compile("L(io/stowage/[\\w/$]+)");
     private static final ClassFile CLASS_FILE = ClassFile.of(ClassFile.DebugElementsOption.DROP_DEBUG);
 
     private static final ClassTransform SIGNATURES_ONLY = ClassTransform.dropping(element -> switch (element) {
@@ -66,11 +66,11 @@ final class SdkJar {
             })));
 
     private final Map<String, byte[]> classes = new TreeMap<>();
-    private final Deque<String> mentioned = new ArrayDeque<>();
+    private final Deque<String> pending = new ArrayDeque<>();
 
     private SdkJar() {}
 
-    static byte[] ofPresentCode() throws IOException {
+    static byte[] ofCurrentCode() throws IOException {
         final SdkJar jar = new SdkJar();
         final Path code = Path.of(URI.create(StowageClient.class
                 .getProtectionDomain()
@@ -78,19 +78,19 @@ final class SdkJar {
                 .getLocation()
                 .toString()));
         if (Files.isDirectory(code)) {
-            jar.mentionAllOf(code);
+            jar.enqueuePublicClasses(code);
         } else {
             try (FileSystem packed = FileSystems.newFileSystem(code)) {
-                jar.mentionAllOf(packed.getPath("/"));
+                jar.enqueuePublicClasses(packed.getPath("/"));
             }
         }
-        while (!jar.mentioned.isEmpty()) {
-            jar.add(jar.mentioned.remove());
+        while (!jar.pending.isEmpty()) {
+            jar.add(jar.pending.remove());
         }
         return jar.bytes();
     }
 
-    private void mentionAllOf(final Path root) throws IOException {
+    private void enqueuePublicClasses(final Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             for (final Path file :
                     files.filter(path -> path.toString().endsWith(".class")).toList()) {
@@ -98,7 +98,7 @@ final class SdkJar {
                 final String name = type.thisClass().asInternalName();
                 // Nested classes are added through their enclosing class.
                 if (type.flags().has(AccessFlag.PUBLIC) && name.indexOf('$') < 0 && !INTERNAL.contains(name)) {
-                    mentioned.add(name);
+                    pending.add(name);
                 }
             }
         }
@@ -112,7 +112,7 @@ final class SdkJar {
         final byte[] visible =
                 CLASS_FILE.transformClass(whole, withInherited(whole).andThen(SIGNATURES_ONLY));
         classes.put(name, visible);
-        mention(CLASS_FILE.parse(visible));
+        enqueueReferencedTypes(CLASS_FILE.parse(visible));
     }
 
     private static ClassModel read(final String name) throws IOException {
@@ -160,30 +160,30 @@ final class SdkJar {
                 && !flags.contains(AccessFlag.SYNTHETIC);
     }
 
-    private void mention(final ClassModel type) {
-        type.superclass().ifPresent(parent -> mention("L" + parent.asInternalName()));
-        type.interfaces().forEach(parent -> mention("L" + parent.asInternalName()));
-        type.fields().forEach(field -> mention(field.fieldType().stringValue()));
-        type.methods().forEach(method -> mention(method.methodType().stringValue()));
-        mentionGenerics(type);
-        type.fields().forEach(this::mentionGenerics);
-        type.methods().forEach(this::mentionGenerics);
+    private void enqueueReferencedTypes(final ClassModel type) {
+        type.superclass().ifPresent(parent -> enqueueReferencedTypes("L" + parent.asInternalName()));
+        type.interfaces().forEach(parent -> enqueueReferencedTypes("L" + parent.asInternalName()));
+        type.fields().forEach(field -> enqueueReferencedTypes(field.fieldType().stringValue()));
+        type.methods().forEach(method -> enqueueReferencedTypes(method.methodType().stringValue()));
+        enqueueGenericTypes(type);
+        type.fields().forEach(this::enqueueGenericTypes);
+        type.methods().forEach(this::enqueueGenericTypes);
         type.findAttribute(Attributes.innerClasses())
                 .ifPresent(within -> within.classes().stream()
                         .filter(inner ->
                                 inner.outerClass().equals(Optional.of(type.thisClass())) && isVisible(inner.flags()))
-                        .forEach(inner -> mention("L" + inner.innerClass().asInternalName())));
+                        .forEach(inner -> enqueueReferencedTypes("L" + inner.innerClass().asInternalName())));
     }
 
-    private void mentionGenerics(final AttributedElement element) {
+    private void enqueueGenericTypes(final AttributedElement element) {
         element.findAttribute(Attributes.signature())
-                .ifPresent(generic -> mention(generic.signature().stringValue()));
+                .ifPresent(generic -> enqueueReferencedTypes(generic.signature().stringValue()));
     }
 
-    private void mention(final String signature) {
-        final Matcher ours = OURS.matcher(signature);
-        while (ours.find()) {
-            mentioned.add(ours.group(1));
+    private void enqueueReferencedTypes(final String signature) {
+        final Matcher matcher = STOWAGE_TYPE.matcher(signature);
+        while (matcher.find()) {
+            pending.add(matcher.group(1));
         }
     }
 

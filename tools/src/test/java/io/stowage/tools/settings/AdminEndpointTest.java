@@ -22,9 +22,9 @@ class AdminEndpointTest {
             localhost:9707,  beta,      false, localhost:9707
             none,            beta,      false, none
             """)
-    void shouldFollowTheMemberAndNotOpenWhatWasLoopback(
-            final String told, final String host, final boolean isHostShared, final String moved) {
-        final Settings settings = Settings.load(null, Map.of("admin.endpoint", told));
+    void shouldMoveToTheMembersHostButKeepLoopbackLocal(
+            final String configured, final String host, final boolean isHostShared, final String moved) {
+        final Settings settings = Settings.load(null, Map.of("admin.endpoint", configured));
 
         assertThat(AdminEndpoint.movedTo(settings, host, isHostShared)).isEqualTo(moved);
     }

@@ -39,7 +39,7 @@ class ClusterSettingTest {
 
     @ParameterizedTest
     @EnumSource(Setting.class)
-    void shouldReadWhatItShows(final Setting setting) {
+    void shouldParseItsOwnOutput(final Setting setting) {
         for (final long value : new long[] {setting.minimum(), setting.defaultValue(), setting.maximum()}) {
             assertThat(ClusterSetting.value(setting.key(), ClusterSetting.text(setting.key(), value)))
                     .isEqualTo(value);
@@ -57,8 +57,8 @@ class ClusterSettingTest {
         "ELEVATE_LIMIT, 1, ''",
         "REBUILD_HEADROOM_MAX_PPM, 10, 10 %"
     })
-    void shouldGuessAUnitThatWasForgotten(final ConfigKey key, final String text, final String likelier) {
-        assertThat(ClusterSetting.likelier(key, text)).isEqualTo(likelier);
+    void shouldSuggestAMissingUnit(final ConfigKey key, final String text, final String suggestion) {
+        assertThat(ClusterSetting.suggestWithUnit(key, text)).isEqualTo(suggestion);
     }
 
     @ParameterizedTest
@@ -70,14 +70,14 @@ class ClusterSettingTest {
                     CHUNK_SESSION_TIMEOUT_MS | soon | 'soon' is not a value of CHUNK_SESSION_TIMEOUT_MS: it is not a time; write it like 15s, 500ms or 5min
                     ELEVATE_LIMIT            | few  | 'few' is not a value of ELEVATE_LIMIT: it is not a whole number
                     """)
-    void shouldSayHowAValueIsWritten(final ConfigKey key, final String text, final String complaint) {
+    void shouldExplainTheSyntaxForAnInvalidValue(final ConfigKey key, final String text, final String message) {
         assertThatThrownBy(() -> ClusterSetting.value(key, text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(complaint);
+                .hasMessage(message);
     }
 
     @Test
-    void shouldFindKeysWhateverTheirCase() {
+    void shouldFindKeysIgnoringCase() {
         assertThat(ClusterSetting.key("min-spread")).isEqualTo(ConfigKey.MIN_SPREAD);
         assertThatThrownBy(() -> ClusterSetting.key("MIN_SPREDA"))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -28,7 +28,7 @@ class DefaultConfigurationTest {
     }
 
     @Test
-    void shouldShipAnExampleOfAMemberThatTheProgramReads() {
+    void shouldShipAValidExampleForAMember() {
         final Settings member = Settings.load(Path.of("src", "main", "conf", "stowage-member.conf"), Map.of());
 
         assertThat(MemberEndpoints.parse(member.string(Key.CLUSTER_MEMBERS)).size())

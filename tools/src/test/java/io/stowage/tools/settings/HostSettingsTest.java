@@ -29,7 +29,7 @@ class HostSettingsTest {
     private Path directory;
 
     @Test
-    void shouldShowAndUseTheElectionTimesThatFollowFromThoseThatAreSet() {
+    void shouldShowAndUseDerivedElectionTimeouts() {
         final Settings settings = Settings.load(null, Map.of("cluster.heartbeat-interval", "1500ms"));
 
         assertThat(new ElectionContext(settings.config(Key.ofHosts())).electionTimeoutNs())
@@ -42,7 +42,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void shouldWriteEachDefaultAsItIsDeclaredAndInsideItsRange() {
+    void shouldParseEachDefaultToItsDeclaredValueWithinRange() {
         final HostConfig read = Settings.load(null, Map.of()).config(Key.ofHosts());
 
         read.conclude();
@@ -51,7 +51,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void shouldBringValuesOfEachKindToTheHost() {
+    void shouldPassValuesOfEachKindToTheMemberContext() {
         final ClusterMemberContext member = member(Map.of(
                 "session.max-sessions", "7",
                 "cluster.log-keep-bytes", "3GiB",
@@ -71,7 +71,7 @@ class HostSettingsTest {
     }
 
     @Test
-    void shouldNotReadWhatAHostDoesNotUse() {
+    void shouldIgnoreInvalidValuesOfUnusedSettings() {
         final Settings settings =
                 Settings.load(null, Map.of("cluster.election-timeout", "soon", "agent.chunks", "some"));
 
@@ -96,13 +96,13 @@ class HostSettingsTest {
     }
 
     @Test
-    void shouldRefuseASmallSizeBeyond32Bits() {
+    void shouldRefuseASizeThatOverflowsAnIntSetting() {
         assertThatThrownBy(() -> member(Map.of("media.term-bytes", "2GiB")))
                 .hasMessageEndingWith("cannot be used: it is larger than 2147483647 bytes");
     }
 
-    private ClusterMemberContext member(final Map<String, String> told) {
-        final Map<String, String> all = new HashMap<>(told);
+    private ClusterMemberContext member(final Map<String, String> overrides) {
+        final Map<String, String> all = new HashMap<>(overrides);
         all.put("server.cluster-id", new UUID(1, 2).toString());
         all.put("cluster.members", "0=localhost:5710");
         return ServerSettings.memberContext(Settings.load(null, all), directory, 0)

@@ -44,7 +44,7 @@ class SettingsTest {
     }
 
     @Test
-    void shouldTakeTheStrongestSource() {
+    void shouldUseTheSourceWithTheHighestPrecedence() {
         // given
         final String file = "server { endpoint = \"file:1\", idle = yield, tick-interval = 2s }\nlimits.nodes = 7";
         final Map<String, String> environment =
@@ -67,13 +67,13 @@ class SettingsTest {
     }
 
     @Test
-    void shouldLetOptionsOfACommandGoAboveAll() {
-        final Map<Key, @Nullable String> told = new HashMap<>();
-        told.put(Key.AGENT_CHUNKS, "5");
-        told.put(Key.AGENT_ZONE, null);
+    void shouldLetCommandOptionsOverrideOtherSources() {
+        final Map<Key, @Nullable String> options = new HashMap<>();
+        options.put(Key.AGENT_CHUNKS, "5");
+        options.put(Key.AGENT_ZONE, null);
 
         final Settings settings = load("agent.zone = east", Map.of("STOWAGE_AGENT_CHUNKS", "4"), Map.of(), Map.of())
-                .with(told);
+                .with(options);
 
         assertThat(settings.count(Key.AGENT_CHUNKS)).isEqualTo(5);
         assertThat(settings.string(Key.AGENT_ZONE)).isEqualTo("east");
@@ -108,7 +108,7 @@ class SettingsTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongWithAValue() {
+    void shouldExplainAnInvalidValue() {
         final Settings settings = load(
                 "",
                 Map.of(),
@@ -182,7 +182,7 @@ class SettingsTest {
     }
 
     @Test
-    void shouldReadValuesAlikeWhereverTheyStand() {
+    void shouldParseValuesAlikeFromEverySource() {
         final String quoted = load("session.timeout = \"5 min 0 s\"", Map.of(), Map.of(), Map.of())
                 .text(Key.SESSION_TIMEOUT);
         assertThat(quoted).isEqualTo("5 min 0 s");
@@ -206,7 +206,7 @@ class SettingsTest {
     }
 
     @Test
-    void shouldDoubtWhatLacksAUnit() {
+    void shouldWarnOfALikelyMissingUnit() {
         final Settings settings = load(
                 "session.timeout = 5\njournal.min-free-bytes = 100\nserver.tick-interval = 100\nmedia.liveness-timeout = 5ms",
                 Map.of(),
@@ -215,7 +215,7 @@ class SettingsTest {
 
         assertThat(settings.nanos(Key.SESSION_TIMEOUT)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(5));
         final Path file = directory.resolve("stowage.conf");
-        assertThat(settings.doubts())
+        assertThat(settings.unitWarnings())
                 .containsExactly(
                         "session.timeout (" + file + ":1) is 5 milliseconds; write '5 s' if that is meant",
                         "journal.min-free-bytes (" + file + ":2) is 100 bytes; write '100 MiB' if that is meant");
@@ -232,7 +232,7 @@ class SettingsTest {
     }
 
     @Test
-    void shouldLeaveTheVariablesOfTheLauncherToIt() throws IOException {
+    void shouldIgnoreTheLaunchersVariables() throws IOException {
         // given: the variables documented in the launcher script's header
         final Map<String, String> environment = Pattern.compile("(?m)^# +(STOWAGE_[A-Z]+) ")
                 .matcher(Files.readString(Path.of("..", "stowage")))
@@ -244,11 +244,11 @@ class SettingsTest {
 
         // then
         assertThat(environment).containsKeys("STOWAGE_OPTS", "STOWAGE_CACHE");
-        assertThat(Key.values()).noneMatch(settings::isTold);
+        assertThat(Key.values()).noneMatch(settings::isSet);
     }
 
     @Test
-    void shouldTellTheLinksOfAServiceFromSettings() {
+    void shouldIgnoreKubernetesServiceVariables() {
         // given: what Kubernetes sets for the services 'stowage' and 'stowage-server'
         final Map<String, String> environment = Map.ofEntries(
                 Map.entry("STOWAGE_SERVICE_HOST", "10.0.0.11"),
@@ -267,7 +267,7 @@ class SettingsTest {
         final Settings settings = load("", environment, Map.of(), Map.of());
 
         // then
-        assertThat(Stream.of(Key.values()).filter(settings::isTold)).containsExactly(Key.AGENT_FIRST_PORT);
+        assertThat(Stream.of(Key.values()).filter(settings::isSet)).containsExactly(Key.AGENT_FIRST_PORT);
         assertThat(settings.count(Key.AGENT_FIRST_PORT)).isEqualTo(10_300);
         assertThatThrownBy(() -> load("", Map.of("STOWAGE_PORT", "5707"), Map.of(), Map.of()))
                 .hasMessageStartingWith("environment: the variable STOWAGE_PORT matches no setting;");

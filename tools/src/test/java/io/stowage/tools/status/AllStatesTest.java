@@ -13,7 +13,7 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.common.status.HealthText;
 import io.stowage.common.status.Recovery;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.engine.Limits;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
@@ -41,27 +41,27 @@ class AllStatesTest {
     private static final int EM = 21;
 
     /**
-     * The state of the extent manager. {@code HEARD} and {@code SILENT} have reported a segment on chunk 1;
-     * {@code BY_HAND} has only a reservation there, as after {@code stowage alloc}.
+     * The state of the extent manager. {@code RESPONSIVE} and {@code UNRESPONSIVE} have reported a segment on chunk 1;
+     * {@code RESERVATION_ONLY} has only a reservation there, as after {@code stowage alloc}.
      */
-    enum Manager {
+    enum ManagerState {
         NONE,
-        HEARD,
-        SILENT,
-        SILENT_AND_EMPTY,
-        BY_HAND
+        RESPONSIVE,
+        UNRESPONSIVE,
+        UNRESPONSIVE_AND_EMPTY,
+        RESERVATION_ONLY
     }
 
     @Test
-    void shouldEndInOkOnlyWhereAllIsWell() {
+    void shouldReportOkOnlyForHealthyStates() {
         for (final Health health : EnumSet.complementOf(EnumSet.of(Health.SBE_UNKNOWN, Health.NULL_VAL))) {
             for (final Isolation isolation :
                     EnumSet.complementOf(EnumSet.of(Isolation.SBE_UNKNOWN, Isolation.NULL_VAL))) {
                 for (final AdminState admin : EnumSet.complementOf(
                         EnumSet.of(AdminState.SBE_UNKNOWN, AdminState.NULL_VAL, AdminState.REMOVED))) {
-                    for (final Manager manager : Manager.values()) {
+                    for (final ManagerState manager : ManagerState.values()) {
                         // Nothing can be reserved on a chunk that has never sent a keepalive.
-                        if (health != Health.INITIALIZING || manager != Manager.BY_HAND) {
+                        if (health != Health.INITIALIZING || manager != ManagerState.RESERVATION_ONLY) {
                             check(health, isolation, admin, manager);
                         }
                     }
@@ -71,7 +71,7 @@ class AllStatesTest {
     }
 
     private static void check(
-            final Health health, final Isolation isolation, final AdminState admin, final Manager manager) {
+            final Health health, final Isolation isolation, final AdminState admin, final ManagerState manager) {
         try (Site site = new Site(6, TIB, health != Health.INITIALIZING).with(health, isolation, admin, manager)) {
             final ChunkRow chunk = site.queries.chunks().getFirst();
             assertThat(List.<Object>of(chunk.health(), chunk.isolation(), chunk.adminState()))
@@ -86,7 +86,7 @@ class AllStatesTest {
                     .isEqualTo(health == Health.HEALTHY
                             && isolation == Isolation.NONE
                             && admin == AdminState.IN_USE
-                            && manager != Manager.SILENT);
+                            && manager != ManagerState.UNRESPONSIVE);
             final String recovery = site.recovery();
             for (final Finding finding : diagnosis.findings()) {
                 assertThat(finding.hint()).doesNotContainPattern("\\b(CHUNK|NODE|EM)\\b");
@@ -97,9 +97,9 @@ class AllStatesTest {
     }
 
     private static Set<HealthCode> expected(
-            final Health health, final Isolation isolation, final AdminState admin, final Manager manager) {
+            final Health health, final Isolation isolation, final AdminState admin, final ManagerState manager) {
         final Set<HealthCode> codes = EnumSet.noneOf(HealthCode.class);
-        final boolean hasSegment = manager == Manager.HEARD || manager == Manager.SILENT;
+        final boolean hasSegment = manager == ManagerState.RESPONSIVE || manager == ManagerState.UNRESPONSIVE;
         switch (health) {
             case INITIALIZING -> codes.add(HealthCode.CHUNK_UNHEARD);
             case WARNING -> codes.add(HealthCode.CHUNK_FAULTY);
@@ -114,7 +114,7 @@ class AllStatesTest {
         if (isolation == Isolation.SUBHEALTH && admin == AdminState.IN_USE) {
             codes.add(HealthCode.CHUNK_ISOLATED);
         }
-        if (admin == AdminState.REMOVING && !hasSegment && manager != Manager.BY_HAND) {
+        if (admin == AdminState.REMOVING && !hasSegment && manager != ManagerState.RESERVATION_ONLY) {
             codes.add(HealthCode.CHUNK_EMPTIED);
         } else if (admin == AdminState.REMOVING && health != Health.LOST) {
             codes.add(HealthCode.REMOVAL_STUCK);
@@ -122,15 +122,15 @@ class AllStatesTest {
         if (health == Health.LOST && hasSegment) {
             codes.add(HealthCode.SEGMENT_MISSING);
         }
-        if (manager == Manager.SILENT) {
+        if (manager == ManagerState.UNRESPONSIVE) {
             codes.add(HealthCode.EM_SILENT);
         }
         return codes;
     }
 
     @Test
-    void shouldLeadFromALostSegmentWithoutItsManagerToTheLastStep() {
-        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.SILENT)) {
+    void shouldGuideTheOperatorFromALostChunkToItsRemoval() {
+        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.UNRESPONSIVE)) {
             assertThat(site.recovery())
                     .startsWith(
                             "missing   1 segment; extent manager 21 has been unresponsive for 40 s, so nothing rebuilds it\n");
@@ -158,15 +158,15 @@ class AllStatesTest {
     }
 
     @Test
-    void shouldNameWhoReservedOnALostChunkByHand() {
-        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.BY_HAND)) {
+    void shouldNameTheOwnerOfAManualReservationOnALostChunk() {
+        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESERVATION_ONLY)) {
             assertThat(site.health()).contains("256 MiB still reserved there", "'stowage em remove 21'");
         }
     }
 
     @Test
-    void shouldTellARemovalThatMovesFromOneThatDoesNot() {
-        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, Manager.HEARD)) {
+    void shouldDistinguishARunningRemovalFromAStuckOne() {
+        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, ManagerState.RESPONSIVE)) {
             assertThat(site.health())
                     .contains("1 chunk being removed: 1 segment left; extent manager 21 is not copying");
 
@@ -178,7 +178,7 @@ class AllStatesTest {
 
     @Test
     void shouldShowAnUnresponsiveExtentManagerAndItsConsequencesAsOneItem() {
-        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, Manager.SILENT)) {
+        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, ManagerState.UNRESPONSIVE)) {
             assertThat(site.health().lines().filter(line -> !line.startsWith(" ")))
                     .singleElement()
                     .asString()
@@ -196,8 +196,8 @@ class AllStatesTest {
     }
 
     @Test
-    void shouldGroupMissingSegmentsOnlyUnderWhatExplainsAllOfThem() {
-        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
+    void shouldGroupMissingSegmentsOnlyUnderACauseOfAllOfThem() {
+        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
             assertThat(site.health()).startsWith("WARN CHUNK_LOST").contains("causes SEGMENT_MISSING");
 
             site.run("{'command':'emHeartbeat','em':21,'missingAtRisk':0,'missingOneLeft':2,'missingMoreLeft':0,"
@@ -211,8 +211,8 @@ class AllStatesTest {
      * all.
      */
     @Test
-    void shouldCountAmongManyRows() {
-        try (Site site = new Site(20, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
+    void shouldCountLostAndDrainingSegmentsAmongManyRows() {
+        try (Site site = new Site(20, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
             site.report(2, IntStream.rangeClosed(1, 20).toArray());
             site.run("{'command':'removeChunk','chunk':2}");
 
@@ -240,9 +240,9 @@ class AllStatesTest {
     }
 
     @Test
-    void shouldCallAPoolFullWhoseRoomIsInPiecesSmallerThanAnExtent() {
+    void shouldReportAPoolFullIfNoChunkHasSpaceForAnExtent() {
         try (Site site =
-                new Site(6, 500 * MIB).with(Health.HEALTHY, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
+                new Site(6, 500 * MIB).with(Health.HEALTHY, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
             site.report(2, 1, 2, 3, 4, 5, 6);
 
             assertThat(site.health()).startsWith("ERROR POOL_FULL").contains("too few nodes have space for an extent");
@@ -250,7 +250,7 @@ class AllStatesTest {
     }
 
     @Test
-    void shouldNotAskToFreeSpaceWhereTheChunksAreOnlyAway() {
+    void shouldNotSuggestFreeingSpaceIfChunksAreOnlyUnavailable() {
         try (Site site = new Site(5, TIB)) {
             site.run("{'command':'connectEm','em':21,'incarnation':1}");
             site.run(
@@ -290,42 +290,42 @@ class AllStatesTest {
             this(chunks, bytes, true);
         }
 
-        Site(final int chunks, final long bytes, final boolean isFirstHeard) {
+        Site(final int chunks, final long bytes, final boolean firstSendsKeepalive) {
             this.chunks = chunks;
             this.bytes = bytes;
             for (int id = 1; id <= chunks; id++) {
                 run("{'command':'registerNode','name':'n%d','dataIp':'10.0.0.%<d','zone':'z','rack':'r%<d'}"
                         .formatted(id));
                 run("{'command':'registerChunk','ip':'10.0.0.%d','port':10201}".formatted(id));
-                if (id > 1 || isFirstHeard) {
+                if (id > 1 || firstSendsKeepalive) {
                     keepAlive(id, bytes, false);
                 }
             }
         }
 
-        Site with(final Health health, final Isolation isolation, final AdminState admin, final Manager manager) {
-            if (manager != Manager.NONE) {
+        Site with(final Health health, final Isolation isolation, final AdminState admin, final ManagerState manager) {
+            if (manager != ManagerState.NONE) {
                 run("{'command':'connectEm','em':21,'incarnation':1}");
             }
             switch (manager) {
-                case HEARD, SILENT -> report(1, 1);
-                case SILENT_AND_EMPTY -> report(1);
-                case BY_HAND ->
+                case RESPONSIVE, UNRESPONSIVE -> report(1, 1);
+                case UNRESPONSIVE_AND_EMPTY -> report(1);
+                case RESERVATION_ONLY ->
                     run("{'command':'reserveForAllocation','em':21,'version':1,'items':"
                             + "[{'tier':'CAPACITY','provision':'THICK','replicas':1,'exclude':[2,3,4,5,6]}]}");
                 default -> {}
             }
-            final boolean isSilent = health != Health.HEALTHY && health != Health.WARNING;
+            final boolean isUnresponsive = health != Health.HEALTHY && health != Health.WARNING;
             if (health == Health.INITIALIZING) {
                 run("{'command':'setConfig','key':'CHUNK_SESSION_TIMEOUT_MS','value':60000}");
             }
             for (int round = 0; round < 4; round++) {
                 runner.runLine("{\"tick\":10000,\"step\":5000}");
-                for (int id = isSilent ? 2 : 1; id <= chunks; id++) {
+                for (int id = isUnresponsive ? 2 : 1; id <= chunks; id++) {
                     keepAlive(id, bytes, id == 1 && health == Health.WARNING);
                 }
             }
-            if (manager == Manager.HEARD) {
+            if (manager == ManagerState.RESPONSIVE) {
                 run("{'command':'emHeartbeat','em':21}");
             }
             if (health == Health.LOST) {
@@ -354,8 +354,8 @@ class AllStatesTest {
         }
 
         /** Sends a space report with one 256 MiB segment on each of the given chunks. */
-        void report(final int version, final int... on) {
-            final String rows = IntStream.of(on)
+        void report(final int version, final int... chunkIds) {
+            final String rows = IntStream.of(chunkIds)
                     .mapToObj(
                             chunk -> "{'chunk':" + chunk
                                     + ",'tier':'CAPACITY','provision':'THICK','priority':'NORMAL','segments':1,'bytes':268435456}")
@@ -364,12 +364,12 @@ class AllStatesTest {
         }
 
         /** Runs a scenario line without checking its result. */
-        void ask(final String line) {
+        void runUnchecked(final String line) {
             runner.runLine(line.replace('\'', '"'));
         }
 
         void run(final String command) {
-            ask(command);
+            runUnchecked(command);
             runner.runLine("{\"expect\":{\"result\":\"OK\"}}");
         }
 
@@ -387,7 +387,7 @@ class AllStatesTest {
         String recovery() {
             return Recovery.of(queries, Observation.of(queries, List.of()))
                     .page(diagnosis())
-                    .text(Look.PLAIN);
+                    .text(OutputStyle.PLAIN);
         }
 
         @Override

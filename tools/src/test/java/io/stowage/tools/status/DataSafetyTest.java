@@ -6,7 +6,7 @@ import io.stowage.common.status.BalancePage;
 import io.stowage.common.status.Recovery;
 import io.stowage.common.status.StatusPage;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.planner.WhatIf;
 import io.stowage.server.health.DataSafety;
@@ -36,8 +36,8 @@ class DataSafetyTest {
     private static final int NODES = 9;
     private static final String REPLICAS =
             "'chunks':{'two':300},'nodes':{'two':300},'bricks':{'two':300},'zones':{'none':300}";
-    private static final String WELL = REPLICAS + ",'racks':{'two':300}";
-    private static final String POOR = REPLICAS + ",'racks':{'none':9,'one':149,'two':142}";
+    private static final String WELL_SPREAD = REPLICAS + ",'racks':{'two':300}";
+    private static final String POORLY_SPREAD = REPLICAS + ",'racks':{'none':9,'one':149,'two':142}";
 
     private final Site site = new Site(NODES, 1000 * GIB);
     private int version;
@@ -46,7 +46,7 @@ class DataSafetyTest {
     void fill() {
         placeInRacks(3);
         site.run("{'command':'connectEm','em':21,'incarnation':1}");
-        holds(21, 100, 100, 100, 100, 100, 100, 100, 100, 100);
+        reportSegments(21, 100, 100, 100, 100, 100, 100, 100, 100, 100);
     }
 
     @AfterEach
@@ -55,9 +55,9 @@ class DataSafetyTest {
     }
 
     @Test
-    void shouldKeepSurvivalApartFromFreeSpace() {
-        report(WELL);
-        pass(20);
+    void shouldShowSurvivalSeparatelyFromRebuildSpace() {
+        reportSpread(WELL_SPREAD);
+        advanceTime(20);
 
         assertThat(status())
                 .contains("survives any 2 nodes or 2 racks at once (reported 20 s ago) rebuild free space suffices for")
@@ -73,7 +73,7 @@ class DataSafetyTest {
 
     @Test
     void shouldSayWhetherPoorSpreadIsRepaired() {
-        report(POOR + ",'movesWaiting':158");
+        reportSpread(POORLY_SPREAD + ",'movesWaiting':158");
         assertThat(status())
                 .contains(
                         "any 2 nodes at once; no rack failure: 9 extents depend on one rack (repair waits for a stable topology;");
@@ -81,8 +81,8 @@ class DataSafetyTest {
                 .startsWith("WARN SPREAD_POOR: 158 extents")
                 .contains("9 extents depend on one rack", "TOPOLOGY_STABLE_MS");
 
-        pass(310);
-        report(POOR + ",'movesWaiting':150,'movesRefused':8,'movesDone':40");
+        advanceTime(310);
+        reportSpread(POORLY_SPREAD + ",'movesWaiting':150,'movesRefused':8,'movesDone':40");
         assertThat(health()).contains("158 extents", "; repairing", "need capacity in another failure domain");
         assertThat(rebalance()).contains("spread repairing: 40 moves done, 150 extents waiting, 8 refused");
         assertThat(json(BalancePage.of(site.queries))
@@ -90,7 +90,7 @@ class DataSafetyTest {
                         .intValue())
                 .isEqualTo(40);
 
-        report(POOR + ",'movesRefused':8");
+        reportSpread(POORLY_SPREAD + ",'movesRefused':8");
         assertThat(health()).contains("8 extents", "repair is refused", "need capacity in another failure domain");
 
         site.run("{'command':'pauseRebalance','on':true}");
@@ -98,8 +98,8 @@ class DataSafetyTest {
     }
 
     @Test
-    void shouldClaimNothingWithoutACurrentReport() {
-        report(WELL);
+    void shouldShowSurvivalAsUnknownWithoutACurrentReport() {
+        reportSpread(WELL_SPREAD);
         site.run("{'command':'moveNode','node':1,'zone':'z','rack':'r2'}");
 
         assertThat(status()).contains("survives not known: no current report from extent manager 21 (outdated");
@@ -109,24 +109,24 @@ class DataSafetyTest {
         assertThat(pools()).contains("not known");
         assertThat(rebalance()).contains("spread not known").doesNotContain("no repair is due");
 
-        report(WELL);
+        reportSpread(WELL_SPREAD);
         site.run("{'command':'setConfig','key':'CHUNK_SESSION_TIMEOUT_MS','value':600000}");
-        site.ask("{'tick':60000,'step':5000}");
+        site.runUnchecked("{'tick':60000,'step':5000}");
         assertThat(status()).contains("not known: no current report from extent manager 21 (unresponsive)");
         assertThat(health()).contains("WARN EM_SILENT", "causes SPREAD_UNKNOWN");
     }
 
     @Test
-    void shouldShowBadNewsButNoWarningBesideAnExtentManagerThatDoesNotReport() {
+    void shouldShowOnlyKnownRisksIfAnExtentManagerDoesNotReportSpread() {
         site.run("{'command':'connectEm','em':22,'incarnation':1}");
-        holds(22, 1, 1, 1);
-        report(WELL);
+        reportSegments(22, 1, 1, 1);
+        reportSpread(WELL_SPREAD);
         assertThat(status())
                 .contains("survives not known", "22 (does not report spread")
                 .doesNotContain("at once");
         assertThat(site.health()).isEqualTo("OK");
 
-        report(POOR + ",'movesWaiting':158");
+        reportSpread(POORLY_SPREAD + ",'movesWaiting':158");
         assertThat(status())
                 .contains("by the current reports, no rack failure: 9 extents depend on one rack")
                 .doesNotContain("at once");
@@ -134,9 +134,9 @@ class DataSafetyTest {
     }
 
     @Test
-    void shouldFindUnreadableExtentsAndNotBlameTheFreeSpace() {
+    void shouldReportUnreadableExtentsThatFreeSpaceCannotRestore() {
         final String few = "{'none':5,'two':295}";
-        report(
+        reportSpread(
                 "'chunks':%s,'nodes':%<s,'bricks':%<s,'racks':{'none':7,'two':293},'zones':{'none':300},'unreadable':2,'degraded':7"
                         .formatted(few));
 
@@ -150,7 +150,7 @@ class DataSafetyTest {
     @Test
     void shouldMentionASingleRackOnce() {
         placeInRacks(1);
-        report(REPLICAS + ",'racks':{'none':300}");
+        reportSpread(REPLICAS + ",'racks':{'none':300}");
 
         assertThat(status())
                 .contains("survives any 2 nodes at once; the cluster has only one rack (reported")
@@ -159,26 +159,26 @@ class DataSafetyTest {
     }
 
     @Test
-    void shouldSayWhereCountingEndsAndNameChunksAndBricksThatDiffer() {
-        report(
+    void shouldExplainCappedCountsAndShowDifferingChunkAndBrickCounts() {
+        reportSpread(
                 "'chunks':{'more':300},'nodes':{'two':300},'bricks':{'one':300},'racks':{'one':300},'zones':{'none':300}");
 
         assertThat(status()).contains("any 3 chunks, 2 nodes, 1 brick or 1 rack at once (3 means 3 or more;");
     }
 
     @Test
-    void shouldClaimNothingOfAPoolWithoutExtents() {
-        holds(21);
+    void shouldOmitSurvivalForAPoolWithoutExtents() {
+        reportSegments(21);
 
         assertThat(status()).doesNotContain("survives");
         assertThat(statusJson().at("/survival/0/survives").isNull()).isTrue();
     }
 
     @Test
-    void shouldKeepTheCountsOfAPoolWhoseChunksTakeNoData() {
+    void shouldShowSpreadCountsOfAPoolWithoutEligibleChunks() {
         IntStream.rangeClosed(1, NODES)
                 .forEach(node -> site.run("{'command':'maintenance','node':%d,'on':true}".formatted(node)));
-        report(POOR);
+        reportSpread(POORLY_SPREAD);
 
         assertThat(status()).contains("9 extents depend on one rack");
     }
@@ -186,17 +186,17 @@ class DataSafetyTest {
     @Test
     void shouldListTheStateOfEachSpreadReport() {
         site.run("{'command':'connectEm','em':22,'incarnation':1}");
-        report(WELL);
-        pass(10);
+        reportSpread(WELL_SPREAD);
+        advanceTime(10);
 
         final Page list = EmCommand.listing(site.queries, site.queries.ems());
-        assertThat(list.text(new Look(false, 200))).contains("SPREAD REPORT", "CURRENT", "NO_DATA");
+        assertThat(list.text(new OutputStyle(false, 200))).contains("SPREAD REPORT", "CURRENT", "NO_DATA");
         assertThat(json(list).at("/0/spreadReportAgeMs").longValue()).isEqualTo(10_000);
     }
 
     @Test
     void shouldShowTheStopLock() {
-        holds(21);
+        reportSegments(21);
         site.run("{'command':'checkStop','owner':7,'durationMs':600000,'mode':'HOLD','holder':'ann','nodes':[1,4]}");
 
         assertThat(status()).contains("stop lock held by ann for another 10 min", "keeps 2 nodes in maintenance");
@@ -204,13 +204,13 @@ class DataSafetyTest {
     }
 
     @Test
-    void shouldNotCallAWaitingBalanceBlocked() {
-        holds(21, 300, 300, 300);
-        pass(900, POOR + ",'movesWaiting':158");
+    void shouldNotReportAWaitingBalanceAsStuck() {
+        reportSegments(21, 300, 300, 300);
+        advanceTime(900, POORLY_SPREAD + ",'movesWaiting':158");
         assertThat(rebalance()).contains("WAITS_FOR_SPREAD: it waits until poor spread is repaired");
         assertThat(health()).doesNotContain("BALANCE_STUCK");
 
-        pass(900, WELL + ",'rebuilds':4");
+        advanceTime(900, WELL_SPREAD + ",'rebuilds':4");
         assertThat(rebalance())
                 .contains("WAITS_FOR_RECOVERY: it waits until the rebuilds", "BALANCE_WAITS_FOR_RECOVERY");
         assertThat(health()).doesNotContain("BALANCE_STUCK");
@@ -218,14 +218,14 @@ class DataSafetyTest {
 
     @Test
     void shouldNotPreviewARebuildThatReportsDisprove() {
-        holds(21, 300, 300, 300);
-        report(WELL);
+        reportSegments(21, 300, 300, 300);
+        reportSpread(WELL_SPREAD);
         assertThat(json(BalancePreview.of(site.queries, false))
                         .at("/0/losableAfter/racks")
                         .intValue())
                 .isPositive();
 
-        report(POOR);
+        reportSpread(POORLY_SPREAD);
         assertThat(json(BalancePreview.of(site.queries, false))
                         .at("/0/losableAfter/racks")
                         .intValue())
@@ -233,11 +233,11 @@ class DataSafetyTest {
     }
 
     @Test
-    void shouldWarnWhereReportsContradictWhatAPlanAssumes() {
-        report(WELL);
+    void shouldWarnIfReportsContradictAPlansAssumedSpread() {
+        reportSpread(WELL_SPREAD);
         assertThat(planOfLostRack().at("/whatIf/verdict").stringValue()).doesNotContain("may lose more");
 
-        report(POOR + ",'movesWaiting':158");
+        reportSpread(POORLY_SPREAD + ",'movesWaiting':158");
         final JsonNode plan = planOfLostRack();
         assertThat(plan.at("/whatIf/verdict").stringValue()).contains("may lose more", "9 extents depend on one rack");
         assertThat(plan.at("/today/0/assumedSpread"))
@@ -246,7 +246,7 @@ class DataSafetyTest {
     }
 
     private JsonNode planOfLostRack() {
-        return Cli.parse(Json.page(WhatIf.of("", "", "r1", "").answer(site.queries)));
+        return Cli.parse(Json.page(WhatIf.of("", "", "r1", "").evaluate(site.queries)));
     }
 
     private void placeInRacks(final int racks) {
@@ -256,7 +256,7 @@ class DataSafetyTest {
     }
 
     /** Sends a space report with {@code segments[i]} segments of 1 GiB on chunk {@code i + 1}. */
-    private void holds(final int em, final int... segments) {
+    private void reportSegments(final int em, final int... segments) {
         final String rows = IntStream.range(0, segments.length)
                 .mapToObj(i -> "{'chunk':%d,'tier':'CAPACITY','provision':'THICK','segments':%d,'bytes':%d}"
                         .formatted(i + 1, segments[i], segments[i] * GIB))
@@ -265,57 +265,57 @@ class DataSafetyTest {
                 .formatted(em, ++version, rows));
     }
 
-    private void report(final String counts) {
+    private void reportSpread(final String counts) {
         final long safetyVersion =
                 site.reply("{'command':'chunks'}").get("safetyVersion").longValue();
         site.run("{'command':'reportSpread','em':21,'safetyVersion':%d,'rows':[{'tier':'CAPACITY',%s}]}"
                 .formatted(safetyVersion, counts));
     }
 
-    private void pass(final int seconds, final String counts) {
+    private void advanceTime(final int seconds, final String counts) {
         for (int passed = 0; passed < seconds; passed += 60) {
-            report(counts);
-            pass(60);
+            reportSpread(counts);
+            advanceTime(60);
         }
     }
 
-    private void pass(final int seconds) {
+    private void advanceTime(final int seconds) {
         for (int passed = 0; passed < seconds; passed += 10) {
-            site.ask("{'tick':10000,'step':5000}");
+            site.runUnchecked("{'tick':10000,'step':5000}");
             IntStream.rangeClosed(1, NODES).forEach(chunk -> site.keepAlive(chunk, 1000 * GIB, false));
             site.run("{'command':'emHeartbeat','em':21,'takesMoves':true}");
         }
     }
 
-    private Observation seen() {
+    private Observation observe() {
         return Observation.of(site.queries, List.of());
     }
 
     private String status() {
-        return flat(StatusPage.page(site.queries, seen()).text(Look.PLAIN));
+        return flat(StatusPage.page(site.queries, observe()).text(OutputStyle.PLAIN));
     }
 
     private JsonNode statusJson() {
-        return json(StatusPage.page(site.queries, seen()));
+        return json(StatusPage.page(site.queries, observe()));
     }
 
     private String top() {
-        final Observation seen = seen().withFleet(site.queries);
+        final Observation observation = observe().withFleet(site.queries);
         return flat(new TopPage(
-                        seen,
-                        Rates.between(seen.status(), seen.status()),
-                        seen.status(),
-                        Recovery.of(site.queries, seen))
-                .text(new Look(false, 80), 24));
+                        observation,
+                        Rates.between(observation.status(), observation.status()),
+                        observation.status(),
+                        Recovery.of(site.queries, observation))
+                .text(new OutputStyle(false, 80), 24));
     }
 
     private String pools() {
-        return PoolList.of(Fleet.of(site.queries), site.queries.headroom(), DataSafety.of(site.queries), seen().tiers())
-                .text(new Look(false, 200));
+        return PoolList.of(Fleet.of(site.queries), site.queries.headroom(), DataSafety.of(site.queries), observe().tiers())
+                .text(new OutputStyle(false, 200));
     }
 
     private String rebalance() {
-        return flat(BalancePage.of(site.queries).text(Look.PLAIN));
+        return flat(BalancePage.of(site.queries).text(OutputStyle.PLAIN));
     }
 
     private String health() {

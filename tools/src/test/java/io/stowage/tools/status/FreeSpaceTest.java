@@ -3,7 +3,7 @@ package io.stowage.tools.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.status.StatusPage;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.server.health.Observation;
 import io.stowage.tools.status.AllStatesTest.Site;
 import java.util.List;
@@ -14,7 +14,7 @@ class FreeSpaceTest {
     private static final long GIB = 1L << 30;
 
     @Test
-    void shouldShowUserDataThatIsGrantedBeforeRawBytes() {
+    void shouldShowAllocatableUserDataBeforeRawBytes() {
         try (Site site = new Site(3, 10 * GIB)) {
             site.keepAlive(1, 100 * GIB, false);
             assertThat(status(site))
@@ -28,7 +28,7 @@ class FreeSpaceTest {
     }
 
     @Test
-    void shouldPromiseNothingAtThreeReplicasOnTwoNodes() {
+    void shouldShowNoFreeSpaceForThreeReplicasOnTwoNodes() {
         try (Site site = new Site(2, 10 * GIB)) {
             assertThat(status(site)).contains("free      0 B at 3 replicas, or 9.5 GiB at 2\n");
         }
@@ -36,6 +36,6 @@ class FreeSpaceTest {
 
     private static String status(final Site site) {
         return StatusPage.page(site.queries, Observation.of(site.queries, List.of()))
-                .text(Look.PLAIN);
+                .text(OutputStyle.PLAIN);
     }
 }

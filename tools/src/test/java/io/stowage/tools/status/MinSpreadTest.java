@@ -50,7 +50,7 @@ class MinSpreadTest {
     }
 
     @Test
-    void shouldAskForAChunkAndNotForANode() {
+    void shouldSuggestAnotherChunkRatherThanANode() {
         assertThat(loss())
                 .isEqualTo(
                         "if a chunk is lost, it can be rebuilt only on an additional chunk: extents have up to 3 segments,"
@@ -69,8 +69,8 @@ class MinSpreadTest {
     }
 
     private String loss() {
-        final Observation seen = Observation.of(site.queries, List.of());
-        final WorstLoss loss = seen.worstLoss(seen.headroom().getFirst());
+        final Observation observation = Observation.of(site.queries, List.of());
+        final WorstLoss loss = observation.worstLoss(observation.headroom().getFirst());
         return Objects.requireNonNull(loss).text(false);
     }
 

@@ -3,10 +3,10 @@ package io.stowage.tools.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.status.BalancePage;
-import io.stowage.common.status.DrainContract;
+import io.stowage.common.status.DrainAssessment;
 import io.stowage.common.status.FleetSearch;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.Cli;
@@ -49,28 +49,28 @@ class MovesTest {
 
     @Test
     void shouldPreviewAndFollowABalance() {
-        holds(500, 500, 500, 0, 0);
+        reportSegments(500, 500, 500, 0, 0);
         assertThat(preview())
                 .contains("TOPOLOGY_CHANGING", "to move 600 GiB", "0.0 % to 50.0 % now, 30.0 % afterwards")
                 .contains(
                         "1 n1:10201 500 GiB 50.0 % 30.0 % 200 GiB - SHARES",
                         "now and afterwards free space suffices for 2 racks");
 
-        pass(400);
+        advanceTime(400);
         site.run(MOVE.formatted(version + 1, "[1,2,3]", 1, true));
         version++;
-        holds(499, 500, 500, 1, 0);
+        reportSegments(499, 500, 500, 1, 0);
 
         assertThat(status()).contains("RUNNING", "1 GiB of 600 GiB moved", "migrate LOW");
         assertThat(site.health()).isEqualTo("OK");
     }
 
     @Test
-    void shouldFindABalanceThatMovesNothingUnlessItIsPaused() {
-        holds(500, 500, 500, 0, 0);
-        pass(400);
-        site.ask(MOVE.formatted(version + 1, "[1,4,5]", 1, true));
-        pass(400);
+    void shouldReportAStuckBalanceUnlessItIsPaused() {
+        reportSegments(500, 500, 500, 0, 0);
+        advanceTime(400);
+        site.runUnchecked(MOVE.formatted(version + 1, "[1,4,5]", 1, true));
+        advanceTime(400);
 
         assertThat(flat(site.health()))
                 .contains("BALANCE_STUCK", "nothing has moved for", "chunk 1 (n1:10201): 1 move refused");
@@ -82,12 +82,12 @@ class MovesTest {
     }
 
     @Test
-    void shouldNameWhoTakesNoMovesOnceTheTopologyIsStable() {
+    void shouldNameExtentManagersWithoutMoveSupportOnceTheTopologyIsStable() {
         heartbeat = "'takesMoves':false";
-        holds(500, 500, 500, 0, 0);
+        reportSegments(500, 500, 500, 0, 0);
         assertThat(site.health()).isEqualTo("OK");
 
-        pass(400);
+        advanceTime(400);
 
         assertThat(flat(site.health()))
                 .contains("BALANCE_STUCK", "extent manager 21: does not support moves, holds 1.5 TiB");
@@ -99,19 +99,19 @@ class MovesTest {
         for (int node = 4; node <= 5; node++) {
             site.run("{'command':'moveNode','node':%d,'zone':'z','rack':'r3'}".formatted(node));
         }
-        holds(600, 600, 600, 0, 0);
+        reportSegments(600, 600, 600, 0, 0);
 
         assertThat(preview())
                 .contains("rack z/r3 ends at 20.0 %, not 36.0 %: it is too large", "rack z/r1 ends at 60.0 %");
     }
 
     @Test
-    void shouldTellWhatMayBeLostNowAndAfterwards() {
+    void shouldPreviewRebuildableLossesBeforeAndAfterBalancing() {
         for (int chunk = 2; chunk <= 5; chunk++) {
             site.keepAlive(chunk, 2000 * GIB, false);
         }
         site.keepAlive(1, 4000 * GIB, false);
-        holds(100, 2000, 2000, 2000, 1860);
+        reportSegments(100, 2000, 2000, 2000, 1860);
 
         assertThat(preview())
                 .contains(
@@ -119,8 +119,8 @@ class MovesTest {
     }
 
     @Test
-    void shouldSayWhyADrainStandsStill() {
-        holds(100, 100, 100, 100, 100);
+    void shouldExplainWhyADrainIsStalled() {
+        reportSegments(100, 100, 100, 100, 100);
         site.run("{'command':'removeChunk','chunk':1}");
         site.run("{'command':'setConfig','key':'MOVE_SLOTS_PER_CHUNK','value':0}");
         assertThat(flat(site.health()))
@@ -129,13 +129,13 @@ class MovesTest {
         site.run("{'command':'setConfig','key':'MOVE_SLOTS_PER_CHUNK','value':8}");
         site.run(MOVE.formatted(version + 1, "[1,2,3]", 1, false));
         assertThat(site.health()).startsWith("WARN CHUNK_REMOVING");
-        pass(310);
+        advanceTime(310);
         assertThat(flat(site.health()))
                 .contains("REMOVAL_STUCK", "none moved for 5 min", "is copying, but reports no progress");
 
         heartbeat += ",'failingSegments':3,'failingChunk':4";
         version++;
-        holds(60, 110, 110, 110, 110);
+        reportSegments(60, 110, 110, 110, 110);
         assertThat(status())
                 .contains(
                         "progress 40 GiB of 100 GiB moved",
@@ -143,10 +143,10 @@ class MovesTest {
     }
 
     @Test
-    void shouldTellOfADrainThatFindsNoRoom() {
-        holds(990, 990, 990, 990, 990);
+    void shouldReportADrainThatLacksFreeSpace() {
+        reportSegments(990, 990, 990, 990, 990);
         site.run("{'command':'removeChunk','chunk':1}");
-        site.ask(MOVE.formatted(version + 1, "[1,2,3]", 1, false));
+        site.runUnchecked(MOVE.formatted(version + 1, "[1,2,3]", 1, false));
 
         assertThat(flat(site.health()))
                 .contains("REMOVAL_STUCK", "extent manager 21 finds no free space", "add a disk or a node");
@@ -156,8 +156,8 @@ class MovesTest {
     }
 
     @Test
-    void shouldSayThatTheEndOfADrainToTheLimitIsNotKnown() {
-        holds(792, 792, 792, 792, 792);
+    void shouldReportUnknownFeasibilityForADrainThatBarelyFits() {
+        reportSegments(792, 792, 792, 792, 792);
         site.run("{'command':'removeChunk','chunk':1}");
 
         assertThat(status())
@@ -165,12 +165,12 @@ class MovesTest {
     }
 
     @Test
-    void shouldSayThatADrainWaitsForItsRackNeighbour() {
+    void shouldReportThatADrainWaitsForAnotherNodeInItsRack() {
         threeRacks();
-        holds(100, 100, 100, 100, 200);
+        reportSegments(100, 100, 100, 100, 200);
         site.run("{'command':'removeChunk','chunk':1}");
         site.run("{'command':'maintenance','node':2,'on':true}");
-        site.ask(MOVE.formatted(version + 1, "[1,3,5]", 1, false));
+        site.runUnchecked(MOVE.formatted(version + 1, "[1,3,5]", 1, false));
 
         assertThat(flat(site.health()))
                 .contains("REMOVAL_STUCK", "extent manager 21 waits to keep the spread", "end their maintenance");
@@ -180,11 +180,11 @@ class MovesTest {
     @Test
     void shouldWarnOfADrainWhoseRackLacksTheFreeSpace() {
         threeRacks();
-        holds(460, 460, 460, 460, 920);
+        reportSegments(460, 460, 460, 460, 920);
         final String warning =
                 "extents of 3 segments will be less spread: the racks or zones of these chunks lack about 20 GiB of free space";
 
-        assertThat(DrainContract.of(site.queries, Fleet.of(site.queries), List.of(1))
+        assertThat(DrainAssessment.of(site.queries, Fleet.of(site.queries), List.of(1))
                         .warnings())
                 .singleElement()
                 .asString()
@@ -199,61 +199,61 @@ class MovesTest {
     }
 
     @Test
-    void shouldNotKnowAStopWhereAnExtentWasCutDownToOneSegment() {
-        holds(100, 100, 100, 100, 0);
+    void shouldAnswerAStopCheckNotKnownIfAnExtentShrankToOneSegment() {
+        reportSegments(100, 100, 100, 100, 0);
         widths = "[1,3]";
-        holds(100, 100, 99, 99, 0);
+        reportSegments(100, 100, 99, 99, 0);
 
-        assertNotKnown(stop(1), "a single segment");
+        assertNotKnown(checkStop(1), "a single segment");
     }
 
     @Test
-    void shouldSayYesToAStopOnlyWhereItIsKnown() {
-        holds(100, 100, 100, 100, 0);
-        assertThat(stop(1).answer()).isEqualTo(Answer.YES);
-        assertThat(stop(1, 5).answer()).isEqualTo(Answer.YES);
-        assertNotKnown(stop(1, 2), "2 of these nodes hold data");
-        assertThat(stop(1, 2, 3).answer()).isEqualTo(Answer.NO);
-        assertThat(stop(1, 2, 3).reasons().getFirst()).contains("at least 134 extents, and only 100 segments");
+    void shouldApproveAStopOnlyIfItIsKnownToBeSafe() {
+        reportSegments(100, 100, 100, 100, 0);
+        assertThat(checkStop(1).answer()).isEqualTo(Answer.YES);
+        assertThat(checkStop(1, 5).answer()).isEqualTo(Answer.YES);
+        assertNotKnown(checkStop(1, 2), "2 of these nodes hold data");
+        assertThat(checkStop(1, 2, 3).answer()).isEqualTo(Answer.NO);
+        assertThat(checkStop(1, 2, 3).reasons().getFirst()).contains("at least 134 extents, and only 100 segments");
 
         site.run("{'command':'maintenance','node':2,'on':true}");
-        assertNotKnown(stop(1), "n2:10201");
-        assertThat(stop(2).answer()).isEqualTo(Answer.YES);
+        assertNotKnown(checkStop(1), "n2:10201");
+        assertThat(checkStop(2).answer()).isEqualTo(Answer.YES);
         site.run("{'command':'maintenance','node':2,'on':false}");
 
         site.run("{'command':'emHeartbeat','em':21}");
-        assertNotKnown(stop(1), "may be too old");
+        assertNotKnown(checkStop(1), "may be too old");
 
         heartbeat +=
                 ",'missingAtRisk':1,'missingOneLeft':0,'missingMoreLeft':0,'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':2";
-        pass(5);
-        assertNotKnown(stop(1), "has missing or stale segments");
-        assertThat(stop(5).answer()).isEqualTo(Answer.YES);
+        advanceTime(5);
+        assertNotKnown(checkStop(1), "has missing or stale segments");
+        assertThat(checkStop(5).answer()).isEqualTo(Answer.YES);
     }
 
     @Test
-    void shouldNotKnowWhereAnExtentMayHaveOneSegmentOrNobodyHasTold() {
+    void shouldAnswerAStopCheckNotKnownForSingleSegmentsOrMissingReports() {
         site.report(++version, 1, 2, 3);
-        pass(5);
-        assertNotKnown(stop(1), "has not reported the width of");
+        advanceTime(5);
+        assertNotKnown(checkStop(1), "has not reported the width of");
 
         site.run(
                 "{'command':'reserveForAllocation','em':21,'version':2,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3},"
                         + "{'tier':'CAPACITY','provision':'THICK','replicas':1}]}");
-        assertNotKnown(stop(1), "a single segment");
+        assertNotKnown(checkStop(1), "a single segment");
 
         heartbeat = "";
-        pass(40);
-        assertNotKnown(stop(1), "is unresponsive");
+        advanceTime(40);
+        assertNotKnown(checkStop(1), "is unresponsive");
     }
 
     private static void assertNotKnown(final StopCheck check, final String why) {
         assertThat(check.answer()).isEqualTo(Answer.NOT_KNOWN);
         assertThat(check.reasons()).singleElement().asString().contains(why);
-        assertThat(check.toAsk()).containsExactly(21);
+        assertThat(check.emsToQuery()).containsExactly(21);
     }
 
-    private StopCheck stop(final Integer... nodes) {
+    private StopCheck checkStop(final Integer... nodes) {
         final Fleet fleet = Fleet.of(site.queries);
         return new StopCheck(
                 site.queries,
@@ -264,7 +264,7 @@ class MovesTest {
     /**
      * Sends a space report with {@code segments[i]} segments of 1 GiB on chunk {@code i + 1}, followed by a heartbeat.
      */
-    private void holds(final int... segments) {
+    private void reportSegments(final int... segments) {
         final String rows = IntStream.range(0, segments.length)
                 .filter(i -> segments[i] > 0)
                 .mapToObj(i -> "{'chunk':%d,'tier':'CAPACITY','provision':'THICK','segments':%d,'bytes':%d}"
@@ -279,9 +279,9 @@ class MovesTest {
      * Advances time in steps of 10 s. After each step, sends the chunks' keepalives and, unless {@code heartbeat} is
      * empty, the extent manager's heartbeat.
      */
-    private void pass(final int seconds) {
+    private void advanceTime(final int seconds) {
         for (int passed = 0; passed < seconds; passed += 10) {
-            site.ask("{'tick':10000,'step':5000}");
+            site.runUnchecked("{'tick':10000,'step':5000}");
             IntStream.rangeClosed(1, 5).forEach(chunk -> site.keepAlive(chunk, 1000 * GIB, false));
             if (!heartbeat.isEmpty()) {
                 site.run("{'command':'emHeartbeat','em':21," + heartbeat + '}');
@@ -290,15 +290,15 @@ class MovesTest {
     }
 
     private String status() {
-        return narrow(BalancePage.of(site.queries));
+        return renderWithin80Columns(BalancePage.of(site.queries));
     }
 
     private String preview() {
-        return narrow(BalancePreview.of(site.queries, false));
+        return renderWithin80Columns(BalancePreview.of(site.queries, false));
     }
 
-    private static String narrow(final Page page) {
-        final String text = page.text(Look.PLAIN);
+    private static String renderWithin80Columns(final Page page) {
+        final String text = page.text(OutputStyle.PLAIN);
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);
         assertThat(Cli.parse(Json.page(page.json()))).isNotEmpty();
         return flat(text);

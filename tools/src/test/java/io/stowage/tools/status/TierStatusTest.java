@@ -2,11 +2,11 @@ package io.stowage.tools.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.common.status.DrainContract;
-import io.stowage.common.status.Glance;
+import io.stowage.common.status.DrainAssessment;
+import io.stowage.common.status.StatusSnapshot;
 import io.stowage.common.status.StatusPage;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.Observation;
@@ -46,24 +46,24 @@ class TierStatusTest {
     }
 
     @Test
-    void shouldShowTheUsableSpaceThatTheModesFollow() {
+    void shouldShowTheUsableSpaceThatDeterminesTheSinkMode() {
         site.run("{'command':'setConfig','key':'REBUILD_HEADROOM','value':2}");
-        hold(100, 77, 0);
+        reportUsage(100, 77, 0);
 
         assertThat(status()).contains("PERFORMANCE: 77.0 % allocated (84.0 % of the usable space); sink mode FAST");
         assertThat(json().at("/tiers/1/usableBytes").longValue() / GIB).isEqualTo(550);
     }
 
     @Test
-    void shouldSayNothingWithoutAFastTierAndAttachedVolumes() {
+    void shouldOmitTiersAndLocalityIfUnused() {
         assertThat(status()).doesNotContain(" tier ", "locality");
-        assertThat(new Glance(site.queries, List.of()).tiers()).isEmpty();
+        assertThat(new StatusSnapshot(site.queries, List.of()).tiers()).isEmpty();
     }
 
     @Test
     void shouldShowFillModeBacklogAndLocality() {
-        hold(100, 62, 10);
-        report("'local':276,'remote':24,'localityWaiting':20,'localityRefused':4", "'sinkBytes':" + 12 * GIB);
+        reportUsage(100, 62, 10);
+        reportSpread("'local':276,'remote':24,'localityWaiting':20,'localityRefused':4", "'sinkBytes':" + 12 * GIB);
 
         assertThat(status())
                 .contains(
@@ -74,37 +74,37 @@ class TierStatusTest {
         assertThat(json().at("/tiers/1/mode").stringValue()).isEqualTo("NORMAL");
         assertThat(json().at("/tiers/1/tiering/sinkBytes").longValue()).isEqualTo(12 * GIB);
         assertThat(health()).doesNotContain("_BLOCKED");
-        final Observation seen = seen();
-        assertThat(PoolList.of(Fleet.of(site.queries), seen.headroom(), seen.safety(), seen.tiers())
-                        .text(new Look(false, 250)))
+        final Observation observation = observe();
+        assertThat(PoolList.of(Fleet.of(site.queries), observation.headroom(), observation.safety(), observation.tiers())
+                        .text(new OutputStyle(false, 250)))
                 .contains("SINK", "NORMAL");
-        final Glance glance = new Glance(site.queries, List.of());
-        assertThat(glance.tiers().toString())
+        final StatusSnapshot snapshot = new StatusSnapshot(site.queries, List.of());
+        assertThat(snapshot.tiers().toString())
                 .contains("72.0 % allocated", "sink mode NORMAL", "12 GiB waiting to sink");
-        assertThat(glance.locality())
+        assertThat(snapshot.locality())
                 .singleElement()
                 .satisfies(tile -> assertThat(tile).containsEntry("headline", "92.0 %"));
     }
 
     @Test
-    void shouldPointToTheOtherTierWhileOneStaysAfterADrain() {
-        hold(100, 62, 0);
+    void shouldSuggestAForcedDrainOnlyIfTheOtherTierRemains() {
+        reportUsage(100, 62, 0);
         final Fleet fleet = Fleet.of(site.queries);
 
-        assertThat(DrainContract.of(site.queries, fleet, List.of(1, 2, 3))
-                        .lack()
+        assertThat(DrainAssessment.of(site.queries, fleet, List.of(1, 2, 3))
+                        .shortfall()
                         .orElseThrow())
                 .contains("A forced drain moves extents to the CAPACITY tier");
-        assertThat(DrainContract.of(site.queries, fleet, List.of(1, 2, 3, 4, 5, 6))
-                        .lack()
+        assertThat(DrainAssessment.of(site.queries, fleet, List.of(1, 2, 3, 4, 5, 6))
+                        .shortfall()
                         .orElseThrow())
                 .doesNotContain("forced");
     }
 
     @Test
-    void shouldNameWhatIsBlocked() {
-        hold(100, 35, 50);
-        report("'local':1,'remote':4,'localityRefused':4", "'sinksRefused':3,'pinsRefused':1");
+    void shouldReportBlockedSinksPinsAndLocalityMoves() {
+        reportUsage(100, 35, 50);
+        reportSpread("'local':1,'remote':4,'localityRefused':4", "'sinksRefused':3,'pinsRefused':1");
         assertThat(health())
                 .contains(
                         "SINK_BLOCKED: 3 extents in pool default cannot sink",
@@ -113,8 +113,8 @@ class TierStatusTest {
                         "50.0 % pinned",
                         "LOCALITY_BLOCKED: 4 extents in pool default cannot get a local replica: all moves are refused");
 
-        hold(800, 35, 50);
-        report("'local':1,'remote':4,'localityWaiting':4", "'sinkBytes':0");
+        reportUsage(800, 35, 50);
+        reportSpread("'local':1,'remote':4,'localityWaiting':4", "'sinkBytes':0");
         assertThat(health())
                 .contains("the tier is too full for locality moves", "raise LOCALITY_LOAD_PPM")
                 .doesNotContain("SINK_BLOCKED", "PIN_BLOCKED");
@@ -122,8 +122,8 @@ class TierStatusTest {
 
     @Test
     void shouldShowNoFigureOfAnOutdatedOrIncompleteReport() {
-        hold(100, 62, 10);
-        report("'local':276,'remote':24", "'sinkBytes':" + 12 * GIB + ",'sinksRefused':3");
+        reportUsage(100, 62, 10);
+        reportSpread("'local':276,'remote':24", "'sinkBytes':" + 12 * GIB + ",'sinksRefused':3");
         site.run("{'command':'connectEm','em':22,'incarnation':1}");
         site.run("{'command':'reportSpace','em':22,'version':1,'rows':[%s,%s]}"
                 .formatted(row(1, "CAPACITY", "NORMAL", 1), row(1, "PERFORMANCE", "NORMAL", 1)));
@@ -145,7 +145,7 @@ class TierStatusTest {
      * Reports the same usage for every chunk, in GiB: {@code capacity} on the CAPACITY tier, and {@code normal} and
      * {@code pinned} on the PERFORMANCE tier.
      */
-    private void hold(final int capacity, final int normal, final int pinned) {
+    private void reportUsage(final int capacity, final int normal, final int pinned) {
         for (int chunk = 1; chunk <= NODES; chunk++) {
             site.run(
                     "{'command':'keepAlive','chunk':%d,'fence':'last','tiers':{'CAPACITY':{'total':%d},'PERFORMANCE':{'total':%d}}}"
@@ -159,7 +159,7 @@ class TierStatusTest {
                         row(chunk, "PERFORMANCE", "PRIORITIZED", pinned)))
                 .collect(Collectors.joining(","));
         site.run("{'command':'reportSpace','em':21,'version':%d,'widths':[3],'rows':[%s]}".formatted(++version, rows));
-        site.ask("{'tick':1000}");
+        site.runUnchecked("{'tick':1000}");
     }
 
     private static String row(final int chunk, final String tier, final String priority, final int gib) {
@@ -167,7 +167,7 @@ class TierStatusTest {
                 .formatted(chunk, tier, priority, gib, gib * GIB);
     }
 
-    private void report(final String capacity, final String performance) {
+    private void reportSpread(final String capacity, final String performance) {
         site.run(
                 "{'command':'reportSpread','em':21,'safetyVersion':%d,'rows':[{'tier':'CAPACITY',%s,%s},{'tier':'PERFORMANCE',%s,%s}]}"
                         .formatted(
@@ -180,16 +180,16 @@ class TierStatusTest {
                                 performance));
     }
 
-    private Observation seen() {
+    private Observation observe() {
         return Observation.of(site.queries, List.of());
     }
 
     private Page page() {
-        return StatusPage.page(site.queries, seen());
+        return StatusPage.page(site.queries, observe());
     }
 
     private String status() {
-        return page().text(Look.PLAIN).replaceAll("\\s+", " ");
+        return page().text(OutputStyle.PLAIN).replaceAll("\\s+", " ");
     }
 
     private JsonNode json() {

@@ -11,12 +11,12 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.common.status.Recovery;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.Holdings;
-import io.stowage.server.health.Missing;
+import io.stowage.server.health.MissingSegments;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import java.util.ArrayList;
@@ -60,12 +60,12 @@ class TopPageTest {
                     fleet()),
             Rates.between(status(NOW_MS - 2_000, 1_000, 0), status(NOW_MS, 5_000, TIB)),
             status(NOW_MS, 5_000, TIB),
-            new Recovery(List.of(), List.of(), new Missing(List.of(), 0), STEERING, 0, 0));
+            new Recovery(List.of(), List.of(), new MissingSegments(List.of(), 0), STEERING, 0, 0));
 
     @Test
     void shouldFitAScreenHoweverManyChunksThereAre() {
         for (final int height : new int[] {24, 40, 60}) {
-            assertThat(page.text(new Look(false, 80), height).lines())
+            assertThat(page.text(new OutputStyle(false, 80), height).lines())
                     .hasSize(height - 1)
                     .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         }
@@ -74,7 +74,7 @@ class TopPageTest {
     @Test
     void shouldShowTheWorstFirst() {
         final List<String> lines =
-                page.text(new Look(false, 80), 24).lines().map(String::strip).toList();
+                page.text(new OutputStyle(false, 80), 24).lines().map(String::strip).toList();
 
         assertThat(lines)
                 .contains("load      2,000 commands/s, 0 B/s of log")

@@ -7,7 +7,7 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.tools.cli.Table;
 import io.stowage.tools.topology.TopologyTree.Branch;
 import io.stowage.tools.topology.TopologyTree.Depth;
@@ -34,7 +34,7 @@ class TopologyTreeTest {
     void shouldDrawEveryLevel() {
         final List<Branch> lines = TopologyTree.of(LEAVES, Depth.CHUNK, branches -> branches);
 
-        assertThat(Table.of(lines, TopologyTree.COLUMNS, Look.PLAIN).indent(1)).isEqualTo("""
+        assertThat(Table.of(lines, TopologyTree.COLUMNS, OutputStyle.PLAIN).indent(1)).isEqualTo("""
                   NAME                NODES  CHUNKS  STATE        CAPACITY  ALLOCATED    FULL
                   zone z1                 3       3  1 LOST          3 TiB    1.5 TiB  50.0 %
                     rack r1               3       3  1 LOST          3 TiB    1.5 TiB  50.0 %
@@ -49,21 +49,21 @@ class TopologyTreeTest {
     }
 
     @Test
-    void shouldEndWhereItIsTold() {
+    void shouldStopAtTheGivenDepth() {
         assertThat(TopologyTree.of(LEAVES, Depth.RACK, branches -> branches))
                 .extracting(Branch::name)
                 .containsExactly("zone z1", "rack r1");
     }
 
     @Test
-    void shouldSortWhatStandsBelowTheSamePlace() {
+    void shouldSortChildrenOfTheSameParent() {
         assertThat(TopologyTree.of(LEAVES, Depth.NODE, List::reversed))
                 .extracting(Branch::name)
                 .containsExactly("zone z1", "rack r1", "brick b1", "node n1", "node n2", "node 10.0.0.3");
     }
 
     @Test
-    void shouldSortNamesAsPeopleCount() {
+    void shouldSortNumbersInNamesNumerically() {
         final List<Leaf> leaves = List.of(
                 new Leaf(node(1, "node10", "", false), chunk(10, 1, Health.HEALTHY)),
                 new Leaf(node(1, "node10", "", false), chunk(9, 1, Health.HEALTHY)),
@@ -75,8 +75,8 @@ class TopologyTreeTest {
                 .endsWith("node node", "node Node9", "node node10", "chunk 9 :9", "chunk 10 :10");
     }
 
-    private static NodeRow node(final int id, final String name, final String brick, final boolean isMaintained) {
-        return new NodeRow(id, name, "10.0.0." + id, "z1", "r1", brick, 1, isMaintained, 0);
+    private static NodeRow node(final int id, final String name, final String brick, final boolean isInMaintenance) {
+        return new NodeRow(id, name, "10.0.0." + id, "z1", "r1", brick, 1, isInMaintenance, 0);
     }
 
     private static ChunkRow chunk(final int id, final int node, final Health health) {

@@ -61,7 +61,7 @@ final class FillRun {
             final double zoneSpread = filling.zoneSpread();
             final double filled = (double) filling.usedBytes() / cluster.capacityBytes();
 
-            filling.report();
+            filling.reportUsage();
             filling.addChunks(oldCount, oldCount + newCount);
             final long beforeBytes = filling.usedBytes();
             fill(filling, beforeBytes + (long) (grown.capacityBytes() * PART_AFTER), System.nanoTime());

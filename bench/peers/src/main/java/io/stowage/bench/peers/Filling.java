@@ -56,12 +56,12 @@ final class Filling {
             failuresInARow++;
         }
         if (decisions % refreshEvery == 0) {
-            report();
+            reportUsage();
         }
     }
 
     /** Reports the usage of every changed chunk to the policy. */
-    void report() {
+    void reportUsage() {
         for (int chunk = unreported.nextSetBit(0); chunk >= 0; chunk = unreported.nextSetBit(chunk + 1)) {
             peer.report(chunk, usedBytes[chunk]);
         }

@@ -33,12 +33,12 @@ final class NameNodeClient implements Service.Client {
     private final String name;
     private int next;
 
-    NameNodeClient(final ClientProtocol nameNode, final String folder, final String name) throws IOException {
+    NameNodeClient(final ClientProtocol nameNode, final String directory, final String name) throws IOException {
         this.nameNode = nameNode;
         this.name = name;
         final List<CompletableFuture<OpenFile>> created = new ArrayList<>();
         for (int i = 0; i < FILES; i++) {
-            final String path = folder + '/' + name + '-' + i;
+            final String path = directory + '/' + name + '-' + i;
             created.add(LocalCall.handle(user, () -> new OpenFile(path)));
         }
         created.forEach(file -> files.add(file.join()));

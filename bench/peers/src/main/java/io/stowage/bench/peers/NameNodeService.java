@@ -16,7 +16,7 @@ import org.apache.hadoop.net.DNSToSwitchMapping;
  */
 final class NameNodeService implements Service {
     private static final String LOOPBACK = "127.0.0.1:0";
-    private static final String FOLDER = "/turn";
+    private static final String DIRECTORY = "/turn";
 
     private final NameNode nameNode;
     private int clients;
@@ -25,8 +25,8 @@ final class NameNodeService implements Service {
         final Configuration configuration = configuration(directory);
         NameNode.format(configuration);
         nameNode = new NameNode(configuration);
-        MadeUpDataNodes.register(cluster, nameNode.getRpcServer());
-        MadeUpHosts.requireRacks(
+        SimulatedDataNodes.register(cluster, nameNode.getRpcServer());
+        SimulatedHosts.requireRacks(
                 cluster,
                 nameNode.getNamesystem()
                         .getBlockManager()
@@ -42,7 +42,7 @@ final class NameNodeService implements Service {
         configuration.set(
                 DFSConfigKeys.DFS_NAMENODE_NAME_DIR_KEY, directory.toUri().toString());
         configuration.setClass(
-                DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY, MadeUpHosts.class, DNSToSwitchMapping.class);
+                DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY, SimulatedHosts.class, DNSToSwitchMapping.class);
         // The DataNodes send only one heartbeat. This interval keeps them from becoming stale or dead for ten hours.
         configuration.setTimeDuration(DFSConfigKeys.DFS_HEARTBEAT_INTERVAL_KEY, 4, TimeUnit.HOURS);
         // Skip work that Stowage does not do either: allow further blocks before DataNodes have reported the earlier
@@ -55,12 +55,12 @@ final class NameNodeService implements Service {
 
     @Override
     public Client client() throws IOException {
-        return new NameNodeClient(nameNode.getRpcServer(), FOLDER, "client" + clients++);
+        return new NameNodeClient(nameNode.getRpcServer(), DIRECTORY, "client" + clients++);
     }
 
     @Override
     public void clear() throws IOException {
-        nameNode.getRpcServer().delete(FOLDER, true);
+        nameNode.getRpcServer().delete(DIRECTORY, true);
         // Blocks are deleted in the background. Wait, so that this does not slow the next system's measurement.
         while (blocks() > 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));

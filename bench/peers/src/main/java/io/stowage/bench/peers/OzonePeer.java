@@ -85,9 +85,9 @@ final class OzonePeer implements Peer {
         configuration.set(ScmConfigKeys.OZONE_SCM_DEADNODE_INTERVAL, "8h");
         final NetworkTopology topology = new NetworkTopologyImpl(configuration);
         try {
-            final Path folder = Files.createTempDirectory("stowage-peer");
-            final SCMStorageConfig storage = new SCMStorageConfig(NodeType.SCM, folder.toFile(), "scm");
-            Files.delete(folder);
+            final Path directory = Files.createTempDirectory("stowage-peer");
+            final SCMStorageConfig storage = new SCMStorageConfig(NodeType.SCM, directory.toFile(), "scm");
+            Files.delete(directory);
             nodeManager = new SCMNodeManager(
                     configuration,
                     storage,

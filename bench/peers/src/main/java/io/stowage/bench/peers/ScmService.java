@@ -63,7 +63,7 @@ final class ScmService implements Service {
             Thread.sleep(POLL_MS);
         }
         register(cluster);
-        MadeUpHosts.requireRacks(cluster, manager.getClusterMap().getNumOfNodes(RACK_LEVEL));
+        SimulatedHosts.requireRacks(cluster, manager.getClusterMap().getNumOfNodes(RACK_LEVEL));
         manager.exitSafeMode();
         openPipelines(cluster.chunkCount() / REPLICAS);
     }
@@ -71,15 +71,15 @@ final class ScmService implements Service {
     private static OzoneConfiguration configuration(final Path directory) throws IOException {
         final OzoneConfiguration configuration = new OzoneConfiguration();
         configuration.set(HddsConfigKeys.OZONE_METADATA_DIRS, directory.toString());
-        for (final String door : List.of("client", "block.client", "datanode")) {
-            configuration.set("ozone.scm." + door + ".address", LOOPBACK + ":0");
-            configuration.set("ozone.scm." + door + ".bind.host", LOOPBACK);
+        for (final String listener : List.of("client", "block.client", "datanode")) {
+            configuration.set("ozone.scm." + listener + ".address", LOOPBACK + ":0");
+            configuration.set("ozone.scm." + listener + ".bind.host", LOOPBACK);
         }
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             configuration.setInt(ScmConfigKeys.OZONE_SCM_RATIS_PORT_KEY, free.getLocalPort());
         }
         configuration.setClass(
-                DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY, MadeUpHosts.class, DNSToSwitchMapping.class);
+                DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY, SimulatedHosts.class, DNSToSwitchMapping.class);
         // The data nodes send no heartbeats.
         configuration.set(ScmConfigKeys.OZONE_SCM_STALENODE_INTERVAL, "4h");
         configuration.set(ScmConfigKeys.OZONE_SCM_DEADNODE_INTERVAL, "8h");
@@ -93,7 +93,7 @@ final class ScmService implements Service {
 
     private void register(final Cluster cluster) {
         for (int i = 0; i < cluster.chunkCount(); i++) {
-            final String address = MadeUpHosts.address(i, cluster.place(i));
+            final String address = SimulatedHosts.address(i, cluster.place(i));
             final DatanodeDetails node = DatanodeDetails.newBuilder()
                     .setUuid(new UUID(0, i))
                     .setHostName(address)

@@ -67,7 +67,7 @@ final class ServeCommand implements Callable<Integer> {
         if (!turn.matches()) {
             throw new PeerException("a turn is 'CLIENTS BLOCKS NANOSECONDS', not '" + line + "'");
         }
-        return ServiceTurn.take(
+        return ServiceTurn.measure(
                 service,
                 Integer.parseInt(turn.group(1)),
                 Integer.parseInt(turn.group(2)),

@@ -21,7 +21,7 @@ record ServiceTurn(long extents, long elapsedNs, long records, long syncs) {
      * Measures one interval. Each client has its own thread, and makes blocking requests until the time is up, at least
      * one.
      */
-    static ServiceTurn take(final Service service, final int clients, final int blocks, final long sliceNs)
+    static ServiceTurn measure(final Service service, final int clients, final int blocks, final long sliceNs)
             throws IOException, InterruptedException {
         final List<Service.Client> all = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
@@ -32,7 +32,7 @@ record ServiceTurn(long extents, long elapsedNs, long records, long syncs) {
         try (ExecutorService threads = Executors.newFixedThreadPool(clients)) {
             final long startNs = System.nanoTime();
             final List<Callable<Long>> loops = all.stream()
-                    .<Callable<Long>>map(client -> () -> ask(client, blocks, startNs + sliceNs))
+                    .<Callable<Long>>map(client -> () -> placeUntil(client, blocks, startNs + sliceNs))
                     .toList();
             long extents = 0;
             for (final Future<Long> placed : threads.invokeAll(loops)) {
@@ -50,7 +50,7 @@ record ServiceTurn(long extents, long elapsedNs, long records, long syncs) {
         }
     }
 
-    private static long ask(final Service.Client client, final int blocks, final long endNs) throws IOException {
+    private static long placeUntil(final Service.Client client, final int blocks, final long endNs) throws IOException {
         long placed = 0;
         do {
             client.place(blocks);

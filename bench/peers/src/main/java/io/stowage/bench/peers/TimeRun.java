@@ -57,18 +57,18 @@ final class TimeRun {
 
     TimeReport run() {
         try (Peer peer = kind.open()) {
-            int roomyChunks = 0;
+            int chunksWithSpace = 0;
             for (int i = 0; i < cluster.chunkCount(); i++) {
                 final Chunk chunk = cluster.chunk(i);
                 peer.add(cluster.place(i), chunk.capacityBytes(), chunk.usedBytes(fullPercent));
-                roomyChunks += chunk.isFull(fullPercent) ? 0 : 1;
+                chunksWithSpace += chunk.isFull(fullPercent) ? 0 : 1;
             }
             final int warmUpDecisions = check(peer, limits.warmUpNs(), WARM_UP_DECISIONS);
             // Estimate the speed after the warm-up, to size the batches.
             final long startNs = System.nanoTime();
             final int probes = check(peer, limits.warmUpNs() / 10, 1);
             final long nsPerDecision = (System.nanoTime() - startNs) / probes;
-            return measure(peer, roomyChunks >= REPLICA_COUNT, warmUpDecisions + probes, nsPerDecision);
+            return measure(peer, chunksWithSpace >= REPLICA_COUNT, warmUpDecisions + probes, nsPerDecision);
         }
     }
 

@@ -15,8 +15,8 @@ final class ClusterTest {
     private static final String HEADER = "# index\tzone\track\tnode\tcapacityBytes\tfullRank\n";
 
     @Test
-    void shouldTellRacksOfOneNameInTwoZonesApart(@TempDir final Path folder) throws IOException {
-        final Path file = folder.resolve("cluster.tsv");
+    void shouldDistinguishSameNamedRacksInDifferentZones(@TempDir final Path directory) throws IOException {
+        final Path file = directory.resolve("cluster.tsv");
         Files.writeString(file, HEADER + "0\tz0\tr0\tn0\t100\t57\n1\tz1\tr0\tn1\t200\t3\n2\tz0\tr0\tn2\t400\t99\n");
 
         final Cluster cluster = Cluster.load(file);
@@ -33,8 +33,8 @@ final class ClusterTest {
     }
 
     @Test
-    void shouldRefuseALineThatIsNoChunk(@TempDir final Path folder) throws IOException {
-        final Path file = folder.resolve("cluster.tsv");
+    void shouldRejectAMalformedLine(@TempDir final Path directory) throws IOException {
+        final Path file = directory.resolve("cluster.tsv");
         Files.writeString(file, HEADER + "0\tz0\tr0\tn0\t100\t57\n1\tz1\tr0\tn1\tmuch\t3\n");
 
         assertThatThrownBy(() -> Cluster.load(file))

@@ -31,7 +31,7 @@ final class NameNodeServiceTest {
                 assertThat(service.blocks()).isEqualTo(blocks);
             }
 
-            final ServiceTurn turn = ServiceTurn.take(service, 8, 64, SLICE_NS);
+            final ServiceTurn turn = ServiceTurn.measure(service, 8, 64, SLICE_NS);
 
             assertThat(turn.extents()).isGreaterThanOrEqualTo(8 * 64);
             assertThat(turn.records()).isEqualTo(EDITS_PER_BLOCK * turn.extents());
@@ -43,7 +43,7 @@ final class NameNodeServiceTest {
     @Test
     void shouldFailWhereABlockGetsFewerThanThreeNodes() throws IOException {
         try (NameNodeService service = new NameNodeService(Clusters.mixed(1, 1), directory)) {
-            assertThatThrownBy(() -> ServiceTurn.take(service, 1, 1, SLICE_NS))
+            assertThatThrownBy(() -> ServiceTurn.measure(service, 1, 1, SLICE_NS))
                     .isInstanceOf(PeerException.class)
                     .hasMessageContaining("not placed on three nodes");
         }

@@ -30,8 +30,8 @@ final class PeerMainTest {
     }
 
     @Test
-    void shouldPrintOneObjectForATimeAndForAFill(@TempDir final Path folder) throws IOException {
-        final String file = clusterFile(folder);
+    void shouldPrintOneObjectForATimeAndForAFill(@TempDir final Path directory) throws IOException {
+        final String file = clusterFile(directory);
 
         assertThat(run(
                         "time",
@@ -53,8 +53,8 @@ final class PeerMainTest {
     }
 
     @Test
-    void shouldSayWhatIsWrongInOneLine(@TempDir final Path folder) throws IOException {
-        assertThat(run("time", "--cluster", clusterFile(folder), "--peer", "nobody"))
+    void shouldPrintErrorsOnOneLine(@TempDir final Path directory) throws IOException {
+        assertThat(run("time", "--cluster", clusterFile(directory), "--peer", "nobody"))
                 .isEqualTo(1);
 
         assertThat(err.toString()).isEqualToIgnoringNewLines("peers: no peer 'nobody'; 'list' prints them all");
@@ -70,7 +70,7 @@ final class PeerMainTest {
         return new JsonMapper().readTree(out.toString());
     }
 
-    static String clusterFile(final Path folder) throws IOException {
+    static String clusterFile(final Path directory) throws IOException {
         final Cluster cluster = Clusters.mixed(4, 4);
         final StringBuilder text = new StringBuilder("# index\tzone\track\tnode\tcapacityBytes\tfullRank\n");
         for (int i = 0; i < cluster.chunkCount(); i++) {
@@ -85,7 +85,7 @@ final class PeerMainTest {
                             Integer.toString(chunk.fullRank() * 3)))
                     .append('\n');
         }
-        final Path file = folder.resolve("cluster.tsv");
+        final Path file = directory.resolve("cluster.tsv");
         Files.writeString(file, text);
         return file.toString();
     }

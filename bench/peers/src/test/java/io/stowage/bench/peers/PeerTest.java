@@ -64,7 +64,7 @@ final class PeerTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldChooseWhatHasRoomAgain(final PeerKind kind) {
+    void shouldChooseNodesThatHaveFreeSpaceAgain(final PeerKind kind) {
         final Cluster cluster = Clusters.mixed(2, 1);
         try (Peer peer = kind.open()) {
             addAll(peer, cluster, 100);

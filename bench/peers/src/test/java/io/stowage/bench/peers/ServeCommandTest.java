@@ -16,12 +16,12 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(180)
 final class ServeCommandTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     /** Uses a separate process, as the benchmark does, because Ozone's metrics can be registered only once per JVM. */
     @Test
     void shouldAnswerEachLineAndEndWithItsInput() throws IOException, InterruptedException {
-        final Path errors = folder.resolve("errors");
+        final Path errors = directory.resolve("errors");
         final Process process = new ProcessBuilder(
                         "unshare",
                         "-rn",
@@ -36,11 +36,11 @@ final class ServeCommandTest {
                         PeerMain.class.getName(),
                         "serve",
                         "--peer=ozone-scm",
-                        "--cluster=" + PeerMainTest.clusterFile(folder),
-                        "--directory=" + folder.resolve("log"))
-                .redirectInput(Files.writeString(folder.resolve("turns"), "1 1 0\n8 500 0\n")
+                        "--cluster=" + PeerMainTest.clusterFile(directory),
+                        "--directory=" + directory.resolve("log"))
+                .redirectInput(Files.writeString(directory.resolve("turns"), "1 1 0\n8 500 0\n")
                         .toFile())
-                .redirectOutput(folder.resolve("answers").toFile())
+                .redirectOutput(directory.resolve("answers").toFile())
                 .redirectError(errors.toFile())
                 .start();
         try {
@@ -50,7 +50,7 @@ final class ServeCommandTest {
             process.destroyForcibly();
         }
 
-        final List<ServiceTurn> turns = Files.readAllLines(folder.resolve("answers")).stream()
+        final List<ServiceTurn> turns = Files.readAllLines(directory.resolve("answers")).stream()
                 .map(line -> new JsonMapper().readValue(line, ServiceTurn.class))
                 .toList();
         assertThat(turns).extracting(ServiceTurn::extents).containsExactly(1L, 4_000L);
@@ -60,12 +60,12 @@ final class ServeCommandTest {
     }
 
     @Test
-    void shouldNotFormatAFolderThatExists() {
-        final StringWriter said = new StringWriter();
-        final PrintWriter both = new PrintWriter(said, true);
+    void shouldNotFormatAnExistingDirectory() {
+        final StringWriter output = new StringWriter();
+        final PrintWriter both = new PrintWriter(output, true);
 
-        assertThat(PeerMain.run(both, both, "serve", "--peer=hdfs-namenode", "--cluster=none", "--directory=" + folder))
+        assertThat(PeerMain.run(both, both, "serve", "--peer=hdfs-namenode", "--cluster=none", "--directory=" + directory))
                 .isOne();
-        assertThat(said.toString()).contains("exists; choose a new directory");
+        assertThat(output.toString()).contains("exists; choose a new directory");
     }
 }

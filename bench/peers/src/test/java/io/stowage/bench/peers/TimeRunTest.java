@@ -29,7 +29,7 @@ final class TimeRunTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldCountFailuresWhenTooFewNodesHaveRoom(final PeerKind kind) {
+    void shouldCountFailuresWhenTooFewNodesHaveSpace(final PeerKind kind) {
         // Of the 32 chunks, only those with ranks 30 and 31 have free space.
         final TimeReport report = new TimeRun(kind, Clusters.mixed(4, 4), 30, SHORT, 1).run();
 

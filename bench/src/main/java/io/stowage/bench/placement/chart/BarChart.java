@@ -17,7 +17,7 @@ final class BarChart {
     private static final int BAR_HEIGHT = 46;
     private static final int FRAME_HEIGHT = 120;
     private static final float BAR_WIDTH = 24;
-    private static final double ROOM_FOR_NAMES = 1.4;
+    private static final double LABEL_SPACE_FACTOR = 1.4;
 
     private BarChart() {}
 
@@ -36,28 +36,28 @@ final class BarChart {
 
     static XYChart of(final String title, final String axis, final String format, final List<Bar> bars) {
         final XYChart chart = new XYChartBuilder()
-                .width(Look.WIDTH)
+                .width(ChartStyle.WIDTH)
                 .height(FRAME_HEIGHT + BAR_HEIGHT * bars.size())
                 .title(title)
                 .xAxisTitle(axis)
                 .build();
-        Look.apply(chart.getStyler());
+        ChartStyle.apply(chart.getStyler());
         final double max = bars.stream().mapToDouble(Bar::value).max().orElse(0);
         chart.getStyler().setPlotGridHorizontalLinesVisible(false);
         chart.getStyler().setYAxisTicksVisible(false);
         chart.getStyler().setXAxisMin(0.0);
-        chart.getStyler().setXAxisMax(Math.max(max, 1) * ROOM_FOR_NAMES);
+        chart.getStyler().setXAxisMax(Math.max(max, 1) * LABEL_SPACE_FACTOR);
         chart.getStyler().setYAxisMin(0.4);
         chart.getStyler().setYAxisMax(bars.size() + 0.6);
-        chart.getStyler().setXAxisTickLabelsFormattingFunction(Look::number);
+        chart.getStyler().setXAxisTickLabelsFormattingFunction(ChartStyle::number);
         double y = bars.size();
         for (final Bar bar : bars) {
             final XYSeries line = chart.addSeries(bar.name(), new double[] {0, bar.value()}, new double[] {y, y});
-            line.setLineColor(Look.color(bar.policy()));
+            line.setLineColor(ChartStyle.color(bar.policy()));
             line.setLineStyle(new BasicStroke(BAR_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL));
             line.setMarker(SeriesMarkers.NONE);
             final String figure = String.format(Locale.ROOT, format, bar.value());
-            chart.addAnnotation(new Name(bar.name() + ": " + figure, Look.color(bar.policy()), bar.value(), y));
+            chart.addAnnotation(new ChartLabel(bar.name() + ": " + figure, ChartStyle.color(bar.policy()), bar.value(), y));
             y--;
         }
         return chart;

@@ -27,6 +27,6 @@ public final class DurableChart {
                         report.floorSyncsPerSecond()),
                 "%,.0f",
                 bars);
-        Look.write(chart, directory, "load-peers.svg");
+        ChartStyle.write(chart, directory, "load-peers.svg");
     }
 }

@@ -3,7 +3,7 @@ package io.stowage.bench.placement.chart;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;
-import io.stowage.bench.placement.own.Ask;
+import io.stowage.bench.placement.own.RequestShape;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Draws the garbage per decision and the fill evenness of each policy, for the largest cluster of a run. */
 public final class PlacementCharts {
-    private static final Set<String> VARIANTS = Set.of(Ask.SINGLE, Ask.CODED);
+    private static final Set<String> VARIANTS = Set.of(RequestShape.SINGLE, RequestShape.CODED);
 
     private PlacementCharts() {}
 
@@ -26,7 +26,7 @@ public final class PlacementCharts {
                 .forEach(each -> garbage.put(each.peer(), each.bytesPerDecision()));
         if (!garbage.isEmpty()) {
             final String title = Numbers.format("Garbage per decision, 3 replicas, %,d chunks, none full", timed);
-            Look.write(BarChart.of(title, "heap bytes", "%,.0f", garbage), directory, "placement-garbage.svg");
+            ChartStyle.write(BarChart.of(title, "heap bytes", "%,.0f", garbage), directory, "placement-garbage.svg");
         }
 
         final int filled = fillings.stream().mapToInt(Filling::chunks).max().orElse(0);
@@ -36,7 +36,7 @@ public final class PlacementCharts {
                 .forEach(each -> excess.merge(each.peer(), (each.maxOverMean() - 1) * 100, Math::min));
         if (!excess.isEmpty()) {
             final String title = Numbers.format("Utilisation of the fullest of %,d chunks, filled to 80 %%", filled);
-            Look.write(BarChart.of(title, "% above the mean", "%.2f", excess), directory, "placement-evenness.svg");
+            ChartStyle.write(BarChart.of(title, "% above the mean", "%.2f", excess), directory, "placement-evenness.svg");
         }
     }
 }

@@ -31,7 +31,7 @@ public record Timing(
         double bytesPerDecision,
         List<Double> batches) {
     /** The allocation figure of a policy that does not run in a JVM. */
-    public static final double UNSEEN = -1;
+    public static final double NOT_MEASURED = -1;
 
     /** Makes defensive copies. */
     public Timing {

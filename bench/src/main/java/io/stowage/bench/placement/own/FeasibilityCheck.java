@@ -18,9 +18,9 @@ public final class FeasibilityCheck {
 
     private final SplittableRandom random;
     private final Cluster cluster;
-    private final OwnCluster own;
+    private final EngineCluster own;
     private final Locations locations = new Locations();
-    private final long[] room;
+    private final long[] freeBytes;
     private final boolean[] isUsable;
     private final int[] indexOfId;
     private long requests;
@@ -28,11 +28,11 @@ public final class FeasibilityCheck {
     private long refusedThoughFeasible;
     private long brokenRules;
 
-    private FeasibilityCheck(final Cluster cluster, final OwnCluster own, final SplittableRandom random) {
+    private FeasibilityCheck(final Cluster cluster, final EngineCluster own, final SplittableRandom random) {
         this.cluster = cluster;
         this.own = own;
         this.random = random;
-        room = new long[cluster.size()];
+        freeBytes = new long[cluster.size()];
         isUsable = new boolean[cluster.size()];
         indexOfId = new int[own.maxId() + 1];
     }
@@ -45,7 +45,7 @@ public final class FeasibilityCheck {
         long brokenRules = 0;
         for (int i = 0; i < clusters; i++) {
             final Cluster cluster = Cluster.generate(chunks, seed + i);
-            try (OwnCluster own = new OwnCluster(cluster, 0)) {
+            try (EngineCluster own = new EngineCluster(cluster, 0)) {
                 final FeasibilityCheck check = new FeasibilityCheck(cluster, own, new SplittableRandom(seed + i));
                 check.run();
                 own.verify();
@@ -63,14 +63,14 @@ public final class FeasibilityCheck {
         own.configure(ConfigKey.REBUILD_HEADROOM, 0);
         disturb();
         while (requests < MAX_REQUESTS && refused < MAX_REFUSED) {
-            final Ask ask = anyAsk();
-            own.reserve(ask, locations);
+            final RequestShape shape = randomShape();
+            own.reserve(shape, locations);
             requests++;
             if (locations.count() == 0) {
                 refused++;
-                refusedThoughFeasible += withRoom(ask.segmentBytes()) >= ask.segments() ? 1 : 0;
+                refusedThoughFeasible += countWithSpace(shape.segmentBytes()) >= shape.segments() ? 1 : 0;
             } else {
-                take(ask);
+                take(shape);
             }
         }
     }
@@ -84,7 +84,7 @@ public final class FeasibilityCheck {
             final int i = chunk.index();
             final double share = chunk.isFull(fullPercent) ? 1 : random.nextDouble() * MOST_USED;
             used[i] = (long) (chunk.capacityBytes() * share);
-            room[i] = chunk.capacityBytes() - used[i];
+            freeBytes[i] = chunk.capacityBytes() - used[i];
             isUsable[i] = random.nextDouble() >= unusableShare;
             indexOfId[own.id(i)] = i;
         }
@@ -98,19 +98,19 @@ public final class FeasibilityCheck {
         }
     }
 
-    private Ask anyAsk() {
+    private RequestShape randomShape() {
         final long segmentBytes = FleetShape.UNIT_BYTES / (20L << (2 * random.nextInt(4)));
         return switch (random.nextInt(4)) {
-            case 0 -> Ask.coded("", 8, 3, segmentBytes, 1);
-            case 1 -> Ask.replicas("", 1 + random.nextInt(6), segmentBytes, 1);
-            default -> Ask.replicas("", 3, segmentBytes, 1);
+            case 0 -> RequestShape.coded("", 8, 3, segmentBytes, 1);
+            case 1 -> RequestShape.replicas("", 1 + random.nextInt(6), segmentBytes, 1);
+            default -> RequestShape.replicas("", 3, segmentBytes, 1);
         };
     }
 
-    private int withRoom(final long bytes) {
+    private int countWithSpace(final long bytes) {
         int count = 0;
-        for (int i = 0; i < room.length; i++) {
-            count += isUsable[i] && room[i] >= bytes ? 1 : 0;
+        for (int i = 0; i < freeBytes.length; i++) {
+            count += isUsable[i] && freeBytes[i] >= bytes ? 1 : 0;
         }
         return count;
     }
@@ -119,11 +119,11 @@ public final class FeasibilityCheck {
      * Accounts for a grant, and counts rule violations. Each node has one chunk, so a repeated chunk is a repeated
      * node.
      */
-    private void take(final Ask ask) {
+    private void take(final RequestShape shape) {
         for (int segment = 0; segment < locations.count(); segment++) {
             final int index = indexOfId[locations.chunk(segment)];
-            room[index] -= ask.segmentBytes();
-            boolean isBroken = !isUsable[index] || room[index] < 0;
+            freeBytes[index] -= shape.segmentBytes();
+            boolean isBroken = !isUsable[index] || freeBytes[index] < 0;
             for (int other = 0; other < segment; other++) {
                 isBroken |= locations.chunk(other) == locations.chunk(segment);
             }

@@ -25,12 +25,12 @@ final class FillSums {
     private long zones;
 
     FillSums(final Cluster cluster, final int toSpare, final long segmentBytes) {
-        final int room = cluster.size() + toSpare;
-        chunks = new ArrayList<>(room);
-        rackOf = new int[room];
-        zoneOf = new int[room];
-        segments = new int[room];
-        isRemoved = new boolean[room];
+        final int maxChunks = cluster.size() + toSpare;
+        chunks = new ArrayList<>(maxChunks);
+        rackOf = new int[maxChunks];
+        zoneOf = new int[maxChunks];
+        segments = new int[maxChunks];
+        isRemoved = new boolean[maxChunks];
         this.segmentBytes = segmentBytes;
         cluster.chunks().forEach(this::add);
     }

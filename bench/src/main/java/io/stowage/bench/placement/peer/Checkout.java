@@ -12,15 +12,15 @@ final class Checkout {
     /** Returns the directory with the Maven wrapper, or null outside a checkout. */
     static @Nullable Path root() {
         try {
-            Path folder = Path.of(Checkout.class
+            Path directory = Path.of(Checkout.class
                     .getProtectionDomain()
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-            while (folder != null && !Files.isExecutable(folder.resolve("mvnw"))) {
-                folder = folder.getParent();
+            while (directory != null && !Files.isExecutable(directory.resolve("mvnw"))) {
+                directory = directory.getParent();
             }
-            return folder;
+            return directory;
         } catch (final URISyntaxException e) {
             return null;
         }

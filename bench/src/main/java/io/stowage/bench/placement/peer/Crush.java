@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The decision time is derived from the difference between runs with 2n and n objects, which cancels out startup,
  * map loading and printing.
  */
-public final class Crush implements Contestant {
+public final class Crush implements TimedPolicy {
     private static final String TOOL = "crushtool";
     private static final long SECONDS = 600;
     private static final int REPLICAS = 3;
@@ -45,8 +45,8 @@ public final class Crush implements Contestant {
 
     /** Returns the policy, or null if {@code crushtool} is not on the PATH. */
     public static @Nullable Crush find() {
-        for (final String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-            final Path tool = Path.of(folder, TOOL);
+        for (final String directory : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+            final Path tool = Path.of(directory, TOOL);
             if (Files.isExecutable(tool)) {
                 return new Crush(tool);
             }
@@ -89,7 +89,7 @@ public final class Crush implements Contestant {
                 Numbers.median(ns),
                 Arrays.stream(ns).min().orElseThrow(),
                 Numbers.median(cpuNs),
-                Timing.UNSEEN,
+                Timing.NOT_MEASURED,
                 Arrays.stream(ns).boxed().toList());
     }
 

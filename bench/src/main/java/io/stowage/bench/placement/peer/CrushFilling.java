@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public final class CrushFilling {
     private static final int REPLICAS = 3;
-    private static final double UNSEEN = -1;
+    private static final double NOT_MEASURED = -1;
     private static final Pattern STORED = Pattern.compile("device (\\d+):\\s+stored : (\\d+)");
 
     private CrushFilling() {}
@@ -49,7 +49,7 @@ public final class CrushFilling {
                 even.min(),
                 even.overfull(),
                 0,
-                UNSEEN,
+                NOT_MEASURED,
                 null,
                 0,
                 null,

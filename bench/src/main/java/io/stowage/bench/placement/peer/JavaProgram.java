@@ -33,8 +33,8 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
     }
 
     /** Returns the named policy, timed by running this program with {@code more} arguments. */
-    public Contestant contestant(final String name, final String... more) {
-        return new Contestant() {
+    public TimedPolicy policy(final String name, final String... more) {
+        return new TimedPolicy() {
             @Override
             public String name() {
                 return name;
@@ -58,8 +58,8 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
      *
      * @param errors the file for its standard error.
      */
-    public Dialogue start(final List<String> arguments, final Path errors) {
-        return new Dialogue(command(arguments), errors);
+    public PeerProcess start(final List<String> arguments, final Path errors) {
+        return new PeerProcess(command(arguments), errors);
     }
 
     /** Runs the program to completion, and parses its JSON output. */
@@ -70,7 +70,7 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
     private List<String> command(final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ForkArguments.taken());
+        command.addAll(ForkArguments.inherited());
         command.addAll(HEAP);
         command.addAll(options);
         command.addAll(List.of("-cp", classPath));

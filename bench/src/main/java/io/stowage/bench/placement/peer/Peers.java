@@ -35,9 +35,9 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     }
 
     /** Returns the policies in a form that can be timed. */
-    public List<Contestant> contestants() {
+    public List<TimedPolicy> policies() {
         return all.stream()
-                .map(peer -> program.contestant(peer.peer(), "time", "--seed", String.valueOf(seed)))
+                .map(peer -> program.policy(peer.peer(), "time", "--seed", String.valueOf(seed)))
                 .toList();
     }
 

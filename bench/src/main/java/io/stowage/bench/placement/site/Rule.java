@@ -14,38 +14,38 @@ public enum Rule {
     /** Draws a node in proportion to capacity, and retries if it is full or has a sibling segment. */
     BY_WEIGHT("rule: by weight, as CRUSH", true) {
         @Override
-        int choose(final RuledPlacer site, final SplittableRandom random) {
+        int choose(final ModelPlacer site, final SplittableRandom random) {
             final int all = IntStream.range(0, site.nodes()).map(site::weight).sum();
-            for (int tries = 0; tries < MOST_TRIES; tries++) {
+            for (int tries = 0; tries < MAX_TRIES; tries++) {
                 int node = 0;
                 for (int at = random.nextInt(all); at >= site.weight(node); node++) {
                     at -= site.weight(node);
                 }
-                if (site.takes(node)) {
+                if (site.accepts(node)) {
                     return node;
                 }
             }
-            return RuledPlacer.NONE;
+            return ModelPlacer.NONE;
         }
     },
 
     /** Picks a random node with free space. */
     BY_CHANCE("rule: by chance, as HDFS and Ozone", false) {
         @Override
-        int choose(final RuledPlacer site, final SplittableRandom random) {
+        int choose(final ModelPlacer site, final SplittableRandom random) {
             final int[] able =
-                    IntStream.range(0, site.nodes()).filter(site::takes).toArray();
-            return able.length == 0 ? RuledPlacer.NONE : able[random.nextInt(able.length)];
+                    IntStream.range(0, site.nodes()).filter(site::accepts).toArray();
+            return able.length == 0 ? ModelPlacer.NONE : able[random.nextInt(able.length)];
         }
     },
 
     /** Picks the emptier of two random nodes with free space. */
     LESS_FULL("rule: less full of two, as Ozone by capacity", false) {
         @Override
-        int choose(final RuledPlacer site, final SplittableRandom random) {
+        int choose(final ModelPlacer site, final SplittableRandom random) {
             final int first = BY_CHANCE.choose(site, random);
             final int second = BY_CHANCE.choose(site, random);
-            return first == RuledPlacer.NONE || site.load(first) <= site.load(second) ? first : second;
+            return first == ModelPlacer.NONE || site.load(first) <= site.load(second) ? first : second;
         }
     };
 
@@ -53,7 +53,7 @@ public enum Rule {
     static final int FULL_PERCENT = 95;
 
     /** The draws per segment before CRUSH gives up: its tunable {@code choose_total_tries}. */
-    private static final int MOST_TRIES = 50;
+    private static final int MAX_TRIES = 50;
 
     private final String title;
     private final boolean isStoppedByOne;
@@ -63,8 +63,8 @@ public enum Rule {
         this.isStoppedByOne = isStoppedByOne;
     }
 
-    /** Returns a node for the next segment, or {@link RuledPlacer#NONE}. */
-    abstract int choose(RuledPlacer site, SplittableRandom random);
+    /** Returns a node for the next segment, or {@link ModelPlacer#NONE}. */
+    abstract int choose(ModelPlacer site, SplittableRandom random);
 
     /** Returns the display name. */
     public String title() {
@@ -77,7 +77,7 @@ public enum Rule {
     }
 
     /** Describes the rule's rebuild headroom. */
-    public String roomKept() {
+    public String headroom() {
         return (isStoppedByOne ? "all stop once one is " : "each stops when ") + FULL_PERCENT + " % full";
     }
 }

@@ -9,21 +9,21 @@ import java.util.stream.IntStream;
 /**
  * A small cluster of unequal nodes, and the coding of its extents. Node i is in zone {@code i % zones}.
  *
- * @param rooms each node's capacity in segments.
+ * @param capacities each node's capacity in segments.
  * @param data the number of replicas or data shards.
  * @param parity the number of parity shards, or 0 for replicas.
  */
-public record Site(List<Integer> rooms, int zones, int data, int parity) {
+public record Site(List<Integer> capacities, int zones, int data, int parity) {
     private static final int[][] KINDS = {{2, 0}, {3, 0}, {4, 2}};
     private static final int MIN_NODES = 4;
     private static final int MAX_NODES = 16;
     private static final int MAX_ZONES = 4;
-    private static final int SMALLEST_ROOM = 50;
-    private static final int LARGEST_ROOM = 4 * SMALLEST_ROOM;
+    private static final int MIN_CAPACITY = 50;
+    private static final int MAX_CAPACITY = 4 * MIN_CAPACITY;
 
     /** Makes defensive copies. */
     public Site {
-        rooms = List.copyOf(rooms);
+        capacities = List.copyOf(capacities);
     }
 
     /** Returns a random site with at least one more node than an extent needs, so that a lost node can be rebuilt. */
@@ -34,7 +34,7 @@ public record Site(List<Integer> rooms, int zones, int data, int parity) {
         final int zones = random.nextInt(1, MAX_ZONES + 1);
         return new Site(
                 IntStream.range(0, nodes)
-                        .mapToObj(_ -> random.nextInt(SMALLEST_ROOM, LARGEST_ROOM + 1))
+                        .mapToObj(_ -> random.nextInt(MIN_CAPACITY, MAX_CAPACITY + 1))
                         .toList(),
                 zones,
                 kind[0],
@@ -43,7 +43,7 @@ public record Site(List<Integer> rooms, int zones, int data, int parity) {
 
     /** Returns a site of equal nodes for three replicas. */
     public static Site equal(final int nodes) {
-        return new Site(Collections.nCopies(nodes, LARGEST_ROOM), 1, 3, 0);
+        return new Site(Collections.nCopies(nodes, MAX_CAPACITY), 1, 3, 0);
     }
 
     /** Returns the number of segments per extent. */
@@ -53,6 +53,6 @@ public record Site(List<Integer> rooms, int zones, int data, int parity) {
 
     /** Returns the number of extents that fit with optimal placement. */
     public long fitting() {
-        return FittingExtents.count(rooms.stream().mapToLong(Integer::longValue).toArray(), rooms.size(), width());
+        return FittingExtents.count(capacities.stream().mapToLong(Integer::longValue).toArray(), capacities.size(), width());
     }
 }

@@ -17,7 +17,7 @@ public final class SiteComparison {
     private double placed;
     private double worst = 1;
     private int below;
-    private double placedWithRoom;
+    private double placedWithHeadroom;
     private int losses;
     private int rebuilt;
     private long lost;
@@ -29,9 +29,9 @@ public final class SiteComparison {
         /**
          * Creates a placer for an empty site.
          *
-         * @param keepsRoom whether new data leaves rebuild headroom.
+         * @param keepsHeadroom whether new data leaves rebuild headroom.
          */
-        Placer open(Site site, boolean keepsRoom);
+        Placer open(Site site, boolean keepsHeadroom);
     }
 
     private SiteComparison(final Opener opener) {
@@ -41,10 +41,10 @@ public final class SiteComparison {
     /**
      * Measures one policy.
      *
-     * @param roomKept a description of its rebuild headroom.
+     * @param headroom a description of its rebuild headroom.
      */
     public static UnequalSites run(
-            final String policy, final String roomKept, final List<Site> sites, final Opener opener) {
+            final String policy, final String headroom, final List<Site> sites, final Opener opener) {
         final SiteComparison all = new SiteComparison(opener);
         sites.forEach(all::fill);
         sites.forEach(all::loseEach);
@@ -54,8 +54,8 @@ public final class SiteComparison {
                 all.placed / sites.size(),
                 all.worst,
                 all.below,
-                roomKept,
-                all.placedWithRoom / sites.size(),
+                headroom,
+                all.placedWithHeadroom / sites.size(),
                 all.losses,
                 all.rebuilt,
                 all.lost,
@@ -74,8 +74,8 @@ public final class SiteComparison {
     private void loseEach(final Site site) {
         try (Placer placer = opener.open(site, true)) {
             final List<int[]> extents = extents(placer);
-            placedWithRoom += (double) extents.size() / site.fitting();
-            for (int node = 0; node < site.rooms().size(); node++) {
+            placedWithHeadroom += (double) extents.size() / site.fitting();
+            for (int node = 0; node < site.capacities().size(); node++) {
                 lose(placer, node, extents);
             }
         }

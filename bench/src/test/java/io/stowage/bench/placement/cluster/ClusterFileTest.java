@@ -61,7 +61,7 @@ class ClusterFileTest {
     }
 
     @Test
-    void shouldSayWhichLineIsNoChunk() throws IOException {
+    void shouldReportAMalformedLine() throws IOException {
         final Path file = Files.writeString(directory.resolve("bad.tsv"), "#header\n0\tz0\tr0\n");
 
         assertThatThrownBy(() -> ClusterFile.read(file))

@@ -28,7 +28,7 @@ class PeersTest {
 
     @Test
     void shouldReadTimesAndSkipWhatItDoesNotKnow() {
-        final Timing timing = peers.contestants().getFirst().time(files(), 50, 1_000, 2);
+        final Timing timing = peers.policies().getFirst().time(files(), 50, 1_000, 2);
 
         assertThat(timing.peer()).isEqualTo("good");
         assertThat(timing.fullPercent()).isEqualTo(50);
@@ -49,7 +49,7 @@ class PeersTest {
 
     @Test
     void shouldSayWhyAPeerFailed() {
-        final Contestant broken = peers.contestants().getLast();
+        final TimedPolicy broken = peers.policies().getLast();
 
         assertThatThrownBy(() -> broken.time(files(), 0, 1_000, 2))
                 .isInstanceOf(BenchException.class)

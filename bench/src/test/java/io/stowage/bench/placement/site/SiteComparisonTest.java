@@ -3,7 +3,7 @@ package io.stowage.bench.placement.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.bench.placement.figure.UnequalSites;
-import io.stowage.bench.placement.own.OwnPlacer;
+import io.stowage.bench.placement.own.EnginePlacer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ class SiteComparisonTest {
 
     @Test
     void shouldPlaceAllThatFitsAndLeaveNoMoreThanATenthForARebuild() {
-        final UnequalSites ours = SiteComparison.run("", "", SITES, OwnPlacer::new);
+        final UnequalSites ours = SiteComparison.run("", "", SITES, EnginePlacer::new);
 
         assertThat(ours.meanPlaced()).isEqualTo(1);
         assertThat(ours.worstPlaced()).isEqualTo(1);
@@ -30,9 +30,9 @@ class SiteComparisonTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldStrandRoomAndLoseSegmentsByTheRulesOfOthers(final Rule rule) {
+    void shouldStrandSpaceAndFailRebuildsWithOtherRules(final Rule rule) {
         final UnequalSites theirs =
-                SiteComparison.run("", "", SITES, (site, keepsRoom) -> new RuledPlacer(rule, site, keepsRoom));
+                SiteComparison.run("", "", SITES, (site, keepsHeadroom) -> new ModelPlacer(rule, site, keepsHeadroom));
 
         assertThat(theirs.meanPlaced()).isBetween(0.5, 0.99);
         assertThat(theirs.worstPlaced()).isLessThan(theirs.meanPlaced());
@@ -43,7 +43,7 @@ class SiteComparisonTest {
     }
 
     @Test
-    void shouldCountWhatFitsAsTheNarrowPlacesAllow() {
+    void shouldComputeTheOptimalExtentCount() {
         assertThat(SITES).extracting(Site::fitting).containsExactly(150L, 200L, 133L);
     }
 
@@ -53,8 +53,8 @@ class SiteComparisonTest {
             final Site site = Site.random(seed);
 
             assertThat(site).isEqualTo(Site.random(seed));
-            assertThat(site.rooms()).hasSizeBetween(Math.max(4, site.width() + 1), 16);
-            assertThat(site.rooms()).allMatch(room -> room >= 50 && room <= 200);
+            assertThat(site.capacities()).hasSizeBetween(Math.max(4, site.width() + 1), 16);
+            assertThat(site.capacities()).allMatch(capacity -> capacity >= 50 && capacity <= 200);
             assertThat(site.zones()).isBetween(1, 4);
         }
     }

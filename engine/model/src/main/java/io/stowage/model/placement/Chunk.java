@@ -10,7 +10,7 @@ import io.stowage.model.space.Space;
  * The state of a chunk as input to the placement rules.
  *
  * @param running the running commands in its last keepalive, plus the repositions assigned to it since.
- * @param score the health score, from 0 to {@link #SOUND}.
+ * @param score the health score, from 0 to {@link #FULL_SCORE}.
  */
 public record Chunk(
         int id,
@@ -24,7 +24,7 @@ public record Chunk(
         Space performance,
         int score) {
     /** The health score of a chunk whose disk is not degraded. */
-    public static final int SOUND = 100;
+    public static final int FULL_SCORE = 100;
 
     /** Creates a chunk with the full health score. */
     public Chunk(
@@ -37,19 +37,19 @@ public record Chunk(
             final int running,
             final Space capacity,
             final Space performance) {
-        this(id, pool, place, adminState, health, isolation, running, capacity, performance, SOUND);
+        this(id, pool, place, adminState, health, isolation, running, capacity, performance, FULL_SCORE);
     }
 
-    public boolean isAiling() {
-        return score < SOUND;
+    public boolean isDegraded() {
+        return score < FULL_SCORE;
     }
 
     /**
      * Scales a capacity by the health score, for random sampling and load comparison. The hard rules use the unscaled
      * capacity.
      */
-    public long weighed(final long capacityBytes) {
-        return isAiling() ? capacityBytes / SOUND * score : capacityBytes;
+    public long weightedCapacity(final long capacityBytes) {
+        return isDegraded() ? capacityBytes / FULL_SCORE * score : capacityBytes;
     }
 
     /** Returns whether the chunk's state allows new segments. */
@@ -61,7 +61,7 @@ public record Chunk(
      * Returns whether the chunk accepts no segments now but is expected to return: it is in maintenance, disconnected
      * or initializing.
      */
-    public boolean isAway() {
+    public boolean isTemporarilyUnavailable() {
         return !isReady()
                 && adminState == AdminState.IN_USE
                 && isolation != Isolation.SUBHEALTH
@@ -70,7 +70,7 @@ public record Chunk(
     }
 
     /** Returns a copy of this chunk that is healthy and not isolated. */
-    Chunk back() {
+    Chunk asHealthy() {
         return new Chunk(
                 id, pool, place, adminState, Health.HEALTHY, Isolation.NONE, running, capacity, performance, score);
     }

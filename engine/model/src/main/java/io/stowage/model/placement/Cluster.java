@@ -21,7 +21,7 @@ public record Cluster(Settings settings, SequencedMap<Integer, Chunk> chunks) {
      * Returns the level of the domain that two segments of an extent must not share: node, or chunk with
      * {@code MIN_SPREAD = CHUNK}.
      */
-    public Level apart() {
+    public Level hostLevel() {
         return settings.value(ConfigKey.MIN_SPREAD) == 1 ? Level.NODE : Level.CHUNK;
     }
 

@@ -19,23 +19,23 @@ public final class CriticalHosts {
     private final Request request;
     private final Level host;
     private final Set<Integer> critical = new TreeSet<>();
-    private final boolean isAnyGood;
+    private final boolean isAnyCriticalHostAcceptable;
 
     /** Finds the critical hosts from the cluster's state before the extent's first segment is placed. */
     public CriticalHosts(final Cluster cluster, final Request request) {
         this.cluster = cluster;
         this.request = request;
         final Level strict = request.preferredZone() == 0 ? Level.ZONE : Level.RACK;
-        host = request.isStrict() ? strict : cluster.apart();
-        final Map<Integer, Long> rooms = segmentsByHost();
-        final long extents = applies() ? Packing.extents(rooms.values(), request.width()) : 0;
-        rooms.forEach((each, segments) -> {
+        host = request.isStrict() ? strict : cluster.hostLevel();
+        final Map<Integer, Long> freeSegments = segmentsByHost();
+        final long extents = applies() ? Packing.extents(freeSegments.values(), request.width()) : 0;
+        freeSegments.forEach((each, segments) -> {
             if (extents > 0 && segments >= extents) {
                 critical.add(each);
             }
         });
         critical.removeIf(each -> cluster.segmentsIn(request.existing(), host, each) > 0);
-        isAnyGood = critical.size() >= request.segments();
+        isAnyCriticalHostAcceptable = critical.size() >= request.segments();
     }
 
     /**
@@ -52,13 +52,13 @@ public final class CriticalHosts {
 
     private Map<Integer, Long> segmentsByHost() {
         final HardRules rules = new HardRules(cluster, request);
-        final Map<Integer, Long> rooms = new TreeMap<>();
+        final Map<Integer, Long> freeSegments = new TreeMap<>();
         for (final Chunk chunk : cluster.chunks().values()) {
             if (rules.isOffered(chunk) && rules.fits(chunk)) {
-                rooms.merge(chunk.domain(host), request.room(cluster, chunk) / request.segmentBytes(), Long::sum);
+                freeSegments.merge(chunk.domain(host), request.freeBytes(cluster, chunk) / request.segmentBytes(), Long::sum);
             }
         }
-        return rooms;
+        return freeSegments;
     }
 
     /**
@@ -80,7 +80,7 @@ public final class CriticalHosts {
         if (needed.isEmpty() || isPreferredFirst) {
             return feasible;
         }
-        if (isAnyGood || !needed.contains(chosen)) {
+        if (isAnyCriticalHostAcceptable || !needed.contains(chosen)) {
             return needed;
         }
         return needed.stream()

@@ -19,25 +19,25 @@ public record HardRules(Cluster cluster, Request request) {
                 .filter(chunk -> fits(chunk) && allows(chunk, placed))
                 .toList();
         final List<Chunk> elsewhere = feasible.stream()
-                .filter(chunk -> chunk.id() != request.formerPlace())
+                .filter(chunk -> chunk.id() != request.formerChunk())
                 .toList();
         return elsewhere.isEmpty() ? feasible : elsewhere;
     }
 
     /** Returns whether the segment stays within all space limits of the chunk. */
     public boolean fits(final Chunk chunk) {
-        return request.room(cluster, chunk) >= request.segmentBytes();
+        return request.freeBytes(cluster, chunk) >= request.segmentBytes();
     }
 
     /** Returns whether a chunk satisfies all rules except the space limits. */
     public boolean allows(final Chunk chunk, final List<Integer> placed) {
-        return brokenBy(chunk, placed).isEmpty();
+        return firstViolation(chunk, placed).isEmpty();
     }
 
     /**
      * Describes the first rule that a chunk violates, ignoring space limits. Returns an empty string if there is none.
      */
-    public String brokenBy(final Chunk chunk, final List<Integer> placed) {
+    public String firstViolation(final Chunk chunk, final List<Integer> placed) {
         if (!chunk.isReady()) {
             return "it is not ready for new segments";
         }
@@ -47,13 +47,13 @@ public record HardRules(Cluster cluster, Request request) {
         if (!request.space(chunk).offered()) {
             return "it does not offer the tier";
         }
-        if (request.excluded().contains(chunk.id()) && chunk.id() != request.formerPlace()) {
+        if (request.excluded().contains(chunk.id()) && chunk.id() != request.formerChunk()) {
             return "it is excluded";
         }
-        final Level apart = cluster.apart();
+        final Level hostLevel = cluster.hostLevel();
         for (final Integer id : placed) {
             final Chunk other = cluster.chunks().get(id);
-            if (other != null && other.domain(apart) == chunk.domain(apart)) {
+            if (other != null && other.domain(hostLevel) == chunk.domain(hostLevel)) {
                 return "it shares a " + (id == chunk.id() ? "chunk" : "node") + " with " + id;
             }
         }

@@ -28,17 +28,17 @@ import java.util.stream.Collectors;
  * most applies.
  */
 public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
-    /** The result of {@link #left} when rebuild headroom is disabled. */
+    /** The result of {@link #remainingBytes} when rebuild headroom is disabled. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     /** Returns the bytes that new data may still use; negative if the limit is exceeded. */
-    public long left(final Set<Integer> widths) {
+    public long remainingBytes(final Set<Integer> widths) {
         final int kept = (int) cluster.settings().value(ConfigKey.REBUILD_HEADROOM);
         if (kept == 0) {
             return UNLIMITED;
         }
         final Level level = Level.values()[kept - 1];
-        return widths.stream().mapToLong(width -> limit(level, width)).max().orElse(0) - held();
+        return widths.stream().mapToLong(width -> limit(level, width)).max().orElse(0) - allocatedBytes();
     }
 
     private long limit(final Level level, final int width) {
@@ -59,7 +59,7 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
         }
         return Math.max(
                 cluster.settings().without(Math.max(withoutWorst, beyondRebuild), ConfigKey.HEADROOM_PROTECT_PPM),
-                Settings.ppm(fitting(all, width), MILLION - pricePpm()));
+                Settings.ppm(fitting(all, width), MILLION - maxHeadroomPpm()));
     }
 
     /**
@@ -84,10 +84,10 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
 
     /** Returns the capacity in bytes by node, or by chunk if the segments of an extent may share a node. */
     private Map<Integer, Long> hosts(final Collection<Chunk> chunks) {
-        final Level apart = cluster.apart();
+        final Level hostLevel = cluster.hostLevel();
         return chunks.stream()
                 .collect(Collectors.groupingBy(
-                        chunk -> chunk.domain(apart),
+                        chunk -> chunk.domain(hostLevel),
                         Collectors.summingLong(chunk -> chunk.space(tier).capacity())));
     }
 
@@ -95,7 +95,7 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
      * Returns the allocated bytes that count against the limit. A copy in progress counts only at its source, and a
      * chunk that has shrunk counts at most its capacity.
      */
-    public long held() {
+    public long allocatedBytes() {
         return cluster.inPool(pool).stream()
                 .map(chunk -> chunk.space(tier))
                 .mapToLong(space -> Math.min(space.allocated() - space.rx(), space.capacity()))
@@ -106,9 +106,9 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
      * Returns the largest share of capacity that may be kept free as headroom. Unless configured, it is 10 % for the
      * loss of a chunk and 100 % for larger domains.
      */
-    public long pricePpm() {
-        final long told = cluster.settings().value(ConfigKey.REBUILD_HEADROOM_MAX_PPM);
+    public long maxHeadroomPpm() {
+        final long configured = cluster.settings().value(ConfigKey.REBUILD_HEADROOM_MAX_PPM);
         final boolean isChunk = cluster.settings().value(ConfigKey.REBUILD_HEADROOM) == 1;
-        return told != 0 ? told : isChunk ? MILLION / 10 : MILLION;
+        return configured != 0 ? configured : isChunk ? MILLION / 10 : MILLION;
     }
 }

@@ -14,7 +14,7 @@ public enum Level {
     ZONE;
 
     /** Returns the next larger level. Must not be called on ZONE. */
-    Level around() {
+    Level parent() {
         return values()[ordinal() + 1];
     }
 }

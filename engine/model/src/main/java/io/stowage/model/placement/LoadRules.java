@@ -48,7 +48,7 @@ public record LoadRules(Cluster cluster, Request request) {
     private double filledShare(final Chunk chunk) {
         final Space space = request.space(chunk);
         final long allocatedMib = space.allocated() / MIB + Math.ceilDiv(request.segmentBytes(), MIB);
-        return (double) allocatedMib / Math.max(1, chunk.weighed(space.capacity()) / MIB);
+        return (double) allocatedMib / Math.max(1, chunk.weightedCapacity(space.capacity()) / MIB);
     }
 
     /**

@@ -24,7 +24,7 @@ public record LocalityRules(Cluster cluster, Request request, Chunk source, int 
         final HardRules hard = new HardRules(cluster, request);
         final PreferenceRules preference = new PreferenceRules(cluster, request, request.existing());
         final List<Chunk> chunks = cluster.chunks().values().stream()
-                .filter(chunk -> chunk.place().node() == node && !chunk.isAiling())
+                .filter(chunk -> chunk.place().node() == node && !chunk.isDegraded())
                 .filter(chunk -> hard.allows(chunk, request.existing()) && hard.fits(chunk))
                 .filter(chunk -> preference.staysBelow(ConfigKey.LOCALITY_LOAD_PPM, chunk, request.segmentBytes()))
                 .toList();
@@ -51,7 +51,7 @@ public record LocalityRules(Cluster cluster, Request request, Chunk source, int 
         final long keptPpm = settings.value(ConfigKey.LOCALITY_LOAD_PPM) + settings.value(ConfigKey.BALANCE_START_PPM);
         return isLocal()
                 && !hasLocalSibling()
-                && !source.isAiling()
+                && !source.isDegraded()
                 && space.allocated() - request.segmentBytes() < Settings.ppm(space.capacity(), keptPpm);
     }
 

@@ -18,17 +18,17 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
      * its source.
      */
     public boolean keepsSpread(final Chunk chunk) {
-        return Stream.of(Level.values()).allMatch(level -> met(chunk, level) <= met(source, level));
+        return Stream.of(Level.values()).allMatch(level -> siblingsInDomain(chunk, level) <= siblingsInDomain(source, level));
     }
 
     /**
-     * Returns the best destinations among {@code gaining}: chunks that are not degraded and preserve the spread,
+     * Returns the best destinations among {@code destinations}: chunks that are not degraded and preserve the spread,
      * narrowed to the best by spread, and then to the emptiest.
      */
-    public List<Chunk> best(final List<Chunk> gaining, final ToDoubleFunction<Chunk> fill) {
+    public List<Chunk> best(final List<Chunk> destinations, final ToDoubleFunction<Chunk> fill) {
         final List<Chunk> spread = new PreferenceRules(cluster, request, request.existing())
-                .spread(gaining.stream()
-                        .filter(chunk -> !chunk.isAiling() && keepsSpread(chunk))
+                .spread(destinations.stream()
+                        .filter(chunk -> !chunk.isDegraded() && keepsSpread(chunk))
                         .toList());
         final double least = spread.stream().mapToDouble(fill).min().orElse(0);
         return spread.stream()
@@ -39,15 +39,15 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
     /**
      * Returns the chunks that an evacuation must prefer to a destination that lowers the spread, from feature level 4.
      * They are not degraded, preserve the spread, and stay below the high-water mark if that destination does. They are
-     * ready now, or are {@link Chunk#isAway temporarily unavailable} while the source {@link #mayWait may wait}.
+     * ready now, or are {@link Chunk#isTemporarilyUnavailable temporarily unavailable} while the source {@link #mayWait may wait}.
      */
-    public List<Chunk> ratherThan(final Chunk lowering) {
+    public List<Chunk> preferredOver(final Chunk lowering) {
         final HardRules rules = new HardRules(cluster, request);
         return cluster.inPool(request.pool()).stream()
-                .filter(chunk -> chunk.isReady() || (chunk.isAway() && mayWait()))
+                .filter(chunk -> chunk.isReady() || (chunk.isTemporarilyUnavailable() && mayWait()))
                 .filter(chunk ->
-                        rules.brokenBy(chunk.back(), request.existing()).isEmpty() && rules.fits(chunk))
-                .filter(chunk -> !chunk.isAiling() && keepsSpread(chunk))
+                        rules.firstViolation(chunk.asHealthy(), request.existing()).isEmpty() && rules.fits(chunk))
+                .filter(chunk -> !chunk.isDegraded() && keepsSpread(chunk))
                 .filter(chunk -> staysBelowHighWater(chunk) || !staysBelowHighWater(lowering))
                 .toList();
     }
@@ -62,7 +62,7 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
                 .staysBelow(ConfigKey.HIGH_WATER_PPM, chunk, request.segmentBytes());
     }
 
-    private long met(final Chunk chunk, final Level level) {
+    private long siblingsInDomain(final Chunk chunk, final Level level) {
         return cluster.segmentsIn(request.existing(), level, chunk.domain(level));
     }
 }

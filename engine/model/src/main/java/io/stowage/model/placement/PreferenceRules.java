@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
  */
 public record PreferenceRules(Cluster cluster, Request request, List<Integer> placed) {
     /** The classes of free space on a chunk, best first. */
-    public enum Room {
+    public enum FreeSpaceClass {
         /** A whole extent fits without exceeding the high-water mark. */
         WHOLE_BELOW_HIGH_WATER,
         /** A whole extent fits, but exceeds the high-water mark. */
@@ -27,18 +27,18 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
      * Applies all steps, and returns the chunks from which one is chosen by random sampling and {@link LoadRules load}.
      */
     public List<Chunk> candidates(final List<Chunk> feasible) {
-        if (isRenewedInPlace(feasible)) {
+        if (isRebuiltOnPreferredChunk(feasible)) {
             return List.of(cluster.chunk(request.preferredChunk()));
         }
         final List<Chunk> best = best(feasible);
-        return mustTakePreferred(best) ? List.of(cluster.chunk(request.preferredChunk())) : roomiest(best);
+        return mustTakePreferred(best) ? List.of(cluster.chunk(request.preferredChunk())) : emptiest(best);
     }
 
     /**
      * Returns whether a rebuilt segment skips all steps and goes to its preferred chunk. It does so however full that
      * chunk is, if it is feasible and no other is better by zone or spread.
      */
-    public boolean isRenewedInPlace(final List<Chunk> feasible) {
+    public boolean isRebuiltOnPreferredChunk(final List<Chunk> feasible) {
         return request.isReposition()
                 && request.protects()
                 && spread(inPreferredZone(feasible)).stream().anyMatch(chunk -> chunk.id() == request.preferredChunk());
@@ -46,20 +46,20 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
 
     /** Returns the best chunks by free space class, then preferred zone, then spread. */
     public List<Chunk> best(final List<Chunk> feasible) {
-        return spread(inPreferredZone(roomy(feasible)));
+        return spread(inPreferredZone(inBestFreeSpaceClass(feasible)));
     }
 
     /** Step 1: keeps the chunks in the best free space class. */
-    public List<Chunk> roomy(final List<Chunk> chunks) {
-        return least(chunks, chunk -> room(chunk).ordinal());
+    public List<Chunk> inBestFreeSpaceClass(final List<Chunk> chunks) {
+        return least(chunks, chunk -> freeSpaceClass(chunk).ordinal());
     }
 
-    public Room room(final Chunk chunk) {
+    public FreeSpaceClass freeSpaceClass(final Chunk chunk) {
         final long whole = Math.max(cluster.settings().value(ConfigKey.EXTENT_BYTES), request.segmentBytes());
-        if (request.room(cluster, chunk) < whole) {
-            return Room.LESS;
+        if (request.freeBytes(cluster, chunk) < whole) {
+            return FreeSpaceClass.LESS;
         }
-        return staysBelow(ConfigKey.HIGH_WATER_PPM, chunk, whole) ? Room.WHOLE_BELOW_HIGH_WATER : Room.WHOLE;
+        return staysBelow(ConfigKey.HIGH_WATER_PPM, chunk, whole) ? FreeSpaceClass.WHOLE_BELOW_HIGH_WATER : FreeSpaceClass.WHOLE;
     }
 
     /**
@@ -77,7 +77,7 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
         final boolean lacksElsewhere = placed.size() - there < request.width() - share;
         final boolean startsElsewhere = request.isFirst(placed) && prefersChunkOutside(zone) && lacksElsewhere;
         final boolean goesThere = there < share && !startsElsewhere;
-        final List<Chunk> wanted = those(chunks, chunk -> (chunk.place().zone() == zone) == goesThere);
+        final List<Chunk> wanted = filter(chunks, chunk -> (chunk.place().zone() == zone) == goesThere);
         return wanted.isEmpty() ? chunks : wanted;
     }
 
@@ -94,15 +94,15 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
      */
     List<Chunk> spread(final List<Chunk> chunks) {
         for (final Level level : List.of(Level.ZONE, Level.RACK, Level.BRICK, Level.NODE, Level.CHUNK)) {
-            final List<Chunk> unused = those(chunks, chunk -> segmentsBeside(chunk, level) == 0);
+            final List<Chunk> unused = filter(chunks, chunk -> segmentsInDomain(chunk, level) == 0);
             if (!unused.isEmpty()) {
-                return level == Level.ZONE ? unused : least(unused, chunk -> segmentsBeside(chunk, level.around()));
+                return level == Level.ZONE ? unused : least(unused, chunk -> segmentsInDomain(chunk, level.parent()));
             }
         }
         return chunks;
     }
 
-    private long segmentsBeside(final Chunk chunk, final Level level) {
+    private long segmentsInDomain(final Chunk chunk, final Level level) {
         return cluster.segmentsIn(placed, level, chunk.domain(level));
     }
 
@@ -113,7 +113,7 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     public boolean mustTakePreferred(final List<Chunk> best) {
         return request.isFirst(placed)
                 && best.stream()
-                        .filter(chunk -> chunk.id() == request.preferredChunk() && !chunk.isAiling())
+                        .filter(chunk -> chunk.id() == request.preferredChunk() && !chunk.isDegraded())
                         .anyMatch(chunk -> staysBelow(ConfigKey.LOCALITY_LOAD_PPM, chunk, request.segmentBytes()));
     }
 
@@ -121,9 +121,9 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
      * Step 5: if no chunk has space for a whole extent, keeps those with the most free space. Otherwise keeps all, and
      * load decides.
      */
-    public List<Chunk> roomiest(final List<Chunk> best) {
-        final boolean isTight = best.stream().allMatch(chunk -> room(chunk) == Room.LESS);
-        return isTight ? least(best, chunk -> -request.room(cluster, chunk)) : best;
+    public List<Chunk> emptiest(final List<Chunk> best) {
+        final boolean isTight = best.stream().allMatch(chunk -> freeSpaceClass(chunk) == FreeSpaceClass.LESS);
+        return isTight ? least(best, chunk -> -request.freeBytes(cluster, chunk)) : best;
     }
 
     /** Returns whether a chunk, with {@code bytes} added, is filled to at most the share given by the setting. */
@@ -134,10 +134,10 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
 
     private static List<Chunk> least(final List<Chunk> chunks, final ToLongFunction<Chunk> measure) {
         final long least = chunks.stream().mapToLong(measure).min().orElse(0);
-        return those(chunks, chunk -> measure.applyAsLong(chunk) == least);
+        return filter(chunks, chunk -> measure.applyAsLong(chunk) == least);
     }
 
-    private static List<Chunk> those(final List<Chunk> chunks, final Predicate<Chunk> wanted) {
+    private static List<Chunk> filter(final List<Chunk> chunks, final Predicate<Chunk> wanted) {
         return chunks.stream().filter(wanted).toList();
     }
 }

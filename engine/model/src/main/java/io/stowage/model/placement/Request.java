@@ -12,7 +12,7 @@ import java.util.List;
  * @param segments the number of segments to place.
  * @param protects true for a rebuilt segment or a temporary replica.
  * @param preferredZone as in {@link Place#zone}.
- * @param formerPlace the chunk that lost the segment being rebuilt; it is also in {@code excluded}.
+ * @param formerChunk the chunk that lost the segment being rebuilt; it is also in {@code excluded}.
  * @param existing the chunks of the segments that the extent already has.
  */
 public record Request(
@@ -25,7 +25,7 @@ public record Request(
         boolean isStrict,
         int preferredChunk,
         int preferredZone,
-        int formerPlace,
+        int formerChunk,
         List<Integer> excluded,
         List<Integer> existing) {
 
@@ -44,8 +44,8 @@ public record Request(
     }
 
     /** Returns the size in bytes of the largest segment of this kind that fits within all space limits of the chunk. */
-    public long room(final Cluster cluster, final Chunk chunk) {
-        return new LimitRules(cluster.settings(), kind, protects, isReposition).room(space(chunk));
+    public long freeBytes(final Cluster cluster, final Chunk chunk) {
+        return new LimitRules(cluster.settings(), kind, protects, isReposition).freeBytes(space(chunk));
     }
 
     /** Returns whether the next segment is the first that this request places. */

@@ -15,7 +15,7 @@
  * <p>In addition, {@link io.stowage.model.placement.HeadroomRules} limits how far new data may fill the pool, and
  * {@link io.stowage.model.placement.MoveRules} replaces steps 2 to 4 for a segment that is moved.
  *
- * <p>{@code io.stowage.engine.placement} reaches the same result without scanning all chunks. {@code EveryStepTest},
+ * <p>{@code io.stowage.engine.placement} reaches the same result without scanning all chunks. {@code PlacementStepsTest},
  * {@code PlacementPropertyTest} and the simulator check it against this model. Neither depends on the other.
  */
 @NullMarked

@@ -58,7 +58,7 @@ public record Amount(long segments, long bytes, long rxSegments, long rxBytes, l
      * Returns whether this is a valid row: nothing is negative, and each segment count is zero exactly if its bytes
      * are.
      */
-    public boolean isWhole() {
+    public boolean isValid() {
         return !isNegative() && (segments == 0) == (bytes == 0) && (rxSegments == 0) == (rxBytes == 0);
     }
 

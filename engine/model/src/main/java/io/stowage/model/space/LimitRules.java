@@ -14,20 +14,20 @@ import static io.stowage.codecs.ConfigKey.THIN_WATERMARK_PPM;
 public record LimitRules(Settings settings, SegmentKind kind, boolean protects, boolean isReposition) {
     /** Returns whether a segment of this size stays within every limit. */
     public boolean fits(final Space space, final long bytes) {
-        return bytes <= room(space);
+        return bytes <= freeBytes(space);
     }
 
     /** Returns the size in bytes of the largest segment that fits; negative if a limit is already exceeded. */
-    public long room(final Space space) {
+    public long freeBytes(final Space space) {
         final long capacity = space.capacity();
-        long room = settings.without(capacity, protects ? HEADROOM_PROTECT_PPM : HEADROOM_NEW_PPM) - space.allocated();
+        long freeBytes = settings.without(capacity, protects ? HEADROOM_PROTECT_PPM : HEADROOM_NEW_PPM) - space.allocated();
         if (kind.isThin() && !protects && !isReposition) {
-            room = Math.min(room, settings.share(capacity, THIN_WATERMARK_PPM) - space.allocated());
-            room = Math.min(room, settings.share(capacity, OVERSUBSCRIPTION_PPM) - space.nominal());
+            freeBytes = Math.min(freeBytes, settings.share(capacity, THIN_WATERMARK_PPM) - space.allocated());
+            freeBytes = Math.min(freeBytes, settings.share(capacity, OVERSUBSCRIPTION_PPM) - space.nominal());
         }
         if (kind.hasPrioritizedLimit()) {
-            room = Math.min(room, settings.share(capacity, PRIORITIZED_SHARE_PPM) - space.prioritized());
+            freeBytes = Math.min(freeBytes, settings.share(capacity, PRIORITIZED_SHARE_PPM) - space.prioritized());
         }
-        return room;
+        return freeBytes;
     }
 }

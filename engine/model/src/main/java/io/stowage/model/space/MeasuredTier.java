@@ -26,14 +26,14 @@ final class MeasuredTier {
         used[Priority.NORMAL.value()] = reading.thinUsedNormal();
         used[Priority.PRIORITIZED.value()] = reading.thinUsedPrioritized();
         final boolean isCovered = fence >= sealedAt;
-        boolean somethingJoins = false;
+        boolean hasFreshBytes = false;
         for (int priority = 0; priority < fresh.length; priority++) {
-            somethingJoins |= fresh[priority] != 0;
+            hasFreshBytes |= fresh[priority] != 0;
             aging[priority] = (isCovered ? 0 : aging[priority]) + fresh[priority];
             fresh[priority] = 0;
         }
         // The aging bytes keep their fence position if none were added to them.
-        if (isCovered || somethingJoins) {
+        if (isCovered || hasFreshBytes) {
             sealedAt = position;
         }
     }
@@ -42,7 +42,7 @@ final class MeasuredTier {
      * Handles a keepalive that omits this tier. No measurement will follow, so the thin bytes are capped at what the
      * extent managers report.
      */
-    void leftOut(final Priority priority, final long reportedBytes) {
+    void onOmitted(final Priority priority, final long reportedBytes) {
         final int at = priority.value();
         aging[at] = Math.min(aging[at], reportedBytes);
         fresh[at] = Math.min(fresh[at], reportedBytes - aging[at]);

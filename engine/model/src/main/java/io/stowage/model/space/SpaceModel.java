@@ -50,7 +50,7 @@ public final class SpaceModel {
             final MeasuredTier measuredTier = measuredTier(keepAlive.chunk(), tier);
             final KeepAlive.TierReading reading = keepAlive.tiers().get(tier);
             if (reading == null) {
-                PRIORITIES.forEach(priority -> measuredTier.leftOut(
+                PRIORITIES.forEach(priority -> measuredTier.onOmitted(
                         priority, terms(keepAlive.chunk(), tier, priority).thinNominal()));
             } else {
                 measuredTier.keepAlive(reading, keepAlive.fence(), keepAlive.position());
@@ -60,7 +60,7 @@ public final class SpaceModel {
     }
 
     /** Returns the reading capped at the total that the chunk last reported, for a tier that is not allowed to grow. */
-    public KeepAlive.TierReading cutToKnown(final int chunk, final Tier tier, final KeepAlive.TierReading reading) {
+    public KeepAlive.TierReading capAtLastTotal(final int chunk, final Tier tier, final KeepAlive.TierReading reading) {
         final long total = Math.min(reading.total(), total(chunk, tier));
         return new KeepAlive.TierReading(
                 total, Math.min(reading.failed(), total), reading.thinUsedNormal(), reading.thinUsedPrioritized());
@@ -107,11 +107,11 @@ public final class SpaceModel {
             final Amount before = old.getOrDefault(key, Amount.NONE);
             final Amount now = rows.getOrDefault(key, Amount.NONE);
             final RowKey thick = key.with(Provision.THICK);
-            final long thickGone = old.getOrDefault(thick, Amount.NONE)
+            final long removedThickBytes = old.getOrDefault(thick, Amount.NONE)
                             .plus(dropped.getOrDefault(thick, Amount.NONE))
                             .allBytes()
                     - rows.getOrDefault(thick, Amount.NONE).allBytes();
-            final long madeThin = Math.min(now.bytes(), Math.max(0, thickGone));
+            final long madeThin = Math.min(now.bytes(), Math.max(0, removedThickBytes));
             becameLive(key, liveAfterReport(before, dropped.getOrDefault(key, Amount.NONE), now, madeThin));
             add(reported, key, now.minus(before));
         }
@@ -169,13 +169,13 @@ public final class SpaceModel {
      * @throws IllegalStateException if they differ.
      */
     public void verify() {
-        final Map<RowKey, Amount> reportedAnew = new HashMap<>();
-        final Map<RowKey, Amount> pendingAnew = new HashMap<>();
+        final Map<RowKey, Amount> recomputedReported = new HashMap<>();
+        final Map<RowKey, Amount> recomputedPending = new HashMap<>();
         for (final Ledger ledger : ledgers.values()) {
-            ledger.addReportedTo(reportedAnew);
-            ledger.addPendingTo(pendingAnew);
+            ledger.addReportedTo(recomputedReported);
+            ledger.addPendingTo(recomputedPending);
         }
-        if (!reported.equals(reportedAnew) || !pending.equals(pendingAnew)) {
+        if (!reported.equals(recomputedReported) || !pending.equals(recomputedPending)) {
             throw new IllegalStateException("the sums of the model are not what its rows say");
         }
     }

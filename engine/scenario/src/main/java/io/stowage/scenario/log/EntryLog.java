@@ -4,7 +4,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,7 +38,7 @@ public final class EntryLog {
         frame.getBytes(0, copy);
         position = LogPosition.after(position, length);
         final LogEntry entry = new LogEntry(position, timestampMs, sessionId, new UnsafeBuffer(copy));
-        if (isWhole()) {
+        if (isComplete()) {
             entries.add(entry);
         } else {
             entries.clear();
@@ -47,7 +47,7 @@ public final class EntryLog {
     }
 
     /** Returns whether the log is within its size limit, and so still has all entries. */
-    public boolean isWhole() {
+    public boolean isComplete() {
         return position <= maxLength;
     }
 
@@ -63,7 +63,7 @@ public final class EntryLog {
 
     /** Returns a new engine with all entries applied. The caller must close it. */
     public Engine replay(final Limits limits) {
-        final Engine engine = new Engine(limits, RulesLevel.NEWEST);
+        final Engine engine = new Engine(limits, FeatureLevel.NEWEST);
         entries.forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
         return engine;
     }
@@ -75,7 +75,7 @@ public final class EntryLog {
     public Engine replayFromSnapshot(final Limits limits) {
         final int middle = entries.size() / 2;
         final UnsafeBuffer snapshot = new UnsafeBuffer(snapshotBefore(middle, limits));
-        final Engine engine = new Engine(limits, RulesLevel.NEWEST);
+        final Engine engine = new Engine(limits, FeatureLevel.NEWEST);
         engine.load(snapshot, 0, snapshot.capacity());
         entries.subList(middle, entries.size()).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
         return engine;
@@ -83,7 +83,7 @@ public final class EntryLog {
 
     private byte[] snapshotBefore(final int end, final Limits limits) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (Engine engine = new Engine(limits, RulesLevel.NEWEST)) {
+        try (Engine engine = new Engine(limits, FeatureLevel.NEWEST)) {
             entries.subList(0, end).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
             engine.snapshot((buffer, offset, length) -> {
                 final byte[] part = new byte[length];

@@ -36,7 +36,7 @@ public final class Renumbering {
         for (final LogEntry entry : log) {
             position = LogPosition.after(position, entry.frame().capacity());
             final DirectBuffer frame =
-                    entry.templateId() == KeepAliveDecoder.TEMPLATE_ID ? fenced(entry.frame(), moved) : entry.frame();
+                    entry.templateId() == KeepAliveDecoder.TEMPLATE_ID ? withRemappedFence(entry.frame(), moved) : entry.frame();
             moved.put(entry.position(), position);
             numbered.add(new LogEntry(position, entry.timestampMs(), entry.sessionId(), frame));
         }
@@ -47,7 +47,7 @@ public final class Renumbering {
      * Returns the keepalive frame with its fence mapped to the new positions. A fence outside the log so far is left
      * unchanged.
      */
-    private static DirectBuffer fenced(final DirectBuffer frame, final NavigableMap<Long, Long> moved) {
+    private static DirectBuffer withRemappedFence(final DirectBuffer frame, final NavigableMap<Long, Long> moved) {
         final long fence = new KeepAliveDecoder()
                 .wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder())
                 .fence();

@@ -72,7 +72,7 @@ final class HoconFile {
                     ConfigParseOptions.defaults()
                             .setSyntax(isProperties ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF)
                             .setOriginDescription(file.toString())
-                            .setIncluder(new Neighbours(files, null)));
+                            .setIncluder(new RelativeIncluder(files, null)));
         } catch (final ConfigException malformed) {
             requireValueBefore(file, text, malformed);
             throw malformed;
@@ -119,27 +119,27 @@ final class HoconFile {
     }
 
     /** Resolves includes relative to the including file, and detects cycles. */
-    private record Neighbours(List<Path> files, @Nullable ConfigIncluder others) implements ConfigIncluder {
-        private static final List<String> ENDINGS = List.of("", ".conf", ".json", ".properties");
+    private record RelativeIncluder(List<Path> files, @Nullable ConfigIncluder others) implements ConfigIncluder {
+        private static final List<String> EXTENSIONS = List.of("", ".conf", ".json", ".properties");
 
         @Override
         public ConfigIncluder withFallback(final ConfigIncluder fallback) {
-            return new Neighbours(files, fallback);
+            return new RelativeIncluder(files, fallback);
         }
 
         @Override
         public ConfigObject include(final ConfigIncludeContext context, final String what) {
-            for (final String ending : ENDINGS) {
-                final Path neighbour =
-                        files.getLast().resolveSibling(what + ending).normalize();
-                if (files.contains(neighbour)) {
-                    throw new ToolException("the configuration file " + neighbour + " includes itself");
+            for (final String extension : EXTENSIONS) {
+                final Path included =
+                        files.getLast().resolveSibling(what + extension).normalize();
+                if (files.contains(included)) {
+                    throw new ToolException("the configuration file " + included + " includes itself");
                 }
-                if (Files.isRegularFile(neighbour)) {
+                if (Files.isRegularFile(included)) {
                     return parse(
-                                    Stream.concat(files.stream(), Stream.of(neighbour))
+                                    Stream.concat(files.stream(), Stream.of(included))
                                             .toList(),
-                                    text(neighbour))
+                                    text(included))
                             .root();
                 }
             }

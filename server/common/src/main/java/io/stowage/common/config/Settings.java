@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import io.stowage.common.text.Quantity;
 import io.stowage.common.text.ToolException;
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import io.stowage.scenario.NearestName;
 import io.stowage.server.cluster.ElectionContext;
 import io.stowage.server.config.HostConfig;
@@ -77,13 +77,13 @@ public final class Settings {
      * Loads the settings from all sources, including those that a server recorded, which only the command line
      * overrides.
      *
-     * @param left the file in which a server recorded its effective settings, or null for none.
+     * @param recorded the file in which a server recorded its effective settings, or null for none.
      * @param file the configuration file, or null for none.
      * @throws ToolException if a file cannot be read, or any source has an unknown key.
      */
     public static Settings load(
-            final @Nullable Path left, final @Nullable Path file, final Map<String, String> overrides) {
-        return load(left, file, overrides, System.getenv(), systemProperties());
+            final @Nullable Path recorded, final @Nullable Path file, final Map<String, String> overrides) {
+        return load(recorded, file, overrides, System.getenv(), systemProperties());
     }
 
     public static Settings load(
@@ -95,22 +95,22 @@ public final class Settings {
     }
 
     private static Settings load(
-            final @Nullable Path left,
+            final @Nullable Path recorded,
             final @Nullable Path file,
             final Map<String, String> overrides,
             final Map<String, String> environment,
             final Map<String, String> properties) {
         final Map<Key, Setting> found = new EnumMap<>(Key.class);
         for (final Key key : Key.values()) {
-            found.put(key, new Setting(written(key, key.defaultText()), DEFAULT));
+            found.put(key, new Setting(rawValue(key, key.defaultText()), DEFAULT));
         }
         if (file != null) {
             addFile(found, file);
         }
         addVariables(found, environment);
         addPaths(found, properties, "-D" + SYSTEM_PREFIX, "-D" + SYSTEM_PREFIX);
-        if (left != null) {
-            addFile(found, left);
+        if (recorded != null) {
+            addFile(found, recorded);
         }
         addPaths(found, overrides, "-D ", "command line");
         return new Settings(found);
@@ -126,11 +126,11 @@ public final class Settings {
     }
 
     /** Returns a new, mutable map of the explicitly set values, in configuration file syntax. */
-    public Map<Key, String> told() {
-        final Map<Key, String> told = new EnumMap<>(Key.class);
+    public Map<Key, String> explicitValues() {
+        final Map<Key, String> explicit = new EnumMap<>(Key.class);
         for (final Key key : Key.values()) {
-            if (isTold(key)) {
-                told.put(
+            if (isSet(key)) {
+                explicit.put(
                         key,
                         setting(key).value instanceof List<?> list
                                 ? list.stream()
@@ -139,7 +139,7 @@ public final class Settings {
                                 : text(key));
             }
         }
-        return told;
+        return explicit;
     }
 
     /**
@@ -160,13 +160,13 @@ public final class Settings {
     /**
      * Returns a copy with values from command options applied.
      *
-     * @param told the new values; a null value leaves its key unchanged.
+     * @param explicit the new values; a null value leaves its key unchanged.
      */
-    public Settings with(final Map<Key, @Nullable String> told) {
+    public Settings with(final Map<Key, @Nullable String> explicit) {
         final Map<Key, Setting> all = new EnumMap<>(byKey);
-        told.forEach((key, value) -> {
+        explicit.forEach((key, value) -> {
             if (value != null) {
-                all.put(key, new Setting(written(key, value), "command line"));
+                all.put(key, new Setting(rawValue(key, value), "command line"));
             }
         });
         return new Settings(all);
@@ -177,14 +177,14 @@ public final class Settings {
         if (setting(key).value instanceof String text) {
             return text;
         }
-        throw bad(key, "it is a list");
+        throw invalidValue(key, "it is a list");
     }
 
     /** Parses a setting as a whole number. */
     public int count(final Key key) {
         final long count = read(key, Quantity.COUNT::read);
         if (count > Integer.MAX_VALUE) {
-            throw bad(key, "it is larger than " + Integer.MAX_VALUE);
+            throw invalidValue(key, "it is larger than " + Integer.MAX_VALUE);
         }
         return (int) count;
     }
@@ -198,7 +198,7 @@ public final class Settings {
     public int smallBytes(final Key key) {
         final long bytes = bytes(key);
         if (bytes > Integer.MAX_VALUE) {
-            throw bad(key, "it is larger than " + Integer.MAX_VALUE + " bytes");
+            throw invalidValue(key, "it is larger than " + Integer.MAX_VALUE + " bytes");
         }
         return (int) bytes;
     }
@@ -213,7 +213,7 @@ public final class Settings {
         return switch (string(key).toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
             case "false", "no", "off" -> false;
-            default -> throw bad(key, "it is neither true nor false");
+            default -> throw invalidValue(key, "it is neither true nor false");
         };
     }
 
@@ -222,7 +222,7 @@ public final class Settings {
         if (setting(key).value instanceof List<?> list) {
             return list.stream().map(String::valueOf).toList();
         }
-        return read(key, Typed::list);
+        return read(key, UserInput::list);
     }
 
     /** Parses a setting as one of the given enum constants, ignoring case. */
@@ -231,7 +231,7 @@ public final class Settings {
         return Stream.of(values)
                 .filter(value -> value.name().equals(text))
                 .findFirst()
-                .orElseThrow(() -> bad(
+                .orElseThrow(() -> invalidValue(
                         key,
                         "it is not one of "
                                 + String.join(
@@ -249,7 +249,7 @@ public final class Settings {
      */
     public HostConfig config(final List<Key> keys) {
         final HostConfig config = new HostConfig();
-        keys.stream().filter(this::isTold).forEach(key -> copy(key, config));
+        keys.stream().filter(this::isSet).forEach(key -> copy(key, config));
         return config;
     }
 
@@ -271,7 +271,7 @@ public final class Settings {
     }
 
     /** Returns whether any source sets the key explicitly. */
-    public boolean isTold(final Key key) {
+    public boolean isSet(final Key key) {
         return !setting(key).source.equals(DEFAULT);
     }
 
@@ -292,7 +292,7 @@ public final class Settings {
     public String effectiveText(final Key key) {
         final List<Key> times =
                 List.of(Key.CLUSTER_ELECTION_TIMEOUT, Key.CLUSTER_HEARTBEAT_INTERVAL, Key.CLUSTER_CANDIDATE_TIMEOUT);
-        if (isTold(key) || !times.contains(key)) {
+        if (isSet(key) || !times.contains(key)) {
             return text(key);
         }
         try {
@@ -313,25 +313,25 @@ public final class Settings {
      * Returns warnings about sizes and durations that were given without a unit and are implausible as bytes or
      * milliseconds.
      */
-    public List<String> doubts() {
+    public List<String> unitWarnings() {
         return Stream.of(Key.values())
-                .filter(key -> !likelier(key).isEmpty())
+                .filter(key -> !suggestedValue(key).isEmpty())
                 .map(key -> key.path() + " (" + source(key) + ") is " + text(key)
-                        + (key.kind() == Key.Kind.SIZE ? " bytes" : " milliseconds") + "; write '" + likelier(key)
+                        + (key.kind() == Key.Kind.SIZE ? " bytes" : " milliseconds") + "; write '" + suggestedValue(key)
                         + "' if that is meant")
                 .toList();
     }
 
-    private String likelier(final Key key) {
+    private String suggestedValue(final Key key) {
         return switch (key.kind()) {
-            case SIZE -> Quantity.SIZE.likelier(text(key), key.defaultNumber());
-            case DURATION -> Quantity.TIME.likelier(text(key), key.defaultNumber());
+            case SIZE -> Quantity.SIZE.suggestUnit(text(key), key.defaultNumber());
+            case DURATION -> Quantity.TIME.suggestUnit(text(key), key.defaultNumber());
             default -> "";
         };
     }
 
     /** Returns an exception that reports an invalid value, with its key and source. */
-    public ToolException bad(final Key key, final String why) {
+    public ToolException invalidValue(final Key key, final String why) {
         return new ToolException(
                 "the value '" + text(key) + "' of " + key.path() + " (" + source(key) + ") cannot be used: " + why);
     }
@@ -344,7 +344,7 @@ public final class Settings {
         try {
             return reader.apply(string(key));
         } catch (final IllegalArgumentException wrong) {
-            throw bad(key, String.valueOf(wrong.getMessage()));
+            throw invalidValue(key, String.valueOf(wrong.getMessage()));
         }
     }
 
@@ -357,7 +357,7 @@ public final class Settings {
             final String path = entry.getKey().replace("\"", "");
             final String where = entry.getValue().origin().description().replaceFirst(": ([0-9]+)$", ":$1");
             final Key key = Key.ofPath(path).orElseThrow(() -> unknown(path, where));
-            found.put(key, new Setting(written(key, entry.getValue()), where));
+            found.put(key, new Setting(rawValue(key, entry.getValue()), where));
         });
     }
 
@@ -370,7 +370,7 @@ public final class Settings {
                         .filter(known -> known.variable().equals(variable))
                         .findFirst()
                         .orElseThrow(() -> unknownVariable(variable));
-                found.put(key, new Setting(written(key, value), "environment " + variable));
+                found.put(key, new Setting(rawValue(key, value), "environment " + variable));
             }
         });
     }
@@ -383,7 +383,7 @@ public final class Settings {
         byPath.forEach((name, value) -> {
             final String path = name.startsWith(SYSTEM_PREFIX) ? name.substring(SYSTEM_PREFIX.length()) : name;
             final Key key = Key.ofPath(path).orElseThrow(() -> unknown(path, shownPrefix + path));
-            found.put(key, new Setting(written(key, value), source));
+            found.put(key, new Setting(rawValue(key, value), source));
         });
     }
 
@@ -402,19 +402,19 @@ public final class Settings {
      * Normalises a raw value, splitting it if the key is a list. A malformed list is kept as text, so that the error is
      * reported only when the setting is used.
      */
-    private static Object written(final Key key, final String text) {
+    private static Object rawValue(final Key key, final String text) {
         try {
-            return key.kind() == Key.Kind.LIST ? Typed.list(text) : Typed.value(text);
+            return key.kind() == Key.Kind.LIST ? UserInput.list(text) : UserInput.value(text);
         } catch (final IllegalArgumentException notAList) {
             return text;
         }
     }
 
-    private static Object written(final Key key, final ConfigValue value) {
+    private static Object rawValue(final Key key, final ConfigValue value) {
         // Keep the literal text and do not parse numbers: a rack may be called 007.
         return value.unwrapped() instanceof List<?> list
-                ? list.stream().map(String::valueOf).map(Typed::value).toList()
-                : written(key, value.atKey(VALUE).getString(VALUE));
+                ? list.stream().map(String::valueOf).map(UserInput::value).toList()
+                : rawValue(key, value.atKey(VALUE).getString(VALUE));
     }
 
     private static Map<String, String> systemProperties() {

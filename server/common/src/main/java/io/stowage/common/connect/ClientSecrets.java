@@ -32,9 +32,9 @@ public final class ClientSecrets {
         return new ClientSecrets(null, secrets);
     }
 
-    /** Uses the secrets in a file. Unless {@code isAskedFor} is true, the file need not exist yet. */
-    public static ClientSecrets in(final Path file, final boolean isAskedFor) {
-        return new ClientSecrets(file, isAskedFor || Files.exists(file) ? SecretsFile.read(file) : Secrets.NONE);
+    /** Uses the secrets in a file. Unless {@code isRequired} is true, the file need not exist yet. */
+    public static ClientSecrets fromFile(final Path file, final boolean isRequired) {
+        return new ClientSecrets(file, isRequired || Files.exists(file) ? SecretsFile.read(file) : Secrets.NONE);
     }
 
     /**

@@ -84,40 +84,40 @@ public final class ClusterApi {
      * @throws NoAnswerException if no server responds.
      */
     MemberCensus census() {
-        final List<CompletableFuture<MemberCensus>> asked = endpoints.stream()
+        final List<CompletableFuture<MemberCensus>> pending = endpoints.stream()
                 .map(endpoint -> CompletableFuture.supplyAsync(() -> censusAt(endpoint), Thread::startVirtualThread))
                 .toList();
-        final CompletableFuture<MemberCensus> led = new CompletableFuture<>();
-        final CompletableFuture<?>[] seen = asked.stream()
-                .map(each -> each.handle((census, _) -> census != null && census.hasLeader() && led.complete(census)))
+        final CompletableFuture<MemberCensus> firstWithLeader = new CompletableFuture<>();
+        final CompletableFuture<?>[] seen = pending.stream()
+                .map(each -> each.handle((census, _) -> census != null && census.hasLeader() && firstWithLeader.complete(census)))
                 .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.anyOf(led, CompletableFuture.allOf(seen)).join();
-        if (led.isDone()) {
-            return led.resultNow();
+        CompletableFuture.anyOf(firstWithLeader, CompletableFuture.allOf(seen)).join();
+        if (firstWithLeader.isDone()) {
+            return firstWithLeader.resultNow();
         }
-        return asked.stream()
+        return pending.stream()
                 .filter(each -> !each.isCompletedExceptionally())
                 .map(CompletableFuture::resultNow)
                 .max((one, other) -> one.running().size() - other.running().size())
                 .orElseThrow(() -> new NoAnswerException("no member answers over TLS. "
-                        + asked.stream()
+                        + pending.stream()
                                 .map(each -> each.exceptionNow().getMessage())
                                 .collect(Collectors.joining(". "))));
     }
 
     /** Makes all members take a snapshot, and waits until the leader has it. */
     public void snapshot() {
-        atLeader("POST", "snapshot", null);
+        sendToLeader("POST", "snapshot", null);
     }
 
     /** Makes the leader write a backup, and returns its description. */
     public JsonNode makeBackup() {
-        return atLeader("POST", "backup", null).json();
+        return sendToLeader("POST", "backup", null).json();
     }
 
     /** Downloads the next piece of the backup that was just made. */
     public byte[] readBackup(final long position, final long offset) {
-        return atLeader("GET", "backup", "position=" + position + "&offset=" + offset)
+        return sendToLeader("GET", "backup", "position=" + position + "&offset=" + offset)
                 .body();
     }
 
@@ -134,7 +134,7 @@ public final class ClusterApi {
                                 .forEach(row -> hosts.put(row.path("member").asInt(), endpoint.host())),
                         Thread::startVirtualThread))
                 .toList()
-                .forEach(asked -> asked.exceptionally(_ -> null).join());
+                .forEach(pending -> pending.exceptionally(_ -> null).join());
         return hosts;
     }
 
@@ -171,7 +171,7 @@ public final class ClusterApi {
      * Sends a request to the leader, trying the listed servers in turn. Redirects are not followed, so credentials go
      * only to configured endpoints.
      */
-    private Response atLeader(final String method, final String route, final @Nullable String query) {
+    private Response sendToLeader(final String method, final String route, final @Nullable String query) {
         final List<String> failures = new ArrayList<>();
         for (final TlsEndpoint endpoint :
                 Optional.ofNullable(leader).map(List::of).orElse(endpoints)) {
@@ -206,7 +206,7 @@ public final class ClusterApi {
             final String method,
             final String route,
             final @Nullable String query,
-            final Duration patience)
+            final Duration readTimeout)
             throws IOException {
         final HttpsURLConnection connection = open(endpoint, route, query);
         try {
@@ -215,7 +215,7 @@ public final class ClusterApi {
             connection.setRequestMethod(method);
             connection.setConnectTimeout(millis(timeout));
 
-            connection.setReadTimeout(millis(patience));
+            connection.setReadTimeout(millis(readTimeout));
             final byte[] secret = secrets.of(Role.OPERATOR);
             if (secret.length > 0) {
                 connection.setRequestProperty(

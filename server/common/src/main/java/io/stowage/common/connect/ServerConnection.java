@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerConnection implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
-    private static final ErrorHandler SILENT = error -> {};
+    private static final ErrorHandler IGNORE_ERRORS = error -> {};
 
     private final Target target;
     private final long timeoutNs;
@@ -46,7 +46,7 @@ public final class ServerConnection implements AutoCloseable {
     private final @Nullable Aeron aeron;
     private final @Nullable TlsFiles tlsFiles;
     private final @Nullable TlsConnector tls;
-    private final Pace pace;
+    private final IdlePolicy idlePolicy;
 
     private ServerConnection(
             final Target target,
@@ -56,7 +56,7 @@ public final class ServerConnection implements AutoCloseable {
             final @Nullable OwnDriver driver,
             final @Nullable Aeron aeron,
             final @Nullable TlsFiles tlsFiles,
-            final Pace pace) {
+            final IdlePolicy idlePolicy) {
         this.target = target;
         this.timeoutNs = timeoutNs;
         this.secrets = secrets;
@@ -65,24 +65,24 @@ public final class ServerConnection implements AutoCloseable {
         this.aeron = aeron;
         this.tlsFiles = tlsFiles;
         this.tls = tlsFiles == null ? null : new TlsConnector(tlsFiles);
-        this.pace = pace;
+        this.idlePolicy = idlePolicy;
     }
 
     public static ServerConnection open(
             final Target target, final long timeoutNs, final ClientSecrets secrets, final @Nullable UUID clusterId) {
-        final String foreign = target.aeronDirectory();
-        final Pace pace = new Pace();
-        final OwnDriver own = foreign == null ? launchDriver(pace) : null;
-        final String directory = own == null ? String.valueOf(foreign) : own.aeronDirectoryName();
+        final String externalDirectory = target.aeronDirectory();
+        final IdlePolicy idlePolicy = new IdlePolicy();
+        final OwnDriver own = externalDirectory == null ? launchDriver(idlePolicy) : null;
+        final String directory = own == null ? String.valueOf(externalDirectory) : own.aeronDirectoryName();
         try {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
                     .aeronDirectoryName(directory)
                     .epochClock(new DriverTime(directory))
                     .clientName("stowage")
-                    .idleStrategy(pace.ofClient())
-                    .errorHandler(SILENT)
-                    .subscriberErrorHandler(SILENT));
-            return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron, null, pace);
+                    .idleStrategy(idlePolicy.ofClient())
+                    .errorHandler(IGNORE_ERRORS)
+                    .subscriberErrorHandler(IGNORE_ERRORS));
+            return new ServerConnection(target, timeoutNs, secrets, clusterId, own, aeron, null, idlePolicy);
         } catch (final AeronException e) {
             CloseHelper.close(own);
             throw new NoAnswerException(
@@ -98,7 +98,7 @@ public final class ServerConnection implements AutoCloseable {
             final long timeoutNs,
             final ClientSecrets secrets,
             final @Nullable UUID clusterId) {
-        return new ServerConnection(target, timeoutNs, secrets, clusterId, null, null, files, new Pace());
+        return new ServerConnection(target, timeoutNs, secrets, clusterId, null, null, files, new IdlePolicy());
     }
 
     /** Connects over IPC to a server in this process. Close the connection before the server. */
@@ -172,8 +172,8 @@ public final class ServerConnection implements AutoCloseable {
      * Lets the connection's threads sleep longer while idle, for a background client such as the agent, where latency
      * does not matter.
      */
-    public void atLeisure() {
-        pace.slowDown();
+    public void enableIdleBackoff() {
+        idlePolicy.slowDown();
     }
 
     /** Returns the settings for a new session with the given role. */
@@ -182,7 +182,7 @@ public final class ServerConnection implements AutoCloseable {
                 .channel(target.channel())
                 .role(role)
                 .connectTimeoutNs(timeoutNs)
-                .errorHandler(SILENT);
+                .errorHandler(IGNORE_ERRORS);
         if (aeron != null) {
             session.aeron(aeron);
         }
@@ -216,15 +216,15 @@ public final class ServerConnection implements AutoCloseable {
 
     /** Converts a client failure to a user-facing exception that names the server which refused or did not respond. */
     public ToolException explain(final StowageException failure) {
-        final String said = String.valueOf(failure.getMessage());
-        if (said.startsWith("no session over TLS")) {
+        final String failureText = String.valueOf(failure.getMessage());
+        if (failureText.startsWith("no session over TLS")) {
             // This message already lists each endpoint and its error.
             return failure.result() == ResultCode.NULL_VAL
-                    ? new NoAnswerException(said, failure)
-                    : new ToolException(said.replace("CA's certificate", "CA's certificate with --tls-ca"), failure);
+                    ? new NoAnswerException(failureText, failure)
+                    : new ToolException(failureText.replace("CA's certificate", "CA's certificate with --tls-ca"), failure);
         }
         final String message = failure.result() == ResultCode.NULL_VAL
-                ? TlsProbe.complaint(target.udpEndpoints())
+                ? TlsProbe.errorMessage(target.udpEndpoints())
                         .orElse("no answer from " + target.name() + " within "
                                 + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
                                 + " ms; check that it runs and can reach this machine, or raise --timeout")
@@ -239,13 +239,13 @@ public final class ServerConnection implements AutoCloseable {
         CloseHelper.closeAll(aeron, driver);
     }
 
-    private static OwnDriver launchDriver(final Pace pace) {
+    private static OwnDriver launchDriver(final IdlePolicy idlePolicy) {
         return OwnDriver.launch(context -> context.cachedEpochClock(new DriverClock(context.aeronDirectoryName()))
                 // Trade a millisecond of latency, which a user does not notice, for an idle CPU.
-                .sharedIdleStrategy(pace.ofDriver())
-                .asyncExecutorIdleStrategy(pace.ofDriver())
+                .sharedIdleStrategy(idlePolicy.ofDriver())
+                .asyncExecutorIdleStrategy(idlePolicy.ofDriver())
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
-                .errorHandler(SILENT));
+                .errorHandler(IGNORE_ERRORS));
     }
 }

@@ -54,30 +54,30 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
     }
 
     /** Returns whether a server address has the prefix {@code https://} or {@code tls:}. */
-    public static boolean isTls(final String told) {
+    public static boolean isTls(final String spec) {
         // "tls:PORT" is a host named tls, not the prefix.
-        return told.strip().matches("(?is)https://.*|tls:(?!\\d+$).*");
+        return spec.strip().matches("(?is)https://.*|tls:(?!\\d+$).*");
     }
 
     /** Parses the TLS endpoint of a server, or the list of those of a cluster's members. */
-    public static Target tls(final String told, final Path directory) {
-        if (ServerChannel.isCluster(told) || told.equals(IPC) || told.startsWith("aeron:")) {
+    public static Target tls(final String spec, final Path directory) {
+        if (ServerChannel.isCluster(spec) || spec.equals(IPC) || spec.startsWith("aeron:")) {
             throw new ToolException(
-                    "'" + told
+                    "'" + spec
                             + "' is not a TLS endpoint; give the tls.endpoint of the server, or those of all members, as in --connect host0,host1,host2");
         }
-        final String doors = Arrays.stream(
-                        told.strip().replaceFirst("(?i)^tls:", "").split("\\s*[,;\\s]\\s*"))
-                .map(door -> TlsEndpoint.parse(door).toString())
+        final String endpoints = Arrays.stream(
+                        spec.strip().replaceFirst("(?i)^tls:", "").split("\\s*[,;\\s]\\s*"))
+                .map(endpoint -> TlsEndpoint.parse(endpoint).toString())
                 .collect(Collectors.joining(","));
-        return new Target("tls:" + doors, null, doors, directory);
+        return new Target("tls:" + endpoints, null, endpoints, directory);
     }
 
     /** Returns whether all of the target's hosts are loopback addresses. */
     boolean isLoopback() {
         if (ServerChannel.isTls(channel)) {
             return Arrays.stream(name.split(","))
-                    .allMatch(door -> isLoopback(TlsEndpoint.parse(door).host()));
+                    .allMatch(endpoint -> isLoopback(TlsEndpoint.parse(endpoint).host()));
         }
         final String prefix = "aeron:udp?endpoint=";
         if (ServerChannel.isCluster(channel)) {
@@ -102,9 +102,9 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
      * Resolves a user-supplied server address. If it is empty, uses the data directory's running server, or else
      * localhost on the default port.
      */
-    public static Target choose(final String told, final Path directory, final String aeronDirectory) {
-        final boolean isLocal = told.equals(IPC) || told.equals(Protocol.IPC_CHANNEL);
-        if (isLocal || told.isEmpty()) {
+    public static Target choose(final String spec, final Path directory, final String aeronDirectory) {
+        final boolean isLocal = spec.equals(IPC) || spec.equals(Protocol.IPC_CHANNEL);
+        if (isLocal || spec.isEmpty()) {
             if (MediaDriverProcess.isAlive(aeronDirectory)) {
                 return new Target(Protocol.IPC_CHANNEL, aeronDirectory, "the server of " + directory, directory);
             }
@@ -113,43 +113,43 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
                         "no server runs on " + directory + "; start one with 'stowage up' or 'stowage serve'");
             }
         }
-        if (ServerChannel.isCluster(told)) {
-            ServerChannel.check(told);
-            return new Target(told, null, told, directory);
+        if (ServerChannel.isCluster(spec)) {
+            ServerChannel.check(spec);
+            return new Target(spec, null, spec, directory);
         }
-        return udp(told.isEmpty() ? "localhost:" + Protocol.DEFAULT_PORT : told, told.isEmpty(), directory);
+        return udp(spec.isEmpty() ? "localhost:" + Protocol.DEFAULT_PORT : spec, spec.isEmpty(), directory);
     }
 
-    public static Target udp(final String told, final boolean isDefault, final Path directory) {
-        if (told.startsWith("aeron:")) {
-            return new Target(told, null, told, directory);
+    public static Target udp(final String spec, final boolean isDefault, final Path directory) {
+        if (spec.startsWith("aeron:")) {
+            return new Target(spec, null, spec, directory);
         }
-        final HostPort server = server(told);
+        final HostPort server = server(spec);
         final String endpoint = server.toString();
-        if (nobodyListens(server.host(), server.port())) {
+        if (isUnusedLocalPort(server.host(), server.port())) {
             throw new NoAnswerException(
                     isDefault
                             ? "no server runs on " + directory + " or listens on " + endpoint
                                     + "; start one with 'stowage up', or name one with --connect HOST:PORT"
-                            : TlsProbe.complaint(List.of(server))
+                            : TlsProbe.errorMessage(List.of(server))
                                     .orElse("no server listens on " + endpoint + "; start it, or check host and port"));
         }
         return new Target("aeron:udp?endpoint=" + endpoint, null, endpoint, directory);
     }
 
-    private static HostPort server(final String told) {
-        if (told.contains(",")) {
-            throw notAServer(told, "is a list, which needs --tls if these are TLS listeners");
+    private static HostPort server(final String spec) {
+        if (spec.contains(",")) {
+            throw notAServer(spec, "is a list, which needs --tls if these are TLS listeners");
         }
         try {
-            return HostPort.hasPort(told) ? HostPort.parse(told) : HostPort.parse(told, Protocol.DEFAULT_PORT);
+            return HostPort.hasPort(spec) ? HostPort.parse(spec) : HostPort.parse(spec, Protocol.DEFAULT_PORT);
         } catch (final IllegalArgumentException e) {
-            throw notAServer(told, String.valueOf(e.getMessage()));
+            throw notAServer(spec, String.valueOf(e.getMessage()));
         }
     }
 
-    private static ToolException notAServer(final String told, final String cause) {
-        return new ToolException("'" + told + "' is not a server: it " + cause
+    private static ToolException notAServer(final String spec, final String cause) {
+        return new ToolException("'" + spec + "' is not a server: it " + cause
                 + "; write ipc, HOST:PORT as in localhost:" + Protocol.DEFAULT_PORT
                 + ", or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710");
     }
@@ -168,13 +168,13 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
      * Returns true if the address is local and its UDP port can be bound, which proves that no server listens there.
      * Returns false for remote hosts.
      */
-    private static boolean nobodyListens(final String host, final int port) {
+    private static boolean isUnusedLocalPort(final String host, final int port) {
         final InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
             throw new ToolException("there is no host '" + host + "'; check the name, or use an address");
         }
         try {
-            if (!isOurs(address.getAddress())) {
+            if (!isLocalAddress(address.getAddress())) {
                 return false;
             }
             try (DatagramChannel channel = DatagramChannel.open()) {
@@ -186,7 +186,7 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         }
     }
 
-    private static boolean isOurs(final InetAddress address) throws IOException {
+    private static boolean isLocalAddress(final InetAddress address) throws IOException {
         return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     }
 }

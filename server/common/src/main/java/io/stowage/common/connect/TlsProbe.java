@@ -29,7 +29,7 @@ final class TlsProbe implements X509TrustManager {
     private TlsProbe() {}
 
     /** Returns a "needs --tls" error message for the first of the servers that is a TLS listener, if any. */
-    static Optional<String> complaint(final List<HostPort> servers) {
+    static Optional<String> errorMessage(final List<HostPort> servers) {
         return servers.stream()
                 .filter(TlsProbe::isTls)
                 .findFirst()

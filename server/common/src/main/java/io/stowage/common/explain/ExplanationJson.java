@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExplanationJson {
     private final Explanation explanation;
-    private final int number;
-    private final List<WaysOut.WayOut> ways;
+    private final int itemIndex;
+    private final List<Remedies.Remedy> remedies;
 
-    public ExplanationJson(final Explanation explanation, final int number, final List<WaysOut.WayOut> ways) {
+    public ExplanationJson(final Explanation explanation, final int itemIndex, final List<Remedies.Remedy> remedies) {
         this.explanation = explanation;
-        this.number = number;
-        this.ways = ways;
+        this.itemIndex = itemIndex;
+        this.remedies = remedies;
     }
 
     public Map<String, @Nullable Object> page() {
@@ -50,7 +50,7 @@ public final class ExplanationJson {
         return page(
                 explanation.items().isEmpty()
                         ? List.of()
-                        : List.of(item(explanation.items().get(number), number)));
+                        : List.of(item(explanation.items().get(itemIndex), itemIndex)));
     }
 
     private Map<String, @Nullable Object> page(final List<Object> items) {
@@ -64,7 +64,7 @@ public final class ExplanationJson {
                 "reason", explanation.reason(),
                 "expected", explanation.expected(),
                 "found", explanation.found(),
-                "message", explanation.items().isEmpty() ? RefusalWords.ofAll(explanation) : null,
+                "message", explanation.items().isEmpty() ? RefusalExplanation.ofWholeRequest(explanation) : null,
                 "items", items);
     }
 
@@ -73,8 +73,8 @@ public final class ExplanationJson {
         final Headroom h = item.headroom();
         return Json.object(
                 "item", i + 1,
-                "asked", asked(item.asked()),
-                "words", Words.asked(explanation, item.asked()),
+                "asked", request(item.asked()),
+                "words", Phrases.describeRequest(explanation, item.asked()),
                 "result", item.result(),
                 "reason", item.reason(),
                 "expected", item.expected(),
@@ -91,19 +91,19 @@ public final class ExplanationJson {
                                         "lossHeldBytes", h.heldBytes(),
                                         "lossRebuiltBytes", h.rebuiltBytes(),
                                         "lossMissingBytes", h.missingBytes(),
-                                        "largest", h.largest() == null ? null : Words.domain(h.level(), h.largest())),
-                "missing", item.result() == ResultCode.OK ? List.of() : RefusalWords.of(explanation, item),
+                                        "largest", h.largest() == null ? null : Phrases.domain(h.level(), h.largest())),
+                "missing", item.result() == ResultCode.OK ? List.of() : RefusalExplanation.of(explanation, item),
                 "waysOut",
-                        i == number
-                                ? ways.stream()
-                                        .map(way -> Json.object("text", way.text(), "command", way.command()))
+                        i == itemIndex
+                                ? remedies.stream()
+                                        .map(remedy -> Json.object("text", remedy.text(), "command", remedy.command()))
                                         .toList()
                                 : List.of(),
                 "sources", item.sources(),
                 "slots", item.slots() == null ? null : slots(item.slots()));
     }
 
-    private static Map<String, @Nullable Object> asked(final Asked a) {
+    private static Map<String, @Nullable Object> request(final Asked a) {
         return Json.object(
                 "extents", a.extents(),
                 "replicas", a.replicas(),
@@ -141,14 +141,14 @@ public final class ExplanationJson {
     }
 
     private static Map<String, @Nullable Object> slots(final Slots s) {
-        final boolean isAsked = s.free() != Slots.NOT_ASKED;
+        final boolean wasChecked = s.free() != Slots.NOT_ASKED;
         return Json.object(
                 "limit",
                 s.limit(),
                 "free",
-                isAsked ? s.free() : null,
+                wasChecked ? s.free() : null,
                 "reachable",
-                isAsked ? s.reachable() : null,
+                wasChecked ? s.reachable() : null,
                 "sources",
                 s.sources().stream()
                         .map(each -> Json.object("chunk", each.chunk(), "held", each.held()))
@@ -169,7 +169,7 @@ public final class ExplanationJson {
         }
         return Json.object(
                 "chunk", s.chosen().place().chunk(),
-                "why", PickWords.of(explanation, item.asked(), s, isFirst),
+                "why", ChoiceExplanation.of(explanation, item.asked(), s, isFirst),
                 "scope", scope(s.steps().getLast().scope()),
                 "group", group(s.steps().getLast().group()),
                 "level", level(s.steps().getLast().level()),
@@ -177,7 +177,7 @@ public final class ExplanationJson {
                 "candidates", s.groupSize(),
                 "chosen", candidate(s.chosen()),
                 "drawn",
-                        PickWords.losers(s).stream()
+                        ChoiceExplanation.losers(s).stream()
                                 .map(ExplanationJson::candidate)
                                 .toList(),
                 "others", s.others().stream().map(ExplanationJson::candidate).toList());

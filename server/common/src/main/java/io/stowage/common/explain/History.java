@@ -59,7 +59,7 @@ public final class History {
         boolean isFound = false;
         try (JournalReader reader = JournalReader.open(directory, engine.position())) {
             final Seeker seeker = new Seeker(engine, position);
-            while (seeker.behind == null && reader.poll(seeker::onEntry) > 0) {
+            while (seeker.after == null && reader.poll(seeker::onEntry) > 0) {
                 // Seeker.onEntry processes each entry.
             }
             final JournalEntry entry = seeker.found(directory);
@@ -89,7 +89,7 @@ public final class History {
         private final long wanted;
         private @Nullable JournalEntry before;
         private @Nullable JournalEntry at;
-        private @Nullable JournalEntry behind;
+        private @Nullable JournalEntry after;
         private long reservationBefore;
 
         private Seeker(final Engine engine, final long wanted) {
@@ -107,12 +107,12 @@ public final class History {
                 final int length) {
             if (position > wanted) {
                 // The following entry is needed only if there is none at the wanted position.
-                behind = behind == null
+                after = after == null
                         ? JournalEntry.copy(position, timestampMs, sessionId, flags, buffer, offset, length)
-                        : behind;
+                        : after;
             } else if (position == wanted) {
                 at = JournalEntry.copy(position, timestampMs, sessionId, flags, buffer, offset, length);
-                behind = at;
+                after = at;
             } else {
                 if (Reservation.of(position, timestampMs, buffer, offset, length) != null) {
                     reservationBefore = position;
@@ -139,14 +139,14 @@ public final class History {
         }
 
         private String notThere(final Path directory) {
-            if (before == null && behind == null) {
+            if (before == null && after == null) {
                 return "the journal in " + directory + " is empty: nothing was reserved yet";
             }
             final String nearest = before == null
-                    ? "the first is " + named(behind)
-                    : behind == null
+                    ? "the first is " + named(after)
+                    : after == null
                             ? "the journal ends with " + named(before)
-                            : "the nearest are " + named(before) + " and " + named(behind);
+                            : "the nearest are " + named(before) + " and " + named(after);
             return "there is no entry at position " + wanted + "; " + nearest;
         }
 

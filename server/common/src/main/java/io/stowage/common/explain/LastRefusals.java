@@ -147,9 +147,9 @@ public final class LastRefusals {
         try (History.Moment moment = new History(directory, limits).at(position);
                 Trial trial = new Trial(moment.engine(), limits, moment.entry())) {
             final Explanation explanation = moment.entry().explainBy(moment.engine(), 0);
-            final List<WaysOut.WayOut> ways =
-                    explanation.items().isEmpty() ? List.of() : WaysOut.of(explanation, refusal.item(), trial);
-            return new ExplanationJson(explanation, refusal.item(), ways).brief();
+            final List<Remedies.Remedy> remedies =
+                    explanation.items().isEmpty() ? List.of() : Remedies.of(explanation, refusal.item(), trial);
+            return new ExplanationJson(explanation, refusal.item(), remedies).brief();
         }
     }
 

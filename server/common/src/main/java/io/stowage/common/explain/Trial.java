@@ -38,7 +38,7 @@ public final class Trial implements AutoCloseable {
     private final Sender operator = new Sender(Role.OPERATOR, 0, 0, OPERATOR_SESSION_ID);
     private final UnsafeBuffer snapshot;
     private final JournalEntry entry;
-    private boolean isAsBefore;
+    private boolean isUnchanged;
 
     /** Copies the state of an engine that has applied everything before the entry. */
     public Trial(final Engine before, final Limits limits, final JournalEntry entry) {
@@ -56,7 +56,7 @@ public final class Trial implements AutoCloseable {
     /** Returns whether an item is granted in full after {@code change} has been applied to the cluster. */
     boolean grantsAfter(final Consumer<Trial> change, final Explanation refused, final int item) {
         restore();
-        isAsBefore = false;
+        isUnchanged = false;
         change.accept(this);
         return isGranted(entry.frame(), item);
     }
@@ -75,9 +75,9 @@ public final class Trial implements AutoCloseable {
      * trial.
      */
     private void restore() {
-        if (!isAsBefore) {
+        if (!isUnchanged) {
             copy.load(snapshot);
-            isAsBefore = true;
+            isUnchanged = true;
         }
     }
 
@@ -87,13 +87,13 @@ public final class Trial implements AutoCloseable {
         if (copy.replyTemplateId() == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
             for (final var each : copy.allocated().items()) {
                 results.add(each.result());
-                isAsBefore &= each.extents() == 0;
+                isUnchanged &= each.extents() == 0;
                 each.sbeSkip();
             }
         } else if (copy.replyTemplateId() == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
             for (final var each : copy.repositioned().items()) {
                 results.add(each.result());
-                isAsBefore &= each.destination() == 0;
+                isUnchanged &= each.destination() == 0;
                 each.sbeSkip();
             }
         }

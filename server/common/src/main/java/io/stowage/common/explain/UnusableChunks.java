@@ -13,7 +13,7 @@ public final class UnusableChunks {
     private enum Cause {
         REMOVED("being removed", "return one to service with 'stowage chunk cancel-removal'"),
         NEW("awaiting a first keepalive", "wait for the first keepalive, or check that the daemon is running"),
-        SILENT("silent", "check that their daemons are running and can reach the server"),
+        UNRESPONSIVE("silent", "check that their daemons are running and can reach the server"),
         LOST("lost", "check that their daemons are running and can reach the server"),
         WARNING("reporting an error", "repair the disk or daemon"),
         MAINTENANCE("in maintenance", "end maintenance with 'stowage node maintenance NODE off'"),
@@ -46,7 +46,7 @@ public final class UnusableChunks {
         }
         return switch (health) {
             case INITIALIZING -> Cause.NEW;
-            case DISCONNECTED -> Cause.SILENT;
+            case DISCONNECTED -> Cause.UNRESPONSIVE;
             case LOST -> Cause.LOST;
             case WARNING -> Cause.WARNING;
             default -> Cause.ISOLATED;

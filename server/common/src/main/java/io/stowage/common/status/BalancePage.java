@@ -18,9 +18,9 @@ import io.stowage.common.text.Text;
 import io.stowage.server.health.Concern;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
-import io.stowage.server.health.MoveWords;
+import io.stowage.server.health.MoveText;
 import io.stowage.server.health.PoolSafety;
-import io.stowage.server.health.SurvivalWords;
+import io.stowage.server.health.SurvivalText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,9 +59,9 @@ public final class BalancePage {
 
     /** Describes the progress of a balance run, with the estimated time left if it is running. */
     static String progress(final BalanceRow row) {
-        return MoveWords.progress(row.movedBytes(), row.toMoveBytes() + row.underWayBytes())
+        return MoveText.progress(row.movedBytes(), row.toMoveBytes() + row.underWayBytes())
                 + (row.state() == BalanceState.RUNNING
-                        ? "; time left: " + MoveWords.range(row.soonestMs(), row.latestMs())
+                        ? "; time left: " + MoveText.range(row.soonestMs(), row.latestMs())
                         : "");
     }
 
@@ -69,8 +69,8 @@ public final class BalancePage {
     public static void addState(final Lines lines, final Fleet fleet, final BalanceRow row) {
         lines.gap()
                 .add("pool", fleet.poolName(row.pool()) + ", " + row.tier() + " tier")
-                .add("state", row.state() + ": " + MoveWords.why(row))
-                .add("remedy", MoveWords.remedy(row.state()));
+                .add("state", row.state() + ": " + MoveText.why(row))
+                .add("remedy", MoveText.remedy(row.state()));
     }
 
     public static Map<String, @Nullable Object> json(final Fleet fleet, final BalanceRow row) {
@@ -79,8 +79,8 @@ public final class BalancePage {
                 "name", fleet.poolName(row.pool()),
                 "tier", row.tier(),
                 "state", row.state(),
-                "why", MoveWords.why(row),
-                "hint", MoveWords.remedy(row.state()),
+                "why", MoveText.why(row),
+                "hint", MoveText.remedy(row.state()),
                 "toMoveBytes", row.toMoveBytes(),
                 "underWayBytes", row.underWayBytes(),
                 "movedBytes", row.movedBytes(),
@@ -108,13 +108,13 @@ public final class BalancePage {
                 .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
                 .map(ChunkRow::chunk)
                 .toList();
-        final DrainContract drains = DrainContract.of(state, fleet, leaving);
-        final Holdouts holdouts = new Holdouts(state, leaving);
+        final DrainAssessment drains = DrainAssessment.of(state, fleet, leaving);
+        final DrainBlockers blockers = new DrainBlockers(state, leaving);
         if (!leaving.isEmpty()) {
             drains.addTo(lines);
-            holdouts.addTo(lines);
+            blockers.addTo(lines);
         }
-        final List<Concern> bystanders = MoveWords.bystanders(state.moves().movers());
+        final List<Concern> bystanders = MoveText.nonMovers(state.moves().movers());
         lines.gap()
                 .add("not moved", bystanders.stream().map(Concern::text).toList())
                 .add("window", window(status))
@@ -131,7 +131,7 @@ public final class BalancePage {
                         "performanceLoadPpm", status.performanceLoadPpm(),
                         "pools", pools,
                         "drains", drains.json(),
-                        "blockers", holdouts.blockersJson(),
+                        "blockers", blockers.blockersJson(),
                         "notMoved", bystanders),
                 lines.text());
     }
@@ -148,10 +148,10 @@ public final class BalancePage {
         addState(lines, fleet, row);
         lines.add(
                 "fill",
-                MoveWords.fill(row.emptiestPpm(), row.fullestPpm())
+                MoveText.fill(row.emptiestPpm(), row.fullestPpm())
                         + (isEven
                                 ? ""
-                                : " now, " + MoveWords.fill(row.emptiestAfterPpm(), row.fullestAfterPpm())
+                                : " now, " + MoveText.fill(row.emptiestAfterPpm(), row.fullestAfterPpm())
                                         + " afterwards")
                         + (row.boundChunks() == 0
                                 ? ""
@@ -173,7 +173,7 @@ public final class BalancePage {
                                 .toList())
                 .add(
                         "left out",
-                        Lines.some(leftOut.stream().map(fleet::chunkName).toList()));
+                        Lines.abbreviate(leftOut.stream().map(fleet::chunkName).toList()));
         final Optional<PoolSafety> spread = safety.pool(row.pool(), row.tier());
         spread.ifPresent(this::addSpread);
         final Map<String, @Nullable Object> json = json(fleet, row);
@@ -195,8 +195,8 @@ public final class BalancePage {
         final SpreadRow row = pool.row();
         final List<String> words = new ArrayList<>();
         if (pool.poorlySpread() > 0) {
-            words.add(SurvivalWords.repair(row.repair()) + ": " + SurvivalWords.progress(row));
-            words.add(SurvivalWords.remedy(row));
+            words.add(SurvivalText.repair(row.repair()) + ": " + SurvivalText.progress(row));
+            words.add(SurvivalText.remedy(row));
         } else if (row.known() && !pool.isEmpty()) {
             words.add("no repair is due"
                     + (row.movesDone() == 0 ? "" : "; the last one took " + Text.count(row.movesDone(), "move")));
@@ -217,7 +217,7 @@ public final class BalancePage {
                                 fleet.nodeName(fleet.nodeOf(chunk.chunk())),
                                 chunk.refusedResult(),
                                 chunk.refusedReason(),
-                                MoveWords.refusal(chunk)),
+                                MoveText.refusal(chunk)),
                         (long) chunk.refusals(),
                         Long::sum);
             }

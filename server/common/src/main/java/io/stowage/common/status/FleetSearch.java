@@ -64,7 +64,7 @@ public final class FleetSearch {
      * @throws ToolException if there is none, or more than one.
      */
     public static NodeRow node(final Fleet fleet, final String name) {
-        List<NodeRow> found = called(fleet.nodes(), name);
+        List<NodeRow> found = nodesNamed(fleet.nodes(), name);
         if (found.isEmpty()) {
             final String host = name.toLowerCase(Locale.ROOT) + '.';
             found = fleet.nodes().stream()
@@ -90,7 +90,7 @@ public final class FleetSearch {
     }
 
     /** Returns the nodes whose full name (ignoring case) or data IP equals {@code name}. */
-    public static List<NodeRow> called(final List<NodeRow> nodes, final String name) {
+    public static List<NodeRow> nodesNamed(final List<NodeRow> nodes, final String name) {
         final String ip = canonical(name);
         return nodes.stream()
                 .filter(node -> node.name().equalsIgnoreCase(name)

@@ -16,14 +16,14 @@ import java.util.List;
 public record FreeSpace(String amount, String redundancy) {
     static final FreeSpace NONE = new FreeSpace("none", "");
 
-    static FreeSpace of(final HeadroomRow row, final Observation seen) {
-        if (seen.isLicenceExpired()) {
+    static FreeSpace of(final HeadroomRow row, final Observation observation) {
+        if (observation.isLicenceExpired()) {
             return new FreeSpace("none", "until the licence is renewed");
         }
-        if (!seen.emsThatOweReports().isEmpty()) {
+        if (!observation.emsThatOweReports().isEmpty()) {
             return new FreeSpace("not known", "until all extent managers have reported");
         }
-        return of(row, seen.usable(), seen.extent().bytes());
+        return of(row, observation.usable(), observation.extent().bytes());
     }
 
     private static FreeSpace of(final HeadroomRow row, final List<UsableRoomRow> usable, final long extentBytes) {

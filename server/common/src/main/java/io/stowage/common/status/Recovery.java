@@ -11,7 +11,7 @@ import io.stowage.common.text.Json;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Diagnosis;
-import io.stowage.server.health.Missing;
+import io.stowage.server.health.MissingSegments;
 import io.stowage.server.health.Observation;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record Recovery(
         List<RecoveryRow> ems,
         List<ObstacleRow> obstacles,
-        Missing known,
+        MissingSegments known,
         SteeringStatus steering,
         long slots,
         long held) {
@@ -39,11 +39,11 @@ public record Recovery(
      * The ratio of actual to ideal rebuild time in the worst measured scenario. The ideal time assumes that no slot is
      * ever idle.
      */
-    private static final double WORST = 1.2;
+    private static final double WORST_CASE_FACTOR = 1.2;
 
     /** Builds the status from an observation, and queries the slots and settings that it lacks. */
-    public static Recovery of(final BlockingQueries operator, final Observation seen) {
-        final List<Integer> alive = seen.withFleet(operator).fleet().chunks().stream()
+    public static Recovery of(final BlockingQueries operator, final Observation observation) {
+        final List<Integer> alive = observation.withFleet(operator).fleet().chunks().stream()
                 .filter(chunk -> chunk.health() == Health.HEALTHY)
                 .map(ChunkRow::chunk)
                 .toList();
@@ -54,10 +54,10 @@ public record Recovery(
                 .orElseThrow()
                 .value();
         return new Recovery(
-                seen.recovery(),
-                seen.obstacles(),
-                Missing.of(seen),
-                seen.steering(),
+                observation.recovery(),
+                observation.obstacles(),
+                MissingSegments.of(observation),
+                observation.steering(),
                 alive.size() * limit,
                 alive.stream().mapToLong(chunk -> slots.getOrDefault(chunk, 0)).sum());
     }
@@ -89,7 +89,7 @@ public record Recovery(
      * may start only when the others end.
      */
     long mostMs() {
-        return leastMs() == 0 ? 0 : Math.round(WORST * leastMs()) + steering.repositionMs();
+        return leastMs() == 0 ? 0 : Math.round(WORST_CASE_FACTOR * leastMs()) + steering.repositionMs();
     }
 
     public Page page(final Diagnosis diagnosis) {
@@ -103,7 +103,7 @@ public record Recovery(
                 "missingMoreLeft",
                 sum(RecoveryRow::missingMoreLeft),
                 "missingUntold",
-                known.untold(),
+                known.unreported(),
                 "running",
                 steering.repositions(),
                 "repositionMs",
@@ -125,7 +125,7 @@ public record Recovery(
                 "unrecoverable",
                 unrecoverable(),
                 "silentEms",
-                silent().stream()
+                unresponsiveEms().stream()
                         .map(row -> Json.object(
                                 "em", row.em(), "silentMs", row.silentMs(), "slotsBackInMs", row.slotsBackInMs()))
                         .toList());
@@ -135,7 +135,7 @@ public record Recovery(
 
     private String text(final Diagnosis diagnosis) {
         final List<String> lines = new ArrayList<>();
-        lines.add("missing   " + (missing() == 0 ? "nothing" : missingByRedundancy() + known.neglect()));
+        lines.add("missing   " + (missing() == 0 ? "nothing" : missingByRedundancy() + known.notRebuildingText()));
         lines.add("running   " + Text.count(steering.repositions(), "reposition")
                 + (steering.repositionMs() == 0 ? "" : ", " + seconds(steering.repositionMs()) + " each on average")
                 + "; " + Text.count(held) + " of " + Text.count(slots, "slot") + " taken");
@@ -148,8 +148,8 @@ public record Recovery(
             lines.add("lost      " + Text.count(unrecoverable(), "segment")
                     + " cannot be rebuilt from what is left, unless LOST chunks come back");
         }
-        silent().forEach(row -> lines.add("blocked   extent manager " + row.em() + ", unresponsive for "
-                + Text.duration(row.silentMs()) + ": " + whatItHoldsUp(row)));
+        unresponsiveEms().forEach(row -> lines.add("blocked   extent manager " + row.em() + ", unresponsive for "
+                + Text.duration(row.silentMs()) + ": " + describeBlockedWork(row)));
         if (missing() > 0) {
             lines.add("time left " + timeLeft());
         }
@@ -164,9 +164,9 @@ public record Recovery(
     }
 
     /** Returns the unresponsive extent managers that delay the rebuild of their own or others' segments. */
-    private List<ObstacleRow> silent() {
+    private List<ObstacleRow> unresponsiveEms() {
         return obstacles.stream()
-                .filter(row -> known.silent().stream().anyMatch(em -> em.em() == row.em()))
+                .filter(row -> known.unresponsive().stream().anyMatch(em -> em.em() == row.em()))
                 .toList();
     }
 
@@ -177,7 +177,7 @@ public record Recovery(
                 .sum();
     }
 
-    private String whatItHoldsUp(final ObstacleRow row) {
+    private String describeBlockedWork(final ObstacleRow row) {
         final List<String> parts = new ArrayList<>();
         if (row.slotsBackInMs() != 0) {
             final long repositions = of(row, RecoveryRow::repositions);
@@ -188,7 +188,7 @@ public record Recovery(
                                     + "' if it is permanently gone"
                             : "in " + Text.duration(row.slotsBackInMs())));
         }
-        known.absent().stream()
+        known.unresponsiveWithMissing().stream()
                 .filter(em -> em.em() == row.em())
                 .forEach(em -> parts.add("nothing rebuilds its " + Text.count(em.segments(), "missing segment")));
         return parts.isEmpty() ? "its segments would not be rebuilt" : String.join("; ", parts);
@@ -215,7 +215,7 @@ public record Recovery(
         if (slots == 0) {
             return "blocked: REPOSITION_LIMIT_PER_CHUNK is 0, or no chunk is healthy";
         }
-        if (!known.absent().isEmpty()) {
+        if (!known.unresponsiveWithMissing().isEmpty()) {
             return "not known while an extent manager is unresponsive";
         }
         if (sum(RecoveryRow::missing) == 0) {

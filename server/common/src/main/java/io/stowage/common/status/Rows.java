@@ -146,11 +146,11 @@ public final class Rows {
     }
 
     /** Converts a chunk. For an unresponsive one, adds when it will become LOST and why that is delayed, if it is. */
-    public static Map<String, @Nullable Object> chunk(final ChunkRow c, final @Nullable SilentChunk silent) {
+    public static Map<String, @Nullable Object> chunk(final ChunkRow c, final @Nullable SilentChunk unresponsive) {
         final Map<String, @Nullable Object> row = chunk(c);
-        if (silent != null) {
-            row.put("hold", silent.hold());
-            row.put("lostAt", silent.lostAtMs());
+        if (unresponsive != null) {
+            row.put("hold", unresponsive.hold());
+            row.put("lostAt", unresponsive.lostAtMs());
         }
         return row;
     }

@@ -6,7 +6,7 @@ import io.stowage.common.text.Json;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.DomainLevel;
 import io.stowage.server.health.PoolSafety;
-import io.stowage.server.health.SurvivalWords;
+import io.stowage.server.health.SurvivalText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class SafetyJson {
                 "movesRefused", row.movesRefused(),
                 "repair", row.repair(),
                 "ageMs", row.ageMs(),
-                "text", SurvivalWords.statement(pool));
+                "text", SurvivalText.statement(pool));
     }
 
     private static Map<String, Number> byLevel(final Function<DomainLevel, Number> figure) {

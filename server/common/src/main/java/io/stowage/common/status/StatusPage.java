@@ -20,9 +20,9 @@ import io.stowage.server.health.Fill;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.Problem;
 import io.stowage.server.health.ServerDisk;
-import io.stowage.server.health.SurvivalWords;
+import io.stowage.server.health.SurvivalText;
 import io.stowage.server.health.TierState;
-import io.stowage.server.health.TierWords;
+import io.stowage.server.health.TierText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,32 +38,32 @@ public final class StatusPage {
     private static final int WIDTH = 80;
 
     /** The width of the label column. */
-    private static final int HEAD = 10;
+    private static final int LABEL_WIDTH = 10;
 
     private StatusPage() {}
 
-    public static Page page(final BlockingQueries operator, final Observation seen) {
-        final ClusterStatus status = seen.status();
-        final List<HeadroomRow> headroom = seen.isLicenceExpired() ? operator.headroom() : seen.headroom();
-        final List<UsableRoomRow> usable = seen.isLicenceExpired() ? operator.usableRoom() : seen.usable();
-        final RulesStatus rules = operator.rules();
-        final Diagnosis diagnosis = Diagnosis.of(seen);
+    public static Page page(final BlockingQueries operator, final Observation observation) {
+        final ClusterStatus status = observation.status();
+        final List<HeadroomRow> headroom = observation.isLicenceExpired() ? operator.headroom() : observation.headroom();
+        final List<UsableRoomRow> usable = observation.isLicenceExpired() ? operator.usableRoom() : observation.usable();
+        final RulesStatus features = operator.rules();
+        final Diagnosis diagnosis = Diagnosis.of(observation);
         final int maintained = status.isolated() == 0
                 ? 0
-                : seen.fleet().nodes().stream()
+                : observation.fleet().nodes().stream()
                         .filter(NodeRow::maintenance)
                         .mapToInt(NodeRow::chunks)
                         .sum();
-        final Map<String, @Nullable Object> json = Rows.status(status, headroom, usable, seen.losses(), rules);
+        final Map<String, @Nullable Object> json = Rows.status(status, headroom, usable, observation.losses(), features);
         json.putAll(diagnosis.page());
-        json.putAll(SafetyJson.of(seen.safety()));
-        json.put("tiers", TierJson.of(seen.tiers()));
+        json.putAll(SafetyJson.of(observation.safety()));
+        json.put("tiers", TierJson.of(observation.tiers()));
         json.put("maintenance", maintained);
-        json.put("capacityFill", fill(seen, Tier.CAPACITY).json());
-        json.put("performanceFill", fill(seen, Tier.PERFORMANCE).json());
+        json.put("capacityFill", fill(observation, Tier.CAPACITY).json());
+        json.put("performanceFill", fill(observation, Tier.PERFORMANCE).json());
         json.put(
                 "balancing",
-                balancing(seen).stream()
+                balancing(observation).stream()
                         .map(row -> Json.object(
                                 "pool",
                                 row.pool(),
@@ -74,11 +74,11 @@ public final class StatusPage {
                                 "leftBytes",
                                 row.toMoveBytes() + row.underWayBytes()))
                         .toList());
-        return Page.of(json, text(seen, stranded(operator, usable), rules, diagnosis, maintained));
+        return Page.of(json, text(observation, stranded(operator, usable), features, diagnosis, maintained));
     }
 
-    private static List<BalanceRow> balancing(final Observation seen) {
-        return seen.moves().pools().stream()
+    private static List<BalanceRow> balancing(final Observation observation) {
+        return observation.moves().pools().stream()
                 .filter(row -> row.state() == BalanceState.RUNNING)
                 .toList();
     }
@@ -91,7 +91,7 @@ public final class StatusPage {
         final List<NodeRow> nodes =
                 usable.stream().allMatch(row -> row.strandedNode() == 0) ? List.of() : operator.nodes();
         return usable.stream()
-                .map(row -> HeadroomWords.stranded(
+                .map(row -> HeadroomText.stranded(
                         row,
                         nodes.stream()
                                 .filter(node -> node.node() == row.strandedNode())
@@ -102,15 +102,15 @@ public final class StatusPage {
     }
 
     private static String text(
-            final Observation seen,
+            final Observation observation,
             final List<String> stranded,
-            final RulesStatus rules,
+            final RulesStatus features,
             final Diagnosis diagnosis,
             final int maintained) {
-        final ClusterStatus s = seen.status();
-        final ServerDisk fullDisk = ServerDisk.full(seen).orElse(null);
+        final ClusterStatus s = observation.status();
+        final ServerDisk fullDisk = ServerDisk.full(observation).orElse(null);
         final boolean isRefusing = fullDisk != null && fullDisk.refusesCommands();
-        final List<HeadroomRow> headroom = isRefusing ? List.of() : seen.headroom();
+        final List<HeadroomRow> headroom = isRefusing ? List.of() : observation.headroom();
         final List<String> lines = new ArrayList<>();
         lines.add("cluster   " + s.clusterId());
         addHealth(lines, diagnosis);
@@ -126,23 +126,23 @@ public final class StatusPage {
             lines.add("free      "
                     + (isRefusing ? REFUSING : "space is granted only until the members' own disks are full"));
         }
-        addFreeSpace(lines, seen, headroom, stranded);
-        addFill(lines, "capacity  ", fill(seen, Tier.CAPACITY));
+        addFreeSpace(lines, observation, headroom, stranded);
+        addFill(lines, "capacity  ", fill(observation, Tier.CAPACITY));
         if (s.performanceBytes() > 0) {
-            addFill(lines, "perform.  ", fill(seen, Tier.PERFORMANCE));
+            addFill(lines, "perform.  ", fill(observation, Tier.PERFORMANCE));
         }
-        addTiers(lines, seen.tiers());
-        addSurvival(lines, seen.safety());
+        addTiers(lines, observation.tiers());
+        addSurvival(lines, observation.safety());
         for (final HeadroomRow row : headroom) {
-            final List<String> rebuild = HeadroomWords.rebuild(row, seen);
+            final List<String> rebuild = HeadroomText.rebuild(row, observation);
             lines.add("rebuild   " + label(row.name(), row.tier(), headroom.size()) + rebuild.getFirst());
-            rebuild.stream().skip(1).forEach(line -> lines.add(" ".repeat(HEAD) + line));
+            rebuild.stream().skip(1).forEach(line -> lines.add(" ".repeat(LABEL_WIDTH) + line));
         }
-        for (final BalanceRow row : balancing(seen)) {
-            lines.add("balance   " + (seen.moves().pools().size() > 1 ? seen.place(row.pool(), row.tier()) + ": " : "")
+        for (final BalanceRow row : balancing(observation)) {
+            lines.add("balance   " + (observation.moves().pools().size() > 1 ? observation.tierLabel(row.pool(), row.tier()) + ": " : "")
                     + BalancePage.progress(row));
         }
-        final StopLock lock = seen.safety().stopLock();
+        final StopLock lock = observation.safety().stopLock();
         if (lock != null) {
             lines.add("stop lock held by "
                     + (lock.holder().isEmpty() ? "an unnamed operator" : Printable.of(lock.holder())) + " for another "
@@ -150,29 +150,29 @@ public final class StatusPage {
         }
         lines.add("log       position " + Text.count(s.position()) + ", " + Text.count(s.commands()) + " commands, "
                 + Instant.ofEpochMilli(s.timeMs()));
-        lines.add("features  " + rules(rules));
+        lines.add("features  " + featureLevelText(features));
         return lines.stream()
-                .map(line -> Text.wrap(line.substring(0, HEAD), line.substring(HEAD), WIDTH))
+                .map(line -> Text.wrap(line.substring(0, LABEL_WIDTH), line.substring(LABEL_WIDTH), WIDTH))
                 .collect(Collectors.joining("\n"));
     }
 
     /** Adds the free space of each pool and tier, first as user data and then as raw bytes. */
     private static void addFreeSpace(
             final List<String> lines,
-            final Observation seen,
+            final Observation observation,
             final List<HeadroomRow> headroom,
             final List<String> stranded) {
-        final String indent = " ".repeat(HEAD);
+        final String indent = " ".repeat(LABEL_WIDTH);
         for (int i = 0; i < headroom.size(); i++) {
             final HeadroomRow row = headroom.get(i);
             lines.add("free      " + label(row.name(), row.tier(), headroom.size())
-                    + FreeSpace.of(row, seen).text());
-            if (seen.isLicenceExpired()) {
+                    + FreeSpace.of(row, observation).text());
+            if (observation.isLicenceExpired()) {
                 lines.add(indent + FreeSpace.afterRenewal(row));
                 continue;
             }
-            lines.add(indent + HeadroomWords.rawFree(row, seen.worstLoss(row)));
-            seen.thinRoom(row).ifPresent(thin -> lines.add(indent + "but " + thin.taken() + ": " + thin.why()));
+            lines.add(indent + HeadroomText.rawFree(row, observation.worstLoss(row)));
+            observation.thinSpace(row).ifPresent(thin -> lines.add(indent + "but " + thin.availableText() + ": " + thin.why()));
             if (i < stranded.size() && !stranded.get(i).isEmpty()) {
                 lines.add(indent + stranded.get(i));
             }
@@ -183,14 +183,14 @@ public final class StatusPage {
     private static void addTiers(final List<String> lines, final List<TierState> tiers) {
         for (final TierState tier : tiers) {
             if (tier.isTiered()) {
-                lines.add("tier      " + label(tier.name(), tier.tier(), tiers.size()) + TierWords.fill(tier) + "; "
-                        + TierWords.mode(tier) + (tier.isPerformance() ? "; " + TierWords.backlog(tier) : ""));
+                lines.add("tier      " + label(tier.name(), tier.tier(), tiers.size()) + TierText.fill(tier) + "; "
+                        + TierText.mode(tier) + (tier.isPerformance() ? "; " + TierText.backlog(tier) : ""));
             }
         }
         tiers.stream()
                 .filter(tier -> tier.attached() > 0)
                 .forEach(tier -> lines.add(
-                        "locality  " + label(tier.name(), tier.tier(), tiers.size()) + TierWords.locality(tier)));
+                        "locality  " + label(tier.name(), tier.tier(), tiers.size()) + TierText.locality(tier)));
     }
 
     private static void addSurvival(final List<String> lines, final DataSafety safety) {
@@ -198,7 +198,7 @@ public final class StatusPage {
                 .filter(pool -> !pool.isEmpty())
                 .forEach(pool -> lines.add("survives  "
                         + label(pool.name(), pool.row().tier(), safety.pools().size())
-                        + SurvivalWords.statement(pool)));
+                        + SurvivalText.statement(pool)));
     }
 
     /** Returns a prefix that names the pool and tier, or an empty string if the cluster has only one. */
@@ -209,12 +209,12 @@ public final class StatusPage {
     /** Summarises the chunk counts by state, omitting abnormal states that no chunk is in. */
     private static String chunks(final ClusterStatus s, final int maintained) {
         return Text.count(s.chunks()) + ": " + Text.count(s.healthy()) + " healthy, " + Text.count(s.eligible())
-                + " in service" + some(s.disconnected(), "disconnected") + some(s.lost(), "lost")
-                + some(maintained, "in maintenance") + some(s.isolated() - maintained, "isolated")
-                + some(s.removing(), "removing");
+                + " in service" + countIfAny(s.disconnected(), "disconnected") + countIfAny(s.lost(), "lost")
+                + countIfAny(maintained, "in maintenance") + countIfAny(s.isolated() - maintained, "isolated")
+                + countIfAny(s.removing(), "removing");
     }
 
-    private static String some(final long count, final String state) {
+    private static String countIfAny(final long count, final String state) {
         return count > 0 ? ", " + Text.count(count) + ' ' + state : "";
     }
 
@@ -222,22 +222,22 @@ public final class StatusPage {
      * Describes the feature level, and what keeps it from rising: a member with an older version, or
      * {@code upgrade.level = hold}.
      */
-    private static String rules(final RulesStatus rules) {
-        final String level = "level " + rules.level();
-        if (rules.level() >= rules.newestLevel()) {
+    private static String featureLevelText(final RulesStatus features) {
+        final String level = "level " + features.level();
+        if (features.level() >= features.newestLevel()) {
             return level;
         }
         final String held;
-        if (rules.heldBy().isEmpty()) {
+        if (features.heldBy().isEmpty()) {
             held = "it is about to rise";
-        } else if (rules.heldBy().contains(RulesStatus.ALONE)) {
+        } else if (features.heldBy().contains(RulesStatus.ALONE)) {
             held = "held by upgrade.level = hold";
         } else {
             held = "held by "
-                    + rules.heldBy().stream().map(place -> "member " + place).collect(Collectors.joining(", "))
+                    + features.heldBy().stream().map(member -> "member " + member).collect(Collectors.joining(", "))
                     + " (an older version, or upgrade.level = hold)";
         }
-        return level + "; this version supports level " + rules.newestLevel() + ", " + held;
+        return level + "; this version supports level " + features.newestLevel() + ", " + held;
     }
 
     /** Adds the overall severity and one line for each problem. Details are left to {@code stowage health}. */
@@ -254,12 +254,12 @@ public final class StatusPage {
         }
     }
 
-    private static Fill fill(final Observation seen, final Tier tier) {
-        return Fill.of(seen.headroom(), seen.fleet(), row -> row.tier() == tier);
+    private static Fill fill(final Observation observation, final Tier tier) {
+        return Fill.of(observation.headroom(), observation.fleet(), row -> row.tier() == tier);
     }
 
     private static void addFill(final List<String> lines, final String head, final Fill fill) {
         lines.add(head + Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH) + ' ' + fill.usable());
-        lines.add(" ".repeat(HEAD) + fill.raw());
+        lines.add(" ".repeat(LABEL_WIDTH) + fill.raw());
     }
 }

@@ -28,7 +28,7 @@ public record Usage(
         Map<String, Integer> states) {
     public static final Usage NONE = new Usage(0, 0, 0, 0, 0, Map.of());
 
-    private static final String WELL = Health.HEALTHY.name();
+    private static final String HEALTHY_STATE = Health.HEALTHY.name();
 
     public static Usage of(final ChunkRow chunk) {
         return new Usage(
@@ -83,10 +83,10 @@ public record Usage(
      * none.
      */
     public String state() {
-        final String unwell = states.entrySet().stream()
-                .filter(each -> !each.getKey().equals(WELL))
+        final String abnormal = states.entrySet().stream()
+                .filter(each -> !each.getKey().equals(HEALTHY_STATE))
                 .map(each -> (each.getValue() == chunks ? "" : Text.count(each.getValue()) + ' ') + each.getKey())
                 .collect(Collectors.joining(", "));
-        return !unwell.isEmpty() ? unwell : chunks == 0 ? "-" : WELL;
+        return !abnormal.isEmpty() ? abnormal : chunks == 0 ? "-" : HEALTHY_STATE;
     }
 }

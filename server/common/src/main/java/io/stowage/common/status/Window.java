@@ -43,7 +43,7 @@ public record Window(int startMinute, int endMinute, int days, int offsetMinutes
                         startMinute, endMinute, days, minutes(zone.getRules().getOffset(now)));
     }
 
-    /** Formats the window, as in {@code Sat,Sun 22:00-06:00 UTC+01:00}. {@code TypedWindow} parses this format. */
+    /** Formats the window, as in {@code Sat,Sun 22:00-06:00 UTC+01:00}. {@code ParsedWindow} parses this format. */
     public String text() {
         if (isAlways()) {
             return "always";

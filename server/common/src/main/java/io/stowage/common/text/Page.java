@@ -8,15 +8,15 @@ public interface Page {
     Object json();
 
     /** Returns the human-readable form, for the given colour support and width. */
-    String text(Look look);
+    String text(OutputStyle style);
 
     /** Creates a page with fixed text. */
     static Page of(final Object json, final String text) {
-        return of(json, look -> text);
+        return of(json, style -> text);
     }
 
     /** Creates a page whose text depends on the output style, as tables do. */
-    static Page of(final Object json, final Function<Look, String> text) {
+    static Page of(final Object json, final Function<OutputStyle, String> text) {
         return new Page() {
             @Override
             public Object json() {
@@ -24,8 +24,8 @@ public interface Page {
             }
 
             @Override
-            public String text(final Look look) {
-                return text.apply(look);
+            public String text(final OutputStyle style) {
+                return text.apply(style);
             }
         };
     }

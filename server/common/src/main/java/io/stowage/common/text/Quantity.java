@@ -34,29 +34,29 @@ public enum Quantity {
             Pattern.compile("[-+]?[1-9][0-9]{0,2}([,.'])[0-9]{3}(?:\\1[0-9]{3})*(?:(?!\\1)[.,][0-9]+)?");
 
     private static final Pattern DASHES = Pattern.compile("[\\p{Pd}\u2212]");
-    private static final Pattern UNSEEN = Pattern.compile("\\p{Cf}");
+    private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
 
     /**
      * Matches superscripts and fraction characters, which Unicode normalisation would wrongly turn into plain digits.
      */
-    private static final Pattern RAISED = Pattern.compile("\\p{No}");
+    private static final Pattern SUPERSCRIPT_OR_FRACTION = Pattern.compile("\\p{No}");
 
     /**
      * A value without a unit is suspicious if it is this many times smaller than the usual value. A unit is suggested
-     * if it brings the value {@code NEARER} times closer.
+     * if it brings the value {@code MIN_IMPROVEMENT} times closer.
      */
-    private static final double DOUBTFUL = 50;
+    private static final double SUSPICIOUS_RATIO = 50;
 
-    private static final double NEARER = 5;
+    private static final double MIN_IMPROVEMENT = 5;
 
     /** A size of at least this many bytes is not suspected of a missing unit, because programs write sizes in bytes. */
     private static final long WRITTEN_OUT_BYTES = 4_096;
 
-    private final String ownUnit;
+    private final String defaultUnit;
     private final String form;
 
-    Quantity(final String ownUnit, final String form) {
-        this.ownUnit = ownUnit;
+    Quantity(final String defaultUnit, final String form) {
+        this.defaultUnit = defaultUnit;
         this.form = form;
     }
 
@@ -67,7 +67,7 @@ public enum Quantity {
      *     explains the problem.
      */
     public long read(final String text) {
-        return read(text, ownUnit);
+        return read(text, defaultUnit);
     }
 
     /**
@@ -77,7 +77,7 @@ public enum Quantity {
      *     explains the problem.
      */
     public long read(final String text, final String unit) {
-        final String plain = plain(text);
+        final String plain = normalise(text);
         final Matcher part = PART.matcher(plain);
         BigDecimal sum = BigDecimal.ZERO;
         int end = 0;
@@ -85,18 +85,18 @@ public enum Quantity {
             // Only the first number gets the default unit: after '5 min', a number without a unit is ambiguous.
             final Long size = Units.size(this, part.group(2).isEmpty() && end == 0 ? unit : part.group(2));
             if (size == null || (end > 0 && (this != TIME || !Character.isDigit(plain.charAt(end))))) {
-                throw notOne();
+                throw invalid();
             }
             final BigDecimal number = number(part.group(1), size);
             if (size == 1 && number.stripTrailingZeros().scale() > 0) {
-                throw notOne();
+                throw invalid();
             }
             sum = sum.add(number.multiply(BigDecimal.valueOf(size)));
             end = part.end();
             part.region(end, plain.length());
         }
         if (end == 0 || end < plain.length()) {
-            throw notOne();
+            throw invalid();
         }
         if (sum.signum() < 0) {
             throw new IllegalArgumentException("it is below 0");
@@ -107,7 +107,7 @@ public enum Quantity {
     private long whole(final BigDecimal value) {
         final BigDecimal whole = value.setScale(0, RoundingMode.DOWN);
         if (whole.signum() == 0 && value.signum() != 0) {
-            throw notOne();
+            throw invalid();
         }
         try {
             return whole.longValueExact();
@@ -121,7 +121,7 @@ public enum Quantity {
      * "1,500 GiB", is refused.
      */
     private BigDecimal number(final String written, final long size) {
-        final boolean isCounted = size <= sizeOf(ownUnit);
+        final boolean isCounted = size <= sizeOf(defaultUnit);
         final Matcher grouped = GROUPED.matcher(written);
         try {
             if (!grouped.matches()) {
@@ -138,7 +138,7 @@ public enum Quantity {
             }
             return new BigDecimal(written.replace(separator, "").replace(',', '.'));
         } catch (final NumberFormatException notANumber) {
-            throw notOne();
+            throw invalid();
         }
     }
 
@@ -147,7 +147,7 @@ public enum Quantity {
         return form;
     }
 
-    private IllegalArgumentException notOne() {
+    private IllegalArgumentException invalid() {
         return new IllegalArgumentException("it is not " + form);
     }
 
@@ -157,17 +157,17 @@ public enum Quantity {
      * @param usual the usual value, in this quantity's base unit; 0 if there is none.
      * @return the number with the likely unit, such as {@code 85 %}; empty if the text is plausible as it is.
      */
-    public String likelier(final String text, final long usual) {
-        final String plain = plain(text);
+    public String suggestUnit(final String text, final long usual) {
+        final String plain = normalise(text);
         // As a double, because it may not fit a long once it is multiplied by a unit.
         final double number = plain.matches("[0-9]{1,18}") ? Double.parseDouble(plain) : 0;
-        final double value = number * sizeOf(ownUnit);
-        if (value == 0 || value * DOUBTFUL > usual || (this == SIZE && value >= WRITTEN_OUT_BYTES)) {
+        final double value = number * sizeOf(defaultUnit);
+        if (value == 0 || value * SUSPICIOUS_RATIO > usual || (this == SIZE && value >= WRITTEN_OUT_BYTES)) {
             return "";
         }
         return Units.usual(this).stream()
                 .min(Comparator.comparingDouble(unit -> timesApart(number * sizeOf(unit), usual)))
-                .filter(unit -> timesApart(number * sizeOf(unit), usual) * NEARER <= timesApart(value, usual))
+                .filter(unit -> timesApart(number * sizeOf(unit), usual) * MIN_IMPROVEMENT <= timesApart(value, usual))
                 .map(unit -> plain + ' ' + unit)
                 .orElse("");
     }
@@ -184,10 +184,10 @@ public enum Quantity {
      * Converts full-width digits, typographic dashes and non-breaking spaces to ASCII, removes invisible characters and
      * quotes, and lower-cases the text.
      */
-    private static String plain(final String text) {
-        final String simple = RAISED.matcher(text).find() ? text : Normalizer.normalize(text, Normalizer.Form.NFKC);
+    private static String normalise(final String text) {
+        final String simple = SUPERSCRIPT_OR_FRACTION.matcher(text).find() ? text : Normalizer.normalize(text, Normalizer.Form.NFKC);
         final String seen =
-                UNSEEN.matcher(DASHES.matcher(simple).replaceAll("-")).replaceAll("");
-        return Typed.value(seen).toLowerCase(Locale.ROOT);
+                INVISIBLE.matcher(DASHES.matcher(simple).replaceAll("-")).replaceAll("");
+        return UserInput.value(seen).toLowerCase(Locale.ROOT);
     }
 }

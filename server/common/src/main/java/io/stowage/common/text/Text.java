@@ -16,12 +16,12 @@ public final class Text extends Figures {
      * longer than a line is split.
      */
     public static String wrap(final String lead, final String text, final int width) {
-        final int room = width - lead.length();
+        final int columns = width - lead.length();
         final StringBuilder lines = new StringBuilder(lead);
         // Keep a number and its unit on the same line.
         String rest = UNIT.matcher(text).replaceAll("$1" + NO_BREAK + "$2");
-        while (DisplayWidth.of(rest) > room) {
-            final int end = Math.max(DisplayWidth.fitting(rest, room), rest.offsetByCodePoints(0, 1));
+        while (DisplayWidth.of(rest) > columns) {
+            final int end = Math.max(DisplayWidth.fitting(rest, columns), rest.offsetByCodePoints(0, 1));
             final int blank = rest.lastIndexOf(' ', end);
             lines.append(rest, 0, blank < 0 ? end : blank).append('\n').append(" ".repeat(lead.length()));
             rest = rest.substring(blank < 0 ? end : blank + 1);

@@ -41,7 +41,7 @@ class HoconFileTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("forms")
-    void shouldReadAFileAsMeant(final String form, final String text, final Charset charset) throws IOException {
+    void shouldReadCommonEncodingsAndLineEndings(final String form, final String text, final Charset charset) throws IOException {
         final Path file = Files.write(directory.resolve("stowage.conf"), text.getBytes(charset));
 
         assertThat(HoconFile.read(file).getString("agent.zone")).isEqualTo("Z\u00FCrich");
@@ -61,7 +61,7 @@ class HoconFileTest {
     }
 
     @Test
-    void shouldSayWhatAWordProcessorDid() throws IOException {
+    void shouldPointOutTypographicQuotes() throws IOException {
         final Path file = Files.writeString(
                 directory.resolve("stowage.conf"), "agent.chunks = 7\nserver.endpoint = \u201Clocalhost:1\u201D\n");
 
@@ -72,7 +72,7 @@ class HoconFileTest {
     }
 
     @Test
-    void shouldReadWhatAFileIncludes() throws IOException {
+    void shouldReadIncludedFiles() throws IOException {
         Files.writeString(directory.resolve("site.conf"), "agent { zone = east, rack = r1 }");
         Files.createDirectory(directory.resolve("more"));
         Files.writeString(directory.resolve("more/all.conf"), "include \"../site\"\nlimits.nodes = 3");
@@ -85,7 +85,7 @@ class HoconFileTest {
     }
 
     @Test
-    void shouldReadEachFileInTheFormOfItsName() throws IOException {
+    void shouldParseIncludesByExtensionAndTheMainFileAsHocon() throws IOException {
         Files.writeString(directory.resolve("site.properties"), "server.endpoint=localhost:1");
         final Path file =
                 Files.writeString(directory.resolve("main.properties"), "include \"site\"\nagent { chunks = 7 }");
@@ -112,7 +112,7 @@ class HoconFileTest {
                 "agent.chunks = 7\nagent.zone =\nagent.rack =\nagent.brick = b\n",
                 "agent.chunks = 7\nagent.zone = "
             })
-    void shouldBlameTheLineThatHasNoValue(final String text) throws IOException {
+    void shouldReportTheLineWithAMissingValue(final String text) throws IOException {
         final Path file = Files.writeString(directory.resolve("stowage.conf"), text);
 
         assertThatThrownBy(() -> HoconFile.read(file))
@@ -121,7 +121,7 @@ class HoconFileTest {
     }
 
     @Test
-    void shouldNotBlameAValueThatIsOnTheNextLine() throws IOException {
+    void shouldNotReportAValueOnTheNextLineAsMissing() throws IOException {
         final Path file =
                 Files.writeString(directory.resolve("stowage.conf"), "agent.zone =\n  east\nagent.rack = a,b\n");
 

@@ -24,7 +24,7 @@ class EntryJsonTest {
     private final CommandSchema schema = new CommandSchema();
 
     @Test
-    void shouldWriteWhatSbeWritesOnOneLine() throws IOException {
+    void shouldMatchSbeJsonPrinterOutputOnOneLine() throws IOException {
         final JsonPrinter printer = new JsonPrinter(SchemaIr.read());
         try (Stream<Path> files = Files.list(SCENARIOS)) {
             for (final Path file : files.toList()) {
@@ -40,7 +40,7 @@ class EntryJsonTest {
     }
 
     @Test
-    void shouldKeepNamesInAnyLanguage() throws IOException {
+    void shouldPreserveNonAsciiNames() throws IOException {
         final List<LogEntry> log = logOf(
                 new StringReader(
                         "{\"command\":\"registerNode\",\"name\":\"Zürich-北\",\"dataIp\":\"10.0.0.1\",\"zone\":\"z\",\"rack\":\"r\"}"));

@@ -36,7 +36,7 @@ import io.stowage.server.health.Holdings;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
-import io.stowage.server.health.Silence;
+import io.stowage.server.health.UnresponsiveFindings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,14 +52,14 @@ class DiagnosisTest {
     private static final SteeringStatus STEERING = new SteeringStatus(0, 0, 0, 0, 0, 0, 0, 0);
 
     /** The inputs of a diagnosis. They describe a healthy cluster until a test changes a field. */
-    private static final class Seen {
+    private static final class DiagnosisInputs {
         private ClusterStatus status = status(9, 9, 0);
-        private long clockApartMs;
-        private List<HeadroomRow> headroom = room(TIB, 5 * TIB);
+        private long clockSkewMs;
+        private List<HeadroomRow> headroom = headroomRows(TIB, 5 * TIB);
         private List<LossRow> losses = List.of();
-        private List<SilentChunk> silent = List.of();
-        private List<Integer> emsThatOweReports = List.of();
-        private List<TroubleRow> troubles = List.of();
+        private List<SilentChunk> unresponsive = List.of();
+        private List<Integer> emsWithMissingReports = List.of();
+        private List<TroubleRow> faults = List.of();
         private List<MemberAnswer> members = List.of();
         private List<MemberStatus> memberStatus = List.of();
         private SteeringStatus steering = STEERING;
@@ -71,13 +71,13 @@ class DiagnosisTest {
         private Diagnosis diagnosis() {
             return Diagnosis.of(new Observation(
                     status,
-                    clockApartMs,
+                    clockSkewMs,
                     Licence.UNLIMITED,
                     headroom,
                     losses,
-                    silent,
-                    emsThatOweReports,
-                    troubles,
+                    unresponsive,
+                    emsWithMissingReports,
+                    faults,
                     members,
                     memberStatus,
                     steering,
@@ -96,16 +96,16 @@ class DiagnosisTest {
         }
     }
 
-    private final Seen seen = new Seen();
+    private final DiagnosisInputs inputs = new DiagnosisInputs();
 
     @Test
     void shouldNameEachMemberWithAFault() {
-        seen.memberStatus = List.of(
+        inputs.memberStatus = List.of(
                 new MemberStatus(0, true, 9, 64, 29_000, TIB, 256, 900_000, false, NOW_MS, false, 0),
                 new MemberStatus(1, true, 9, 0, 0, 255, 256, 3_000_000, true, 0, false, NOW_MS),
                 new MemberStatus(2, false, 1, 8, 30_000, 0, 256, 100, false, NOW_MS, true, 0));
 
-        assertThat(seen.diagnosis().findings())
+        assertThat(inputs.diagnosis().findings())
                 .map(each -> each.code() + " "
                         + each.concerns().stream().map(Concern::id).toList())
                 .containsExactly(
@@ -117,45 +117,45 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldFindNothingInAClusterThatHasRoomAndMayLoseSomething() {
-        assertThat(seen.diagnosis().level()).isEqualTo(Level.OK);
-        assertThat(seen.diagnosis().findings()).isEmpty();
-        assertThat(HealthText.of(seen.diagnosis(), 5, false)).isEqualTo("OK");
+    void shouldFindNothingInAHealthyClusterWithHeadroom() {
+        assertThat(inputs.diagnosis().level()).isEqualTo(Level.OK);
+        assertThat(inputs.diagnosis().findings()).isEmpty();
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false)).isEqualTo("OK");
     }
 
     @Test
-    void shouldNameARefusedReportBeforeItAdvisesToStartAnybody() {
-        seen.troubles =
+    void shouldListARefusedReportBeforeMissingReports() {
+        inputs.faults =
                 List.of(new TroubleRow(TroubleKind.REPORT_REFUSED, 7, Reason.UNKNOWN_CHUNK_IN_ROW, 0, 4, "", 0, ""));
-        assertThat(seen.diagnosis().level()).isEqualTo(Level.WARN);
+        assertThat(inputs.diagnosis().level()).isEqualTo(Level.WARN);
 
-        seen.emsThatOweReports = List.of(7);
-        assertThat(HealthText.of(seen.diagnosis(), 5, false))
+        inputs.emsWithMissingReports = List.of(7);
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false))
                 .startsWith("ERROR REPORT_REFUSED: the reports of 1 extent manager are refused")
                 .contains("extent manager 7: has segments on chunk 4, which is not known", "--id CHUNK")
                 .contains("extent manager 7: is running, but its report is refused");
     }
 
     @Test
-    void shouldNameDisksThatAreGoneOrThereTwice() {
-        seen.troubles = List.of(
+    void shouldReportMissingAndDuplicateDisks() {
+        inputs.faults = List.of(
                 new TroubleRow(TroubleKind.DISK_GONE, 2, Reason.NONE, 0, 0, "", 0, "no directory /d\n\u001b[2J"),
                 new TroubleRow(TroubleKind.REGISTRATION_REFUSED, 3, Reason.CHUNK_ELSEWHERE, 0, 3, "10.0.0.9", 7, ""));
 
-        assertThat(HealthText.of(seen.diagnosis(), 5, false))
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false))
                 .contains("WARN DISK_GONE: 1 chunk without its disk", "chunk 2: no directory /d??[2J")
                 .contains("WARN CHUNK_DUPLICATE", "chunk 3: refused at 10.0.0.9:7");
     }
 
     @Test
-    void shouldTellWhatExtentManagersFindOnTheDisks() {
-        seen.troubles = List.of(
+    void shouldReportStaleGoneAndUnknownSegments() {
+        inputs.faults = List.of(
                 new TroubleRow(TroubleKind.SEGMENTS_STALE, 7, Reason.NONE, 3, 40, "", 0, ""),
                 new TroubleRow(TroubleKind.SEGMENTS_STALE, 8, Reason.NONE, 2, 2, "", 0, ""),
                 new TroubleRow(TroubleKind.SEGMENTS_GONE, 7, Reason.NONE, 2, 1, "", 0, ""),
                 new TroubleRow(TroubleKind.SEGMENTS_UNKNOWN, 7, Reason.NONE, 1, 98, "", 0, ""));
 
-        assertThat(HealthText.of(seen.diagnosis(), 5, false))
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false))
                 .contains("ERROR SEGMENTS_GONE: 1 segment gone", "extent manager 7: 1 segment on chunk 2")
                 .contains("WARN SEGMENTS_STALE: 42 segments", "extent manager 7: 40 segments, most on chunk 3")
                 .contains("WARN SEGMENTS_UNKNOWN: 98 segments on the disks but in no extent table, not deleted");
@@ -163,7 +163,7 @@ class DiagnosisTest {
 
     @Test
     void shouldNameFailingCallsAndUnappliedPolicies() {
-        seen.troubles = List.of(
+        inputs.faults = List.of(
                 new TroubleRow(TroubleKind.CALLS_FAILING, 7, Reason.NONE, ApplicationCall.SAVE.value(), 40, "", 0, ""),
                 new TroubleRow(TroubleKind.CALLS_FAILING, 8, Reason.NONE, 200, 1, "", 0, ""),
                 new TroubleRow(
@@ -176,15 +176,15 @@ class DiagnosisTest {
                         0,
                         ""));
 
-        assertThat(HealthText.of(seen.diagnosis(), 5, false))
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false))
                 .contains("WARN CALLS_FAILING", "extent manager 7: cannot save extent 40", "unknown kind 200")
                 .contains("WARN POLICY_NOT_APPLIED: the policy of 3 extents is not applied", "upgrade.level");
     }
 
     @Test
-    void shouldSayInTimeThatItFillsUp() {
-        seen.headroom = room(9 * TIB, TIB);
-        assertThat(seen.diagnosis().findings())
+    void shouldWarnBeforeAPoolIsFull() {
+        inputs.headroom = headroomRows(9 * TIB, TIB);
+        assertThat(inputs.diagnosis().findings())
                 .containsExactly(new Finding(
                         HealthCode.POOL_NEARLY_FULL,
                         Level.WARN,
@@ -194,18 +194,18 @@ class DiagnosisTest {
                                 + " New nodes are fully usable only once 'stowage rebalance status' shows the pool as even. To get below 85 %, it needs about 602 GiB more disk capacity, or 512 GiB less"
                                 + " data, including replicas"));
 
-        seen.headroom = room(9 * TIB, 0);
-        assertThat(seen.diagnosis().findings())
+        inputs.headroom = headroomRows(9 * TIB, 0);
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly("POOL_FULL: pool default, CAPACITY, takes no new data");
-        assertThat(seen.diagnosis().level()).isEqualTo(Level.ERROR);
+        assertThat(inputs.diagnosis().level()).isEqualTo(Level.ERROR);
     }
 
     @Test
-    void shouldWarnOfALossThatCannotBeRebuiltWhole() {
-        seen.losses = List.of(loss(4 * TIB, TIB, 3 * TIB));
+    void shouldWarnOfALossThatCannotBeFullyRebuilt() {
+        inputs.losses = List.of(loss(4 * TIB, TIB, 3 * TIB));
 
-        assertThat(HealthText.of(seen.diagnosis(), 5, false)).isEqualTo("""
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false)).isEqualTo("""
                 WARN REBUILD_IMPOSSIBLE: pool default, CAPACITY, could not rebuild all that may be lost
                     pool 1 (default, CAPACITY): if chunk 1 is lost, about 25 % of it can be rebuilt; 3 TiB more on other nodes would allow a full rebuild
                     -> add chunks on other nodes, or free space; 'stowage status' shows what can be rebuilt""");
@@ -213,35 +213,35 @@ class DiagnosisTest {
 
     @Test
     void shouldNotWarnOfASiteThatIsTooSmallToRebuildAnything() {
-        seen.headroom = room(3 * TIB, 2 * TIB, 3);
-        seen.losses = List.of(loss(TIB, 0, 3 * TIB));
+        inputs.headroom = headroomRows(3 * TIB, 2 * TIB, 3);
+        inputs.losses = List.of(loss(TIB, 0, 3 * TIB));
 
-        assertThat(seen.diagnosis().findings()).isEmpty();
+        assertThat(inputs.diagnosis().findings()).isEmpty();
     }
 
     /** Four nodes can rebuild after a loss. With one node lost, the other three cannot, which deserves a warning. */
     @Test
-    void shouldWarnWhereAFurtherNodeIsOnlyAway() {
-        seen.headroom = room(3 * TIB, 2 * TIB, 3);
-        seen.losses = List.of(loss(TIB, 0, 3 * TIB));
-        seen.fleet = new Fleet(
+    void shouldWarnIfALostNodeLeavesTooFewForARebuild() {
+        inputs.headroom = headroomRows(3 * TIB, 2 * TIB, 3);
+        inputs.losses = List.of(loss(TIB, 0, 3 * TIB));
+        inputs.fleet = new Fleet(
                 IntStream.rangeClosed(1, 4)
                         .mapToObj(id -> chunk(id, id, id == 4 ? Health.LOST : Health.HEALTHY, Isolation.NONE))
                         .toList(),
                 List.of(),
                 List.of());
 
-        assertThat(seen.diagnosis().findings())
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::code)
                 .containsExactly(HealthCode.CHUNK_LOST, HealthCode.REBUILD_IMPOSSIBLE);
     }
 
     @Test
-    void shouldCountWhatIsOnLostChunksWhereTheServerDoesNotTellWhoseItIs() {
-        seen.fleet = new Fleet(List.of(chunk(2, Health.LOST, Isolation.NONE)), List.of(), List.of());
-        seen.holdings = new Holdings(List.of(), Map.of(2, new Holdings.Contents(5, 0)));
+    void shouldCountSegmentsOnLostChunksWithoutKnowingTheirOwners() {
+        inputs.fleet = new Fleet(List.of(chunk(2, Health.LOST, Isolation.NONE)), List.of(), List.of());
+        inputs.holdings = new Holdings(List.of(), Map.of(2, new Holdings.Contents(5, 0)));
 
-        assertThat(seen.diagnosis().findings())
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::text)
                 .contains(
                         "SEGMENT_MISSING: 5 segments to be rebuilt; no extent manager has reported that it is rebuilding them");
@@ -249,24 +249,24 @@ class DiagnosisTest {
 
     @Test
     void shouldNotCallALostChunkEmptyWhileReportsAreAwaited() {
-        seen.fleet = new Fleet(List.of(chunk(2, Health.LOST, Isolation.NONE)), List.of(), List.of());
-        seen.emsThatOweReports = List.of(7);
+        inputs.fleet = new Fleet(List.of(chunk(2, Health.LOST, Isolation.NONE)), List.of(), List.of());
+        inputs.emsWithMissingReports = List.of(7);
 
-        assertThat(HealthText.of(seen.diagnosis(), 5, false))
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false))
                 .contains("1 chunk lost: the contents are not known")
                 .doesNotContain("chunk remove");
     }
 
     @Test
-    void shouldSayWhatHoldsSilentChunksBackAndWhatEndsIt() {
-        seen.status = status(9, 6, 3);
-        seen.silent = List.of(
+    void shouldReportWhenUnresponsiveChunksWillBeDeclaredLost() {
+        inputs.status = status(9, 6, 3);
+        inputs.unresponsive = List.of(
                 new SilentChunk(3, 1, SilenceHold.MASS_FAILURE, NOW_MS + 1_500_000),
                 new SilentChunk(4, 1, SilenceHold.MASS_FAILURE, NOW_MS + 1_500_000),
                 new SilentChunk(5, 1, SilenceHold.NONE, NOW_MS + 60_000),
                 new SilentChunk(7, 2, SilenceHold.MAINTENANCE, 0));
 
-        assertThat(seen.diagnosis().findings())
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly(
                         "CHUNK_SILENT: 1 chunk unresponsive, declared lost in 1 min 0 s (2027-01-15T08:01:00Z)",
@@ -275,8 +275,8 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldNameTheChunksThatAreNotWell() {
-        seen.fleet = new Fleet(
+    void shouldNameFaultyAndIsolatedChunks() {
+        inputs.fleet = new Fleet(
                 List.of(
                         chunk(1, Health.HEALTHY, Isolation.NONE),
                         chunk(3, Health.WARNING, Isolation.NONE),
@@ -286,7 +286,7 @@ class DiagnosisTest {
                 List.of(new NodeRow(1, "n1", "10.0.0.1", "z1", "r1", "", 6, false, 0)),
                 List.of());
 
-        assertThat(HealthText.of(seen.diagnosis(), 1, false)).isEqualTo("""
+        assertThat(HealthText.of(inputs.diagnosis(), 1, false)).isEqualTo("""
                 WARN CHUNK_FAULTY: 1 chunk reporting an error
                     chunk 3 (n1:10203)
                     -> check the storage daemon's log and the disk; 'stowage chunk replace 3' if the disk is failing
@@ -294,42 +294,42 @@ class DiagnosisTest {
                     chunk 4 (n1:10204)
                     and 1 more; --all names them
                     -> 'stowage chunk peers CHUNK' shows the paths; 'stowage chunk isolate CHUNK off' ends the isolation""");
-        assertThat(HealthText.of(seen.diagnosis(), Integer.MAX_VALUE, true))
+        assertThat(HealthText.of(inputs.diagnosis(), Integer.MAX_VALUE, true))
                 .startsWith("\033[33mWARN\033[0m CHUNK_FAULTY")
                 .contains("chunk 5 (n1:10205)")
                 .doesNotContain("more", "chunk 6");
     }
 
     @Test
-    void shouldNameWhoIsWaitedForAfterAStartAfresh() {
-        seen.emsThatOweReports = List.of(11, 12);
+    void shouldNameExtentManagersWithMissingReports() {
+        inputs.emsWithMissingReports = List.of(11, 12);
 
-        assertThat(seen.diagnosis().level()).isEqualTo(Level.ERROR);
-        assertThat(seen.diagnosis().findings().getFirst().concerns())
+        assertThat(inputs.diagnosis().level()).isEqualTo(Level.ERROR);
+        assertThat(inputs.diagnosis().findings().getFirst().concerns())
                 .extracting(Concern::text)
                 .containsExactly("extent manager 11", "extent manager 12");
     }
 
     @Test
-    void shouldSayWhichMembersAreMissingAndHowManyMoreMayGo() {
-        assertThat(ofMembers(3, 3).findings()).isEmpty();
-        assertThat(ofMembers(5, 4).findings())
+    void shouldReportUnresponsiveMembersAndRemainingFaultTolerance() {
+        assertThat(diagnoseMembers(3, 3).findings()).isEmpty();
+        assertThat(diagnoseMembers(5, 4).findings())
                 .containsExactly(Finding.of(
                         HealthCode.MEMBER_SILENT,
                         "1 member of 5 unresponsive; the cluster can lose 1 more",
                         List.of(Concern.of("member", 4, "host4:5710"))));
-        assertThat(ofMembers(3, 2).findings().getFirst().summary())
+        assertThat(diagnoseMembers(3, 2).findings().getFirst().summary())
                 .isEqualTo("1 member of 3 unresponsive; the cluster stops if it loses one more");
-        assertThat(ofMembers(3, 1).level()).isEqualTo(Level.ERROR);
+        assertThat(diagnoseMembers(3, 1).level()).isEqualTo(Level.ERROR);
     }
 
     @Test
-    void shouldNotSayThatTheMajorityIsGoneWhereItRunsAndGivesNoAnswer() {
-        final List<MemberAnswer> mute = Stream.of(0, 1, 2)
+    void shouldNotReportALostMajorityIfMembersRunButDoNotRespond() {
+        final List<MemberAnswer> noAnswers = Stream.of(0, 1, 2)
                 .map(id -> new MemberAnswer(id, "host" + id + ":5710", MemberAnswer.NONE, MemberAnswer.NONE))
                 .toList();
 
-        assertThat(Silence.ofAll(mute, Set.of(0, 1), "", "no answer").findings())
+        assertThat(UnresponsiveFindings.ofAll(noAnswers, Set.of(0, 1), "", "no answer").findings())
                 .map(finding -> finding.level() + " " + finding.text())
                 .containsExactly(
                         "error NO_ANSWER: no answer",
@@ -337,13 +337,13 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldTellOfMissingSegmentsAndOfAPoorNetwork() {
-        seen.steering = new SteeringStatus(4, 900, 3, 12, 0, 0, 0, 0);
-        seen.recovery = List.of(
+    void shouldReportMissingSegmentsAndADegradedNetwork() {
+        inputs.steering = new SteeringStatus(4, 900, 3, 12, 0, 0, 0, 0);
+        inputs.recovery = List.of(
                 new RecoveryRow(1, 4, 2, 1_000, 0, 5, 0, 2_004, 0, 0),
                 new RecoveryRow(2, 0, 0, 300, 0, 0, 300, 600, 0, 0));
 
-        assertThat(seen.diagnosis().findings())
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly(
                         "SEGMENT_MISSING: 1,302 segments to be rebuilt, 2 of extents with no redundancy left",
@@ -352,65 +352,65 @@ class DiagnosisTest {
     }
 
     @Test
-    void shouldSayThatNothingCanBeRebuilt() {
-        seen.recovery = List.of(new RecoveryRow(2, 0, 0, 300, 0, 0, 300, 600, 0, 0));
+    void shouldReportAStuckRecovery() {
+        inputs.recovery = List.of(new RecoveryRow(2, 0, 0, 300, 0, 0, 300, 600, 0, 0));
 
-        assertThat(seen.diagnosis().findings())
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::code)
                 .containsExactly(HealthCode.SEGMENT_MISSING, HealthCode.RECOVERY_STUCK);
     }
 
     @Test
-    void shouldSayThatDataIsLost() {
-        seen.obstacles = List.of(new ObstacleRow(2, 3, 0, 0), new ObstacleRow(4, 0, 60_000, 0));
-        assertThat(seen.diagnosis().level()).isEqualTo(Level.ERROR);
-        assertThat(seen.diagnosis().findings())
+    void shouldReportDataLoss() {
+        inputs.obstacles = List.of(new ObstacleRow(2, 3, 0, 0), new ObstacleRow(4, 0, 60_000, 0));
+        assertThat(inputs.diagnosis().level()).isEqualTo(Level.ERROR);
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly("DATA_LOST: data is lost: 3 segments cannot be rebuilt from what is left");
 
         // An extent manager that reports no count of lost segments is detected by its refused rebuild request.
-        seen.troubles = List.of(new TroubleRow(TroubleKind.DATA_LOST, 5, Reason.SOURCES_LOST, 4, 3, "", 0, ""));
-        assertThat(seen.diagnosis().findings())
+        inputs.faults = List.of(new TroubleRow(TroubleKind.DATA_LOST, 5, Reason.SOURCES_LOST, 4, 3, "", 0, ""));
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly("DATA_LOST: data is lost: at least 4 segments cannot be rebuilt from what is left");
     }
 
     @Test
-    void shouldTellOfAPoorNodeThatIsNotIsolated() {
-        seen.troubles = List.of(new TroubleRow(TroubleKind.NODE_NEEDED, 5, Reason.NONE, 0, 0, "", 0, ""));
+    void shouldReportADegradedNodeThatIsNotIsolated() {
+        inputs.faults = List.of(new TroubleRow(TroubleKind.NODE_NEEDED, 5, Reason.NONE, 0, 0, "", 0, ""));
 
-        assertThat(seen.diagnosis().findings()).extracting(Finding::code).containsExactly(HealthCode.NODE_POOR);
+        assertThat(inputs.diagnosis().findings()).extracting(Finding::code).containsExactly(HealthCode.NODE_POOR);
     }
 
     @Test
-    void shouldSayThatClocksDiffer() {
-        seen.clockApartMs = 9_000;
-        assertThat(seen.diagnosis().findings()).isEmpty();
+    void shouldReportClockSkew() {
+        inputs.clockSkewMs = 9_000;
+        assertThat(inputs.diagnosis().findings()).isEmpty();
 
-        seen.clockApartMs = 90_000;
-        assertThat(seen.diagnosis().findings())
+        inputs.clockSkewMs = 90_000;
+        assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::text)
                 .containsExactly("CLOCKS_DIFFER: the clocks of the cluster and of this machine are 1 min 30 s apart");
     }
 
     /** With a full disk the server journals no ticks, so the cluster's time falls behind. */
     @Test
-    void shouldBlameTheFullDiskAndNotTheClocks() {
-        seen.clockApartMs = 90_000;
-        seen.troubles = List.of(new TroubleRow(
+    void shouldReportAFullDiskInsteadOfClockSkew() {
+        inputs.clockSkewMs = 90_000;
+        inputs.faults = List.of(new TroubleRow(
                 TroubleKind.SERVER_DISK_FULL, -1, Reason.DISK_FULL, 256 << 20, 200 << 20, "", 0, "/data"));
 
-        assertThat(seen.diagnosis().findings()).extracting(Finding::code).containsExactly(HealthCode.SERVER_DISK_FULL);
-        assertThat(seen.diagnosis().level()).isEqualTo(Level.ERROR);
+        assertThat(inputs.diagnosis().findings()).extracting(Finding::code).containsExactly(HealthCode.SERVER_DISK_FULL);
+        assertThat(inputs.diagnosis().level()).isEqualTo(Level.ERROR);
     }
 
-    /** Diagnoses a cluster of {@code count} members, of which only the first {@code heard} respond. */
-    private Diagnosis ofMembers(final int count, final int heard) {
-        seen.members = IntStream.range(0, count)
+    /** Diagnoses a cluster of {@code count} members, of which only the first {@code responding} respond. */
+    private Diagnosis diagnoseMembers(final int count, final int responding) {
+        inputs.members = IntStream.range(0, count)
                 .mapToObj(member -> new MemberAnswer(
-                        member, "host" + member + ":5710", member < heard ? 0 : MemberAnswer.NONE, MemberAnswer.NONE))
+                        member, "host" + member + ":5710", member < responding ? 0 : MemberAnswer.NONE, MemberAnswer.NONE))
                 .toList();
-        return seen.diagnosis();
+        return inputs.diagnosis();
     }
 
     private static LossRow loss(final long heldBytes, final long rebuiltBytes, final long missingBytes) {
@@ -453,11 +453,11 @@ class DiagnosisTest {
                 3);
     }
 
-    private static List<HeadroomRow> room(final long allocatedBytes, final long newBytes) {
-        return room(allocatedBytes, newBytes, 9);
+    private static List<HeadroomRow> headroomRows(final long allocatedBytes, final long newBytes) {
+        return headroomRows(allocatedBytes, newBytes, 9);
     }
 
-    private static List<HeadroomRow> room(final long allocatedBytes, final long newBytes, final int nodes) {
+    private static List<HeadroomRow> headroomRows(final long allocatedBytes, final long newBytes, final int nodes) {
         return List.of(new HeadroomRow(
                 allocatedBytes + newBytes,
                 allocatedBytes,

@@ -19,7 +19,7 @@ class FillTest {
     private static final long GIB = 1L << 30;
 
     @Test
-    void shouldCountNeitherTheRoomNorTheDataOfALostChunk() {
+    void shouldExcludeTheCapacityAndDataOfALostChunk() {
         final Fill fill =
                 fill(248, 7, 19, chunk(1, 1, Health.LOST, Isolation.NONE), chunk(2, 2, Health.LOST, Isolation.NONE));
 
@@ -28,7 +28,7 @@ class FillTest {
     }
 
     @Test
-    void shouldSayWhyFreeRoomCannotBeUsed() {
+    void shouldExplainUnusableFreeSpace() {
         final Fill fill = fill(
                 150,
                 60,
@@ -42,7 +42,7 @@ class FillTest {
     }
 
     @Test
-    void shouldBeFullWhereAllThatWasStoredIsLostAndNothingFits() {
+    void shouldBeFullIfAllDataIsLostAndNothingFits() {
         final Fill fill = fill(50, 0, 0, chunk(1, 1, Health.LOST, Isolation.NONE));
 
         assertThat(fill.usable()).isEqualTo("nothing usable");
@@ -50,18 +50,18 @@ class FillTest {
     }
 
     @Test
-    void shouldLeaveAUnitOutOnlyWhereItIsTheSame() {
+    void shouldOmitOnlyRepeatedUnits() {
         assertThat(new Fill(GIB / 2, 200 * GIB, 320 * GIB, 96 * GIB, 0, 0, GIB / 4).text())
                 .startsWith("512 MiB of 200 GiB usable")
                 .contains("96 GiB lost, 256 MiB kept");
     }
 
-    private static Fill fill(final long allocatedGib, final long newGib, final long keptGib, final ChunkRow... chunks) {
+    private static Fill fill(final long allocatedGib, final long newGib, final long headroomGib, final ChunkRow... chunks) {
         final HeadroomRow row = new HeadroomRow(
                 320 * GIB,
                 allocatedGib * GIB,
                 0,
-                keptGib * GIB,
+                headroomGib * GIB,
                 newGib * GIB,
                 1,
                 3,

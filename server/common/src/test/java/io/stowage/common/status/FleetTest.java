@@ -42,7 +42,7 @@ class FleetTest {
     }
 
     @Test
-    void shouldNotGuess() {
+    void shouldRefuseAmbiguousNamesAndNodesWithoutChunks() {
         assertThatThrownBy(() -> FleetSearch.chunk(FLEET, "st1"))
                 .isInstanceOf(ToolException.class)
                 .hasMessage("which chunk? On node st1.site there are st1.site:10201, st1.site:10202");

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SteeringStatus;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.server.health.Diagnosis;
-import io.stowage.server.health.Missing;
+import io.stowage.server.health.MissingSegments;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 class RecoveryTest {
     private static final long REPOSITION_MS = 2_000;
     private static final SteeringStatus RUNNING = new SteeringStatus(80, REPOSITION_MS, 0, 0, 0, 0, 0, 0);
-    private static final Diagnosis WELL = new Diagnosis(List.of());
+    private static final Diagnosis HEALTHY = new Diagnosis(List.of());
 
     @Test
-    void shouldTellWhatIsMissingByTheRedundancyThatIsLeft() {
+    void shouldGroupMissingSegmentsByRemainingRedundancy() {
         final Recovery recovery = recovery(
                 List.of(
                         new RecoveryRow(1, 50, 3, 900, 0, 800, 0, 1_806, 0, 0),
@@ -28,7 +28,7 @@ class RecoveryTest {
                 200,
                 160);
 
-        assertThat(recovery.page(WELL).text(Look.PLAIN)).isEqualTo("""
+        assertThat(recovery.page(HEALTHY).text(OutputStyle.PLAIN)).isEqualTo("""
                         missing   1,000 segments: 3 of extents with no redundancy left, 997 of extents that survive one more loss
                         running   80 repositions, 2.0 s each on average; 160 of 200 slots taken
                         waiting   860 for a free slot, 7 for space, a separate domain or a chunk to read from
@@ -36,15 +36,15 @@ class RecoveryTest {
     }
 
     @Test
-    void shouldNotPromiseAnEndWhereNothingCanBegin() {
+    void shouldShowBlockedIfNoRebuildCanStart() {
         final Recovery recovery =
                 recovery(List.of(new RecoveryRow(1, 0, 0, 5, 0, 0, 5, 10, 0, 0)), List.of(), RUNNING, 200, 0);
 
-        assertThat(recovery.page(WELL).text(Look.PLAIN)).contains("time left blocked");
+        assertThat(recovery.page(HEALTHY).text(OutputStyle.PLAIN)).contains("time left blocked");
     }
 
     @Test
-    void shouldNameASilentExtentManagerAndWhatIsLost() {
+    void shouldShowAnUnresponsiveExtentManagerAndLostSegments() {
         final Recovery recovery = recovery(
                 List.of(
                         new RecoveryRow(1, 4, 0, 40, 0, 36, 0, 80, 0, 0),
@@ -57,25 +57,25 @@ class RecoveryTest {
                 8,
                 8);
 
-        assertThat(recovery.page(WELL).text(Look.PLAIN)).endsWith("""
+        assertThat(recovery.page(HEALTHY).text(OutputStyle.PLAIN)).endsWith("""
                         lost      2 segments cannot be rebuilt from what is left, unless LOST chunks come back
                         blocked   extent manager 1, unresponsive for 50 s: the slots of its 4 repositions come back in 1 min 40 s; nothing rebuilds its 40 missing segments
                         time left not known while an extent manager is unresponsive""");
     }
 
     @Test
-    void shouldNotPromiseAnEndWithoutSlots() {
+    void shouldShowBlockedWithoutSlots() {
         final Recovery recovery =
                 recovery(List.of(new RecoveryRow(1, 0, 0, 5, 0, 5, 0, 10, 0, 0)), List.of(), RUNNING, 0, 0);
 
-        assertThat(recovery.page(WELL).text(Look.PLAIN)).contains("time left blocked: REPOSITION_LIMIT_PER_CHUNK is 0");
+        assertThat(recovery.page(HEALTHY).text(OutputStyle.PLAIN)).contains("time left blocked: REPOSITION_LIMIT_PER_CHUNK is 0");
     }
 
     @Test
     void shouldSayThatNothingIsMissing() {
         final Recovery recovery = recovery(List.of(), List.of(), new SteeringStatus(0, 0, 0, 0, 0, 0, 0, 0), 200, 0);
 
-        assertThat(recovery.page(WELL).text(Look.PLAIN))
+        assertThat(recovery.page(HEALTHY).text(OutputStyle.PLAIN))
                 .isEqualTo("missing   nothing\nrunning   0 repositions; 0 of 200 slots taken");
     }
 
@@ -85,6 +85,6 @@ class RecoveryTest {
             final SteeringStatus steering,
             final long slots,
             final long held) {
-        return new Recovery(ems, obstacles, Missing.of(ems, obstacles, List.of()), steering, slots, held);
+        return new Recovery(ems, obstacles, MissingSegments.of(ems, obstacles, List.of()), steering, slots, held);
     }
 }

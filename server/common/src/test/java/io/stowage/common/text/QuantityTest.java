@@ -73,7 +73,7 @@ class QuantityTest {
     }
 
     @Test
-    void shouldReadTimesWithoutAUnitInThatOfTheOption() {
+    void shouldUseTheDefaultUnitForATimeWithoutOne() {
         assertThat(Quantity.TIME.read("5", "min")).isEqualTo(300_000_000_000L);
         assertThat(Quantity.TIME.read("5s", "min")).isEqualTo(5_000_000_000L);
         assertThat(Quantity.TIME.read("250 \u00B5s", "min")).isEqualTo(250_000);
@@ -118,10 +118,10 @@ class QuantityTest {
             TIME  | 1:30        | it is not a time; write it like 15s, 500ms or 5min
             TIME  | \u20135 s   | it is below 0
             """)
-    void shouldSayWhatIsWrong(final Quantity quantity, final String text, final String complaint) {
+    void shouldExplainInvalidInput(final Quantity quantity, final String text, final String message) {
         assertThatThrownBy(() -> quantity.read(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(complaint);
+                .hasMessage(message);
     }
 
     @ParameterizedTest
@@ -142,8 +142,8 @@ class QuantityTest {
         "SIZE, 1048576, 268435456, ''",
         "COUNT, 1, 1000000, ''"
     })
-    void shouldGuessAUnitThatWasForgotten(
-            final Quantity quantity, final String text, final long usual, final String likelier) {
-        assertThat(quantity.likelier(text, usual)).isEqualTo(likelier);
+    void shouldSuggestAMissingUnit(
+            final Quantity quantity, final String text, final long typical, final String suggestion) {
+        assertThat(quantity.suggestUnit(text, typical)).isEqualTo(suggestion);
     }
 }

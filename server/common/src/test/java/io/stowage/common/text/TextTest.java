@@ -14,7 +14,7 @@ class TextTest {
     }
 
     @Test
-    void shouldBreakLinesAtBlanksButNotBeforeAUnitAndCutWhatIsTooLong() {
+    void shouldWrapAtSpacesExceptBeforeAUnitAndSplitLongWords() {
         assertThat(Text.wrap("> ", "only 12 GiB of abcdefghijkl", 12))
                 .isEqualTo("> only\n  12 GiB of\n  abcdefghij\n  kl");
     }
@@ -42,7 +42,7 @@ class TextTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoSize() {
+    void shouldRefuseAnInvalidSize() {
         assertThatThrownBy(() -> Text.bytes("much"))
                 .isInstanceOf(ToolException.class)
                 .hasMessage("'much' cannot be used: it is not a size; write it like 256MiB or 1.5 TiB");

@@ -1,6 +1,6 @@
 package io.stowage.server.cluster.agreement;
 
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.Arrays;
 
 /**
@@ -14,7 +14,7 @@ final class AgreedLevels {
     AgreedLevels(final int members) {
         positions = new long[members];
         levels = new int[members];
-        Arrays.fill(levels, RulesLevel.V0_1);
+        Arrays.fill(levels, FeatureLevel.V0_1);
     }
 
     /**
@@ -23,7 +23,7 @@ final class AgreedLevels {
      * @param member the member's index, or -1 for an unknown member, which is ignored.
      * @param position the log position that the report refers to.
      */
-    void told(final int member, final long position, final int level) {
+    void onReport(final int member, final long position, final int level) {
         if (member >= 0) {
             positions[member] = position;
             levels[member] = level;
@@ -33,17 +33,17 @@ final class AgreedLevels {
     /**
      * Returns the highest level that all members accept, or level 1 if their last reports are for different positions.
      */
-    int ofAll() {
+    int commonLevel() {
         return Arrays.stream(positions).distinct().count() == 1
                 ? Arrays.stream(levels).min().orElseThrow()
-                : RulesLevel.V0_1;
+                : FeatureLevel.V0_1;
     }
 
     /** Returns a bit mask, by index, of the members that have not accepted this release's newest level. */
     long heldBy() {
         long members = 0;
         for (int i = 0; i < levels.length; i++) {
-            members |= levels[i] < RulesLevel.NEWEST ? 1L << i : 0;
+            members |= levels[i] < FeatureLevel.NEWEST ? 1L << i : 0;
         }
         return members;
     }

@@ -6,13 +6,13 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Engine;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Troubles;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.host.CredentialStatus;
-import io.stowage.server.host.DoorWatch;
+import io.stowage.server.host.AuthenticationMonitor;
 import io.stowage.server.session.Secrets;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -24,12 +24,12 @@ import org.agrona.DirectBuffer;
  * nothing to report sends nothing. Confined to the service thread.
  */
 public final class CredentialReports {
-    private static final long LOOK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long REPEAT_MS = TimeUnit.SECONDS.toMillis(30);
     private static final long VALID_MS = 3 * REPEAT_MS;
 
     private final ClusterMemberContext ctx;
-    private final DoorWatch own;
+    private final AuthenticationMonitor monitor;
     private final StateHashPublisher publisher;
     private final Engine engine;
     private final ClusterReplies replies;
@@ -42,16 +42,16 @@ public final class CredentialReports {
     private final long[] reportedAtMs;
     private final int ownIndex;
 
-    private long nextLookNs = System.nanoTime();
+    private long nextCheckNs = System.nanoTime();
 
     public CredentialReports(
             final ClusterMemberContext ctx,
-            final DoorWatch own,
+            final AuthenticationMonitor monitor,
             final StateHashPublisher publisher,
             final Engine engine,
             final ClusterReplies replies) {
         this.ctx = ctx;
-        this.own = own;
+        this.monitor = monitor;
         this.publisher = publisher;
         this.engine = engine;
         this.replies = replies;
@@ -66,14 +66,14 @@ public final class CredentialReports {
      * where the leader may not know the message.
      */
     public void work(final long nowNs) {
-        if (nowNs - nextLookNs < 0) {
+        if (nowNs - nextCheckNs < 0) {
             return;
         }
-        nextLookNs = nowNs + LOOK_INTERVAL_NS;
-        final CredentialStatus status = own.credentials();
+        nextCheckNs = nowNs + CHECK_INTERVAL_NS;
+        final CredentialStatus status = monitor.credentials();
         final boolean isDue = !status.equals(reported[ownIndex])
                 || (!status.equals(CredentialStatus.OK) && ageMs(ownIndex) >= REPEAT_MS);
-        if (isDue && reported.length > 1 && engine.level() >= RulesLevel.V0_4) {
+        if (isDue && reported.length > 1 && engine.level() >= FeatureLevel.V0_4) {
             publisher.reportCredentials(status);
         }
     }
@@ -110,11 +110,11 @@ public final class CredentialReports {
     }
 
     /** Adds this member's own authentication faults, and those that the others have recently reported. */
-    public void addTo(final Troubles troubles) {
-        own.tell(troubles, senderOf(ownIndex));
+    public void addTo(final Troubles faults) {
+        monitor.addFaults(faults, senderOf(ownIndex));
         for (int i = 0; i < reported.length; i++) {
             if (i != ownIndex && ageMs(i) < VALID_MS) {
-                reported[i].addTo(troubles, senderOf(i));
+                reported[i].addTo(faults, senderOf(i));
             }
         }
     }

@@ -5,7 +5,7 @@ import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.server.UpgradePolicy;
 import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.session.MemberSession;
 import io.stowage.server.host.CredentialStatus;
 import io.stowage.server.lifecycle.PeriodicTask;
@@ -28,7 +28,7 @@ public final class StateHashPublisher implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StateHashPublisher.class);
     private static final String THREAD_NAME = "stowage-member-voice";
     private static final ErrorHandler SILENT = error -> {};
-    private static final long LOOK_INTERVAL_MS = 20;
+    private static final long POLL_INTERVAL_MS = 20;
     private static final long RETRY_DELAY_MS = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     /** Consecutive failures before a warning is logged. An election alone causes one or two. */
@@ -37,24 +37,24 @@ public final class StateHashPublisher implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     private final ClusterMemberContext ctx;
-    private final MemberNames names;
+    private final MemberNameResolver names;
     private final boolean isOn;
     /** A random ID for this run of the member, used as the upper half of its correlation IDs. */
     private final long start;
 
-    private final ArrayBlockingQueue<Saying> untold = new ArrayBlockingQueue<>(StateHashVotes.REMEMBERED);
-    private final PeriodicTask task = new PeriodicTask(THREAD_NAME, LOOK_INTERVAL_MS, this::look, this::onError);
+    private final ArrayBlockingQueue<PendingMessage> unsent = new ArrayBlockingQueue<>(StateHashVotes.MAX_BALLOTS);
+    private final PeriodicTask task = new PeriodicTask(THREAD_NAME, POLL_INTERVAL_MS, this::poll, this::onError);
     private @Nullable Aeron aeron;
     private int failuresInARow;
 
     /** A queued message. */
     @FunctionalInterface
-    private interface Saying {
+    private interface PendingMessage {
         /** Tries to send the message, and returns false if the session cannot accept it now. */
-        boolean isTaken(MemberSession session);
+        boolean trySend(MemberSession session);
     }
 
-    private StateHashPublisher(final ClusterMemberContext ctx, final MemberNames names, final boolean isOn) {
+    private StateHashPublisher(final ClusterMemberContext ctx, final MemberNameResolver names, final boolean isOn) {
         this.ctx = ctx;
         this.names = names;
         this.isOn = isOn;
@@ -68,14 +68,14 @@ public final class StateHashPublisher implements AutoCloseable {
      * @param ctx the member's settings; its media driver must be running.
      * @return the publisher, to be closed before the media driver.
      */
-    public static StateHashPublisher start(final ClusterMemberContext ctx, final MemberNames names) {
+    public static StateHashPublisher start(final ClusterMemberContext ctx, final MemberNameResolver names) {
         final boolean isWanted = ctx.members().size() > 1 || ctx.upgradePolicy() == UpgradePolicy.AUTO;
-        final boolean isTaken = ctx.canProveItself();
-        if (isWanted && !isTaken) {
+        final boolean canAuthenticate = ctx.canProveItself();
+        if (isWanted && !canAuthenticate) {
             LOGGER.warn("this member cannot compare state hashes or agree to a higher feature level: there is no"
                     + " secret for the role MEMBER; add one to the secrets of all members, as 'stowage init' does");
         }
-        final StateHashPublisher publisher = new StateHashPublisher(ctx, names, isWanted && isTaken);
+        final StateHashPublisher publisher = new StateHashPublisher(ctx, names, isWanted && canAuthenticate);
         if (publisher.isOn) {
             publisher.task.start();
         }
@@ -86,13 +86,13 @@ public final class StateHashPublisher implements AutoCloseable {
      * Queues the state hash at a log position, with the highest feature level that this member accepts. Called on the
      * service thread.
      */
-    void tell(final long position, final long hash, final int agreedLevel) {
-        say(session -> session.tellHash(ctx.memberId(), position, hash, ctx.rulesHash(), agreedLevel));
+    void publishHash(final long position, final long hash, final int agreedLevel) {
+        enqueue(session -> session.sendHash(ctx.memberId(), position, hash, ctx.rulesHash(), agreedLevel));
     }
 
     /** Queues the request to raise the feature level to one that all members accept. Called on the service thread. */
     void raiseLevel(final int level) {
-        say(session -> session.raiseLevel(level));
+        enqueue(session -> session.raiseLevel(level));
     }
 
     /**
@@ -100,24 +100,24 @@ public final class StateHashPublisher implements AutoCloseable {
      * caller retries. Called on the service thread.
      */
     void reportCredentials(final CredentialStatus status) {
-        if (untold.isEmpty()) {
-            say(session -> session.reportCredentials(status));
+        if (unsent.isEmpty()) {
+            enqueue(session -> session.reportCredentials(status));
         }
     }
 
     /** Returns whether the current run of this member sent a message. The log also contains those of earlier runs. */
-    boolean hasSaid(final long correlationId) {
+    boolean isFromThisRun(final long correlationId) {
         return correlationId >>> Integer.SIZE == start;
     }
 
-    private void say(final Saying saying) {
-        while (isOn && !untold.offer(saying)) {
-            untold.poll();
+    private void enqueue(final PendingMessage message) {
+        while (isOn && !unsent.offer(message)) {
+            unsent.poll();
         }
     }
 
-    private void look() {
-        if (!untold.isEmpty() && !isTold()) {
+    private void poll() {
+        if (!unsent.isEmpty() && !trySendAll()) {
             task.pause(RETRY_DELAY_MS);
         }
     }
@@ -128,9 +128,9 @@ public final class StateHashPublisher implements AutoCloseable {
     }
 
     /** Sends the queued messages. Returns false if any remain, also if the driver or the cluster is unreachable. */
-    private boolean isTold() {
+    private boolean trySendAll() {
         try {
-            return tellAll();
+            return sendAll();
         } catch (final AeronException e) {
             count(false, String.valueOf(e.getMessage()));
             return false;
@@ -138,7 +138,7 @@ public final class StateHashPublisher implements AutoCloseable {
     }
 
     /** Opens a session and sends the queued messages. Returns false if any remain. */
-    private boolean tellAll() {
+    private boolean sendAll() {
         final InetAddress own = names.address(ctx.memberId());
         if (own == null) {
             count(false, "this member's own host name does not resolve");
@@ -146,14 +146,14 @@ public final class StateHashPublisher implements AutoCloseable {
         }
         try (MemberSession session = new MemberSession(ctx, own, aeron(), TIMEOUT_NS, start << Integer.SIZE)) {
             final boolean isOpen = await(session, () -> session.state() == MemberSession.State.OPEN);
-            Saying next = untold.peek();
+            PendingMessage next = unsent.peek();
             while (isOpen && next != null) {
-                final Saying told = next;
-                if (!await(session, () -> told.isTaken(session)) || !await(session, session::isAnswered)) {
+                final PendingMessage message = next;
+                if (!await(session, () -> message.trySend(session)) || !await(session, session::isAnswered)) {
                     break;
                 }
-                untold.remove(told);
-                next = untold.peek();
+                unsent.remove(message);
+                next = unsent.peek();
             }
             count(next == null, session.lossText());
             return next == null;
@@ -188,12 +188,12 @@ public final class StateHashPublisher implements AutoCloseable {
         return connected;
     }
 
-    private void count(final boolean isTold, final String trouble) {
-        failuresInARow = isTold ? 0 : failuresInARow + 1;
+    private void count(final boolean isSent, final String problem) {
+        failuresInARow = isSent ? 0 : failuresInARow + 1;
         if (failuresInARow == FAILURES_TO_REPORT) {
             LOGGER.warn(
                     "this member's state hash could not be sent to the others for a while: {}; retrying",
-                    trouble.isEmpty() ? "no answer came" : trouble);
+                    problem.isEmpty() ? "no answer came" : problem);
         }
     }
 

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateHashVotes {
     /** The number of comparison positions kept. A member that lags further is not compared. */
-    static final int REMEMBERED = 8;
+    static final int MAX_BALLOTS = 8;
 
-    private static final long NOWHERE = -1;
+    private static final long NO_POSITION = -1;
 
     /** The result of counting a vote. */
     enum Outcome {
@@ -28,15 +28,15 @@ final class StateHashVotes {
         /** A majority has a different hash than this member. */
         DIFFERS,
         /** A majority has different settings than this member. */
-        OTHER_RULES,
+        SETTINGS_DIFFER,
         /** All members have voted, and no hash has a majority. */
-        SCATTERED
+        NO_MAJORITY
     }
 
     private final int members;
     private final int self;
-    private final long ownRules;
-    private final Ballot[] ballots = new Ballot[REMEMBERED];
+    private final long ownSettingsHash;
+    private final Ballot[] ballots = new Ballot[MAX_BALLOTS];
     private int nextBallot;
     private long majorityHash;
     private long ownHash;
@@ -44,18 +44,18 @@ final class StateHashVotes {
     /** The hashes at one position. */
     private static final class Ballot {
         private final boolean[] hasVoted;
-        private final boolean[] hasToldRules;
+        private final boolean[] hasReportedSettings;
         private final long[] hashes;
-        private final long[] rules;
-        private long position = NOWHERE;
+        private final long[] settingsHash;
+        private long position = NO_POSITION;
         private long own;
         private boolean isAgreed;
 
         private Ballot(final int members) {
             hasVoted = new boolean[members];
-            hasToldRules = new boolean[members];
+            hasReportedSettings = new boolean[members];
             hashes = new long[members];
-            rules = new long[members];
+            settingsHash = new long[members];
         }
 
         private void begin(final long newPosition, final long ownHash) {
@@ -63,7 +63,7 @@ final class StateHashVotes {
             own = ownHash;
             isAgreed = false;
             Arrays.fill(hasVoted, false);
-            Arrays.fill(hasToldRules, false);
+            Arrays.fill(hasReportedSettings, false);
         }
 
         private int votes() {
@@ -78,14 +78,14 @@ final class StateHashVotes {
             return count(hasVoted, hashes, hash);
         }
 
-        private int membersWithRules(final long value) {
-            return count(hasToldRules, rules, value);
+        private int membersWithSettings(final long value) {
+            return count(hasReportedSettings, settingsHash, value);
         }
 
-        private static int count(final boolean[] hasTold, final long[] told, final long value) {
+        private static int count(final boolean[] hasReported, final long[] reported, final long value) {
             int count = 0;
-            for (int i = 0; i < told.length; i++) {
-                count += hasTold[i] && told[i] == value ? 1 : 0;
+            for (int i = 0; i < reported.length; i++) {
+                count += hasReported[i] && reported[i] == value ? 1 : 0;
             }
             return count;
         }
@@ -96,11 +96,11 @@ final class StateHashVotes {
      *
      * @param self this member's index.
      */
-    StateHashVotes(final int members, final int self, final long ownRules) {
+    StateHashVotes(final int members, final int self, final long ownSettingsHash) {
         this.members = members;
         this.self = self;
-        this.ownRules = ownRules;
-        for (int i = 0; i < REMEMBERED; i++) {
+        this.ownSettingsHash = ownSettingsHash;
+        for (int i = 0; i < MAX_BALLOTS; i++) {
             ballots[i] = new Ballot(members);
         }
     }
@@ -108,7 +108,7 @@ final class StateHashVotes {
     /** Discards the reported settings hashes, at the start of a leadership term. */
     void beginTerm() {
         for (final Ballot ballot : ballots) {
-            Arrays.fill(ballot.hasToldRules, false);
+            Arrays.fill(ballot.hasReportedSettings, false);
         }
     }
 
@@ -118,7 +118,7 @@ final class StateHashVotes {
      */
     void open(final long position, final long hash) {
         ballots[nextBallot].begin(position, hash);
-        nextBallot = (nextBallot + 1) % REMEMBERED;
+        nextBallot = (nextBallot + 1) % MAX_BALLOTS;
     }
 
     /**
@@ -127,23 +127,23 @@ final class StateHashVotes {
      *
      * @param member the member's index, or -1 for an unknown member.
      */
-    Outcome vote(final int member, final long position, final long hash, final long rules) {
+    Outcome vote(final int member, final long position, final long hash, final long settingsHash) {
         final Ballot ballot = ballotAt(position);
         if (ballot == null || member < 0) {
             return Outcome.IGNORED;
         }
-        if (ballot.hasToldRules[member]) {
+        if (ballot.hasReportedSettings[member]) {
             return Outcome.IGNORED;
         }
         if (!ballot.hasVoted[member]) {
             ballot.hasVoted[member] = true;
             ballot.hashes[member] = hash;
         }
-        ballot.rules[member] = rules;
-        ballot.hasToldRules[member] = true;
+        ballot.settingsHash[member] = settingsHash;
+        ballot.hasReportedSettings[member] = true;
         ownHash = ballot.own;
-        if (hasOtherRules(ballot)) {
-            return Outcome.OTHER_RULES;
+        if (hasDifferentSettings(ballot)) {
+            return Outcome.SETTINGS_DIFFER;
         }
         if (ballot.votesFor(hash) > members / 2) {
             majorityHash = hash;
@@ -154,18 +154,18 @@ final class StateHashVotes {
             ballot.isAgreed = true;
             return isNew ? Outcome.AGREED : Outcome.OPEN;
         }
-        return ballot.votes() == members && !ballot.isAgreed ? Outcome.SCATTERED : Outcome.OPEN;
+        return ballot.votes() == members && !ballot.isAgreed ? Outcome.NO_MAJORITY : Outcome.OPEN;
     }
 
-    private boolean hasOtherRules(final Ballot ballot) {
+    private boolean hasDifferentSettings(final Ballot ballot) {
         // During replay, a member may see its own votes from a run with different settings.
-        if (!ballot.hasToldRules[self] || ballot.rules[self] != ownRules) {
+        if (!ballot.hasReportedSettings[self] || ballot.settingsHash[self] != ownSettingsHash) {
             return false;
         }
         for (int i = 0; i < members; i++) {
-            if (ballot.hasToldRules[i]
-                    && ballot.rules[i] != ownRules
-                    && ballot.membersWithRules(ballot.rules[i]) > members / 2) {
+            if (ballot.hasReportedSettings[i]
+                    && ballot.settingsHash[i] != ownSettingsHash
+                    && ballot.membersWithSettings(ballot.settingsHash[i]) > members / 2) {
                 return true;
             }
         }

@@ -7,7 +7,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
 import io.stowage.engine.SlicedStateHash;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.session.ClusterReplies;
@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
  * Holds this member's state against the others'. The {@link SlicedStateHash} is begun by each member at the same positions, with the first entry
  * of each term and where a multiple of the interval is crossed, and told to all through the log. A member that finds another hash than a majority has a state that is not
  * the log's: it stops, and leaves a mark. A member that has joined has all compare at the next entry. With its hash each tells to which level of the rules it agrees;
- * once all agree to a higher one, the leader has it raised ({@link io.stowage.server.host.RulesUpgrade}). Belongs to the service's thread.
+ * once all agree to a higher one, the leader has it raised ({@link io.stowage.server.host.FeatureLevelUpgrade}). Belongs to the service's thread.
  */
 public final class StateHashes {
     /** Mixes the engine's position into the hash. It is odd, so that different positions give different products. */
@@ -33,7 +33,7 @@ public final class StateHashes {
      */
     private static final long JOINED = 0;
 
-    private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MemberStateHashDecoder.class);
+    private static final int MIN_BLOCK_LENGTH = FirstBlock.length(MemberStateHashDecoder.class);
 
     private static final String ADVICE_WITHOUT_MAJORITY =
             "all members stop, because no state has a majority: keep all data directories, find the"
@@ -62,7 +62,7 @@ public final class StateHashes {
      * Whether the log has reached a vote from this member's current run. Settings mismatches before that are ignored,
      * because they may have been corrected since.
      */
-    private boolean hasArrived;
+    private boolean hasSeenOwnVote;
 
     private long voteCount;
     private long agreementCount;
@@ -114,7 +114,7 @@ public final class StateHashes {
         if (position >= nextPosition ? onDue(position) : state.advance()) {
             final long hash = state.value() ^ engine.position() * POSITION_FACTOR;
             votes.open(begunPosition, hash);
-            hashPublisher.tell(begunPosition, hash, agreedLevel());
+            hashPublisher.publishHash(begunPosition, hash, agreedLevel());
         }
     }
 
@@ -122,7 +122,7 @@ public final class StateHashes {
     private boolean onDue(final long position) {
         if (isJoining) {
             isJoining = false;
-            hashPublisher.tell(JOINED, 0, agreedLevel());
+            hashPublisher.publishHash(JOINED, 0, agreedLevel());
         }
         waitForNext(position);
         if (state.isRunning() && !isUrgent) {
@@ -142,7 +142,7 @@ public final class StateHashes {
         header.wrap(buffer, offset);
         vote.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
         final long correlationId = vote.header().correlationId();
-        if (header.blockLength() < LEAST_BLOCK_LENGTH) {
+        if (header.blockLength() < MIN_BLOCK_LENGTH) {
             if (replies.isLeading()) {
                 replies.refuse(
                         session,
@@ -150,13 +150,13 @@ public final class StateHashes {
                         engine.position(),
                         ResultCode.MALFORMED,
                         Reason.TRUNCATED,
-                        LEAST_BLOCK_LENGTH,
+                        MIN_BLOCK_LENGTH,
                         header.blockLength());
             }
             return;
         }
-        final long speaker = vote.member();
-        if (!isOf(session, (int) speaker)) {
+        final long voter = vote.member();
+        if (!isAuthenticatedAs(session, (int) voter)) {
             if (replies.isLeading()) {
                 replies.refuse(
                         session,
@@ -165,14 +165,14 @@ public final class StateHashes {
                         ResultCode.NOT_AUTHORISED,
                         Reason.SENDER_MISMATCH,
                         Integer.toUnsignedLong(session.sender()),
-                        Secrets.senderOf((int) speaker));
+                        Secrets.senderOf((int) voter));
             }
             return;
         }
         if (replies.isLeading()) {
             replies.accept(session, correlationId, engine.position());
         }
-        hasArrived |= speaker == ctx.memberId() && hashPublisher.hasSaid(correlationId);
+        hasSeenOwnVote |= voter == ctx.memberId() && hashPublisher.isFromThisRun(correlationId);
         final long position = vote.position();
         if (position == JOINED) {
             compareAt(JOINED);
@@ -180,13 +180,13 @@ public final class StateHashes {
         }
         final long hash = vote.hash();
         final long rulesHash = vote.rulesHash();
-        final int member = ctx.members().indexOf((int) speaker);
+        final int member = ctx.members().indexOf((int) voter);
         final int level = vote.level();
-        levels.told(member, position, level == MemberStateHashDecoder.levelNullValue() ? RulesLevel.V0_1 : level);
+        levels.onReport(member, position, level == MemberStateHashDecoder.levelNullValue() ? FeatureLevel.V0_1 : level);
         engine.levelHeldBy(levels.heldBy());
         count(member, position, hash, rulesHash);
-        if (replies.isLeading() && levels.ofAll() > engine.level()) {
-            hashPublisher.raiseLevel(levels.ofAll());
+        if (replies.isLeading() && levels.commonLevel() > engine.level()) {
+            hashPublisher.raiseLevel(levels.commonLevel());
         }
     }
 
@@ -194,9 +194,9 @@ public final class StateHashes {
      * Returns whether the session authenticated as the given member. At feature level 1, sender 0 is also accepted,
      * because members of version 0.1 send no ID.
      */
-    private boolean isOf(final ClusterSession session, final int member) {
+    private boolean isAuthenticatedAs(final ClusterSession session, final int member) {
         return session.sender() == Secrets.senderOf(member)
-                || (session.sender() == 0 && engine.level() < RulesLevel.V0_2);
+                || (session.sender() == 0 && engine.level() < FeatureLevel.V0_2);
     }
 
     /** Returns the number of hashes compared with this member's. */
@@ -224,8 +224,8 @@ public final class StateHashes {
                         "the state of this member differs from the majority's at position " + position
                                 + " of the log (its hash is " + Long.toHexString(votes.ownHash()) + ", theirs "
                                 + Long.toHexString(votes.majorityHash()) + ")");
-            case OTHER_RULES -> {
-                if (hasArrived) {
+            case SETTINGS_DIFFER -> {
+                if (hasSeenOwnVote) {
                     throw new ServerException(
                             "this member's limits, or other settings that affect the result of a command, differ from"
                                     + " the majority's: copy theirs (" + LimitsFile.of(ctx.directory())
@@ -233,7 +233,7 @@ public final class StateHashes {
                                     + " session.operator-may-act-for-others, cluster.hash-interval-bytes and cluster.members");
                 }
             }
-            case SCATTERED ->
+            case NO_MAJORITY ->
                 throw stop(
                         ADVICE_WITHOUT_MAJORITY,
                         "no majority of the members has the same state at position " + position

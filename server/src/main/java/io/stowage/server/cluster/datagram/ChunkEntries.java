@@ -4,8 +4,8 @@ import io.stowage.codecs.ChunksHeardDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
 import io.stowage.server.host.HostEntryFrames;
-import io.stowage.server.ingress.RequestScreen;
-import io.stowage.server.session.Speaker;
+import io.stowage.server.ingress.RequestValidator;
+import io.stowage.server.session.SessionIdentity;
 import org.agrona.DirectBuffer;
 
 /**
@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
  * has a datagram listener. The leader has already validated each frame; one that fails validation here is dropped.
  * Confined to the service thread.
  */
-public final class ChunkEntries implements ChunkFrames.Handler, Speaker {
+public final class ChunkEntries implements ChunkFrames.Handler, SessionIdentity {
     /** The consumer of valid frames. */
     @FunctionalInterface
     public interface Log {
@@ -21,13 +21,13 @@ public final class ChunkEntries implements ChunkFrames.Handler, Speaker {
         void apply(long timestamp, long sessionId, DirectBuffer buffer, int offset, int length);
     }
 
-    private final RequestScreen screen;
+    private final RequestValidator validator;
     private final Log log;
     private long timestamp;
     private int sender;
 
-    public ChunkEntries(final RequestScreen screen, final Log log) {
-        this.screen = screen;
+    public ChunkEntries(final RequestValidator validator, final Log log) {
+        this.validator = validator;
         this.log = log;
     }
 
@@ -39,12 +39,12 @@ public final class ChunkEntries implements ChunkFrames.Handler, Speaker {
 
     @Override
     public void onFrame(
-            final long sessionId, final int speaker, final DirectBuffer buffer, final int offset, final int length) {
-        sender = speaker;
-        final boolean isTaken = sessionId == HostEntryFrames.HOST_SESSION
+            final long sessionId, final int senderId, final DirectBuffer buffer, final int offset, final int length) {
+        sender = senderId;
+        final boolean isValid = sessionId == HostEntryFrames.HOST_SESSION
                 ? Engine.templateId(buffer, offset, length) == ChunksHeardDecoder.TEMPLATE_ID
-                : screen.check(this, buffer, offset, length) == RequestScreen.Verdict.COMMAND;
-        if (isTaken) {
+                : validator.check(this, buffer, offset, length) == RequestValidator.Verdict.COMMAND;
+        if (isValid) {
             log.apply(timestamp, sessionId, buffer, offset, length);
         }
     }

@@ -2,16 +2,16 @@ package io.stowage.server.cluster.datagram;
 
 import io.aeron.Aeron;
 import io.stowage.engine.Engine;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.cluster.session.MemberSession;
 import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.ingress.JournalState;
-import io.stowage.server.ingress.QuietRequests;
+import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.ingress.RequestSink;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.Secrets;
@@ -30,33 +30,33 @@ import org.jspecify.annotations.Nullable;
 public final class ChunkFeed implements RequestSink, JournalState {
     private static final int MAX_BATCH_BYTES = 64 << 10;
     private static final int FRAME_LIMIT = 256;
-    private static final long HEARD_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LIVE_CHUNKS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ClusterMemberContext ctx;
-    private final MemberNames names;
-    private final MemberDoor door;
+    private final MemberNameResolver names;
+    private final MemberDatagramListener listener;
     private final Aeron aeron;
     private final Engine engine;
     private final ClusterSessions sessions;
     private final ClusterReplies replies;
     private final DatagramAdapter adapter;
-    private final QuietRequests quiet;
+    private final UnloggedKeepAlives keepAlives;
     private final HostEntryFrames hostFrames = new HostEntryFrames();
     private final ChunkFrames batch;
     private final int maxFrameLength;
     private @Nullable MemberSession session;
     private long notBeforeNs;
-    private long nextHeardNs;
+    private long nextLiveChunksNs;
     private long nextKeepAliveNs;
     private boolean isServing;
 
     public ChunkFeed(
             final ClusterMemberContext ctx,
-            final MemberNames names,
-            final MemberDoor door,
+            final MemberNameResolver names,
+            final MemberDatagramListener listener,
             final Aeron aeron,
             final Engine engine,
             final ClusterSessions sessions,
@@ -67,16 +67,16 @@ public final class ChunkFeed implements RequestSink, JournalState {
                 Authorisation.ofMember(ctx.sessions().operatorMayActForOthers());
         this.ctx = ctx;
         this.names = names;
-        this.door = door;
+        this.listener = listener;
         this.aeron = aeron;
         this.engine = engine;
         this.sessions = sessions;
         this.replies = replies;
         this.batch = new ChunkFrames(ctx.clusterId(), Secrets.senderOf(ctx.memberId()), capacity(ctx));
         this.maxFrameLength = maxFrameLength(ctx);
-        this.quiet = new QuietRequests(engine, replies, ctx.limits().chunks());
+        this.keepAlives = new UnloggedKeepAlives(engine, replies, ctx.limits().chunks());
         this.adapter = new DatagramAdapter(
-                door.link(), authorisation, clusterHigh, clusterLow, maxFrameLength, this, this, quiet);
+                listener.link(), authorisation, clusterHigh, clusterLow, maxFrameLength, this, this, keepAlives);
     }
 
     private static int capacity(final ClusterMemberContext ctx) {
@@ -89,7 +89,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     /** Returns whether the keepalive bit set of all chunks fits into one command. */
-    static boolean canTellOfAll(final ClusterMemberContext ctx) {
+    static boolean keepalivesFitInCommand(final ClusterMemberContext ctx) {
         return HostEntryFrames.chunksHeardLength(ctx.limits().chunks()) <= maxFrameLength(ctx);
     }
 
@@ -97,9 +97,9 @@ public final class ChunkFeed implements RequestSink, JournalState {
      * Stops serving and discards pending frames, when this member loses leadership. The chunks resend them to the next
      * leader.
      */
-    public void follow() {
-        leave();
-        quiet.told();
+    public void onLeadershipLost() {
+        stopServing();
+        keepAlives.clear();
         batch.clear();
         closeSession();
     }
@@ -108,10 +108,10 @@ public final class ChunkFeed implements RequestSink, JournalState {
      * Stops the listener, which outlives this feed, from serving. Otherwise it would issue session IDs that later
      * leaders have superseded, and those chunks would be fenced.
      */
-    public void leave() {
+    public void stopServing() {
         isServing = false;
-        door.serveNobody();
-        door.link().dropRequests();
+        listener.stopServing();
+        listener.link().dropRequests();
     }
 
     /**
@@ -119,17 +119,17 @@ public final class ChunkFeed implements RequestSink, JournalState {
      * would not understand the log entries.
      */
     public int work(final long nowNs) {
-        if (!replies.isLeading() || !door.isAskedFor()) {
+        if (!replies.isLeading() || !listener.hasDemand()) {
             return 0;
         }
-        int workCount = speak(nowNs);
-        isServing |= isOpen() && engine.level() >= RulesLevel.V0_2;
+        int workCount = sendBatch(nowNs);
+        isServing |= isOpen() && engine.level() >= FeatureLevel.V0_2;
         if (isServing) {
-            door.serve(sessions.newestId());
+            listener.serve(sessions.newestId());
             // Add the keepalive bit set first: if other requests crowded it out, its chunks would be considered
             // unresponsive.
-            if (nowNs - nextHeardNs >= 0 && isToldWhoWasHeard()) {
-                nextHeardNs = nowNs + HEARD_INTERVAL_NS;
+            if (nowNs - nextLiveChunksNs >= 0 && tryAddLiveChunks()) {
+                nextLiveChunksNs = nowNs + LIVE_CHUNKS_INTERVAL_NS;
             }
             workCount += adapter.poll(FRAME_LIMIT);
         }
@@ -137,14 +137,14 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     /** Adds the set of chunks that sent a keepalive, if any, to the batch. Returns false if it does not fit now. */
-    private boolean isToldWhoWasHeard() {
-        if (quiet.wordCount() > 0) {
-            final int length = hostFrames.chunksHeard(quiet.heard(), quiet.wordCount());
-            if (!batch.hasRoom(length)) {
+    private boolean tryAddLiveChunks() {
+        if (keepAlives.wordCount() > 0) {
+            final int length = hostFrames.chunksHeard(keepAlives.liveChunks(), keepAlives.wordCount());
+            if (!batch.hasSpace(length)) {
                 return false;
             }
             batch.add(HostEntryFrames.HOST_SESSION, 0, hostFrames.buffer(), 0, length);
-            quiet.told();
+            keepAlives.clear();
         }
         return true;
     }
@@ -154,7 +154,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
      * expire.
      */
     public int sessionCount() {
-        return isServing ? door.link().sessionCount() : 0;
+        return isServing ? listener.link().sessionCount() : 0;
     }
 
     /** Returns the number of datagrams dropped since the start. */
@@ -167,7 +167,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     /** Keeps the member's client session open, and sends the pending batch to the log. */
-    private int speak(final long nowNs) {
+    private int sendBatch(final long nowNs) {
         final MemberSession open = session;
         if (open == null) {
             if (nowNs - notBeforeNs >= 0) {
@@ -181,7 +181,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
         }
         if (open.isLedByOtherThan(ctx.memberId())) {
             // The session can learn of a new leader before the service does.
-            follow();
+            onLeadershipLost();
             return 0;
         }
         if (nowNs - nextKeepAliveNs >= 0) {
@@ -209,14 +209,14 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     @Override
-    public boolean hasRoom(final int length) {
+    public boolean canAccept(final int length) {
         // An oversized frame will never fit. Let it pass, so that validation refuses it.
-        return length > maxFrameLength || batch.hasRoom(length);
+        return length > maxFrameLength || batch.hasSpace(length);
     }
 
     @Override
     public void addCommand(final long sessionId, final DirectBuffer source, final int offset, final int length) {
-        if (door.serves(sessionId)) {
+        if (listener.serves(sessionId)) {
             batch.add(sessionId, adapter.sender(), source, offset, length);
         }
     }

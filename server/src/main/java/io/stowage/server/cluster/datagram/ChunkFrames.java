@@ -22,7 +22,7 @@ final class ChunkFrames {
     private static final int LENGTH_LENGTH = ChunkFramesDecoder.FramesDecoder.frameHeaderLength();
     private static final int SESSION_OFFSET = ChunkFramesDecoder.FramesDecoder.sessionIdEncodingOffset();
     private static final int SENDER_OFFSET = ChunkFramesDecoder.FramesDecoder.senderEncodingOffset();
-    private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(ChunkFramesDecoder.class);
+    private static final int MIN_BLOCK_LENGTH = FirstBlock.length(ChunkFramesDecoder.class);
     private static final int MAX_FRAMES = 4_096;
     private static final ByteOrder BYTE_ORDER = ChunkFramesDecoder.BYTE_ORDER;
 
@@ -63,7 +63,7 @@ final class ChunkFrames {
         return count == 0;
     }
 
-    boolean hasRoom(final int length) {
+    boolean hasSpace(final int length) {
         return count < MAX_FRAMES && encoder.limit() + ENTRY_LENGTH + LENGTH_LENGTH + length <= buffer.capacity();
     }
 
@@ -107,7 +107,7 @@ final class ChunkFrames {
         final int end = offset + length;
         final int blockLength = buffer.getShort(offset, BYTE_ORDER) & 0xFFFF;
         final int group = offset + HEADER_LENGTH + blockLength;
-        return blockLength >= LEAST_BLOCK_LENGTH
+        return blockLength >= MIN_BLOCK_LENGTH
                 && group + GROUP_HEADER_LENGTH <= end
                 && walk(buffer, group, end, (sessionId, sender, frames, frame, frameLength) -> {})
                 && walk(buffer, group, end, handler);

@@ -28,7 +28,7 @@ final class ArchiveProbe implements AutoCloseable {
     ArchiveProbe(final ClusterMemberContext ctx, final IntPredicate isWanted, final ErrorHandler errors) {
         this.ctx = ctx;
         this.isWanted = isWanted;
-        task = new PeriodicTask("stowage-archive-probe", INTERVAL_MS, this::ask, errors);
+        task = new PeriodicTask("stowage-archive-probe", INTERVAL_MS, this::queryArchives, errors);
     }
 
     void start() {
@@ -40,12 +40,12 @@ final class ArchiveProbe implements AutoCloseable {
         return Map.copyOf(logs);
     }
 
-    private void ask() {
+    private void queryArchives() {
         for (final MemberEndpoints.Member member :
                 ctx.members().without(ctx.memberId()).members()) {
             final RecordedLog log = task.isEnded() || !isWanted.test(member.id())
                     ? null
-                    : RecordedLog.ask(
+                    : RecordedLog.query(
                             ctx.media().aeronDirectoryName(),
                             member.archive(),
                             ctx.members().member(ctx.memberId()).host(),

@@ -7,10 +7,10 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.ListedHosts;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.status.StatusChannel;
 import io.stowage.server.driver.DatagramFilter;
 import java.net.InetAddress;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsensusFilter implements DatagramFilter {
     /** For how long a process counts as alive after its last query. */
-    static final long TWIN_SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
+    static final long DUPLICATE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final int STREAM = ConsensusModule.Configuration.consensusStreamId();
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
@@ -39,7 +39,7 @@ final class ConsensusFilter implements DatagramFilter {
     private final MemberEndpoints members;
     private final int port;
     private final OwnState own;
-    private final MemberNames names;
+    private final MemberNameResolver names;
     private final TermGuard terms;
     private final UnsafeBuffer outgoing = new UnsafeBuffer();
 
@@ -48,9 +48,9 @@ final class ConsensusFilter implements DatagramFilter {
 
     private volatile boolean requiresTag;
 
-    private record Sender(InetAddress address, long heardAtNs) {}
+    private record Sender(InetAddress address, long lastQueryNs) {}
 
-    ConsensusFilter(final MemberEndpoints members, final OwnState own, final MemberNames names, final TermGuard terms) {
+    ConsensusFilter(final MemberEndpoints members, final OwnState own, final MemberNameResolver names, final TermGuard terms) {
         this.terms = terms;
         this.members = members;
         this.port = members.member(own.get().member()).consensusPort();
@@ -64,7 +64,7 @@ final class ConsensusFilter implements DatagramFilter {
 
     /** Requires identity tags from feature level 5, at which every legitimate member runs a release that sends them. */
     void onFeatureLevel(final int level) {
-        requiresTag = level >= RulesLevel.V0_5;
+        requiresTag = level >= FeatureLevel.V0_5;
     }
 
     @Override
@@ -132,7 +132,7 @@ final class ConsensusFilter implements DatagramFilter {
                         query.token(),
                         state,
                         isPeer ? names.list() : ListedHosts.NONE,
-                        isPeer ? twinOf(query.state(), source.getAddress()) : "")
+                        isPeer ? duplicateOf(query.state(), source.getAddress()) : "")
                 .encode();
     }
 
@@ -140,14 +140,14 @@ final class ConsensusFilter implements DatagramFilter {
      * Records a query, and returns the address of another live process with the sender's member ID, or an empty string.
      * An address identifies a process, because two cannot bind the same ports.
      */
-    private String twinOf(final PeerState asking, final InetAddress address) {
+    private String duplicateOf(final PeerState requester, final InetAddress address) {
         final long nowNs = System.nanoTime();
-        final Sender known = senders.get(asking.member());
-        if (known != null && !known.address().equals(address) && nowNs - known.heardAtNs() < TWIN_SILENCE_NS) {
+        final Sender known = senders.get(requester.member());
+        if (known != null && !known.address().equals(address) && nowNs - known.lastQueryNs() < DUPLICATE_TIMEOUT_NS) {
             return known.address().getHostAddress();
         }
-        if (asking.activity() != PeerState.Activity.WAITING) {
-            senders.put(asking.member(), new Sender(address, nowNs));
+        if (requester.activity() != PeerState.Activity.WAITING) {
+            senders.put(requester.member(), new Sender(address, nowNs));
         }
         return "";
     }

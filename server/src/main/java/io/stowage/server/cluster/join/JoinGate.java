@@ -11,7 +11,7 @@ import io.stowage.server.cluster.log.LogFillsDiskException;
 import io.stowage.server.cluster.log.LogRecovery;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.lifecycle.ResourceStack;
@@ -40,7 +40,7 @@ public final class JoinGate implements AutoCloseable {
             Pattern.compile("Truncating Cluster Log.* this\\.commitPosition=(\\d+).* newPosition=(\\d+)");
 
     private final ClusterMemberContext ctx;
-    private final MemberNames names;
+    private final MemberNameResolver names;
     private final Participant member;
     private final ErrorHandler errors;
     private final LogFiles files;
@@ -57,7 +57,7 @@ public final class JoinGate implements AutoCloseable {
     /** Recovers the log. This must happen before the media driver starts and deletes the counters of the last run. */
     public JoinGate(
             final ClusterMemberContext ctx,
-            final MemberNames names,
+            final MemberNameResolver names,
             final Participant member,
             final ErrorHandler errors) {
         this.ctx = ctx;

@@ -46,11 +46,11 @@ record JoinRules(
         if (leader.isPresent()) {
             return leader.get();
         }
-        final boolean isLastCall = hasWaitedForAll || 1 + peers.size() + earlier.size() == size;
+        final boolean isWaitOver = hasWaitedForAll || 1 + peers.size() + earlier.size() == size;
         if (!own.hasHistory()
                 && !earlier.containsValue(true)
                 && lastKnown.stream().filter(own::isOfSameCluster).noneMatch(PeerState::hasHistory)) {
-            return isLastCall && cluster().count() + earlier.size() >= majority()
+            return isWaitOver && cluster().count() + earlier.size() >= majority()
                     ? new Join(own.identity(), false)
                     : new Wait("the other members, to learn whether the cluster has a log");
         }
@@ -71,7 +71,7 @@ record JoinRules(
         }
         // Members with more complete logs enter the election first, so that they can vote against the others.
         final boolean isNext = cluster().noneMatch(peer -> peer.hasBetterLogThan(own) && !peer.isVoting());
-        return isLastCall && isNext
+        return isWaitOver && isNext
                 ? new Join(own.identity(), true)
                 : new Wait("the other members, so that the most complete log wins");
     }

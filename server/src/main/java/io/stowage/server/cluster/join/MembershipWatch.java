@@ -46,7 +46,7 @@ final class MembershipWatch implements AutoCloseable {
     private final Set<Integer> reportedForeign = new HashSet<>();
     private volatile boolean hasAllVoters;
     private volatile long hadLeaderAtNs = System.nanoTime();
-    private long hadNoTwinAtNs = System.nanoTime();
+    private long hadNoDuplicateAtNs = System.nanoTime();
     private long checkedLogAtNs = System.nanoTime();
     private boolean hasReadOrigin;
     private boolean hasReportedGap;
@@ -103,20 +103,20 @@ final class MembershipWatch implements AutoCloseable {
     private void check() {
         try {
             filter.onFeatureLevel(member.featureLevel());
-            probe.ask(own.get());
+            probe.queryAll(own.get());
             final JoinRules rules = rules();
             hasAllVoters = rules.hasAllVoters();
             filter.terms().review(rules, System.nanoTime());
             reportForeignMembers(rules);
             if (rules.own().hasLeader()) {
                 hadLeaderAtNs = System.nanoTime();
-                hadNoTwinAtNs = hadLeaderAtNs;
+                hadNoDuplicateAtNs = hadLeaderAtNs;
                 onCaughtUp(rules);
                 task.pause(SETTLED_PAUSE_MS);
             } else {
                 requireSameCluster(rules);
-                requireNoTwin();
-                requireLogInReach(rules);
+                requireNoDuplicate();
+                requireCatchUpPossible(rules);
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
@@ -184,12 +184,12 @@ final class MembershipWatch implements AutoCloseable {
      * Throws if another process runs as this member. It waits first, because a process that has just ended is still
      * reported for a while.
      */
-    private void requireNoTwin() {
-        final Optional<String> twin = probe.twin();
-        if (twin.isEmpty()) {
-            hadNoTwinAtNs = System.nanoTime();
-        } else if (System.nanoTime() - hadNoTwinAtNs > 2 * ConsensusFilter.TWIN_SILENCE_NS) {
-            throw new ServerException("member " + ctx.memberId() + " is already running at " + twin.get()
+    private void requireNoDuplicate() {
+        final Optional<String> duplicate = probe.duplicateAddress();
+        if (duplicate.isEmpty()) {
+            hadNoDuplicateAtNs = System.nanoTime();
+        } else if (System.nanoTime() - hadNoDuplicateAtNs > 2 * ConsensusFilter.DUPLICATE_TIMEOUT_NS) {
+            throw new ServerException("member " + ctx.memberId() + " is already running at " + duplicate.get()
                     + ", and two processes must never run as one member; stop and disable one of them");
         }
     }
@@ -198,7 +198,7 @@ final class MembershipWatch implements AutoCloseable {
      * Throws, so that the next start fetches the state, if the leader has deleted entries that this member lacks. Aeron
      * Cluster would request them forever.
      */
-    private void requireLogInReach(final JoinRules rules) throws IOException {
+    private void requireCatchUpPossible(final JoinRules rules) throws IOException {
         final Map<Integer, RecordedLog> logs = archives.logs();
         if (!rules.own().isVoting()
                 || System.nanoTime() - checkedLogAtNs < CATCH_UP_NS

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * type, which earlier releases ignore. Later releases may append fields.
  *
  * @param token identifies a query, and is repeated in its reply.
- * @param twin in a reply, the address of another process that recently used the requester's member ID; otherwise empty.
+ * @param duplicateAddress in a reply, the address of another process that recently used the requester's member ID; otherwise empty.
  */
-record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hosts, String twin) {
+record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hosts, String duplicateAddress) {
     static final int MAX_LENGTH = 8 << 10;
 
     /** The Aeron header: frame length 0, version 0, no flags, and the extension type. */
@@ -54,7 +54,7 @@ record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hos
                 out.writeInt(host.getKey());
                 out.writeUTF(host.getValue());
             }
-            out.writeUTF(twin);
+            out.writeUTF(duplicateAddress);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

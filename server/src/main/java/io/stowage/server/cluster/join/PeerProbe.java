@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.join;
 
 import io.stowage.server.cluster.MemberEndpoints;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -25,7 +25,7 @@ final class PeerProbe implements AutoCloseable {
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final MemberEndpoints others;
-    private final MemberNames names;
+    private final MemberNameResolver names;
     private final long maxAgeNs;
     private final DatagramSocket socket;
     private final byte[] received = new byte[PeerMessage.MAX_LENGTH];
@@ -38,7 +38,7 @@ final class PeerProbe implements AutoCloseable {
      * Binds to the member's own address, by which the others distinguish it from another process with the same member
      * ID.
      */
-    PeerProbe(final MemberEndpoints members, final int self, final MemberNames names, final long maxAgeNs)
+    PeerProbe(final MemberEndpoints members, final int self, final MemberNameResolver names, final long maxAgeNs)
             throws IOException {
         this.others = members.without(self);
         this.names = names;
@@ -47,7 +47,7 @@ final class PeerProbe implements AutoCloseable {
     }
 
     /** Sends each member a query, and waits briefly for the replies. Late ones are read in the next round. */
-    void ask(final PeerState own) throws IOException {
+    void queryAll(final PeerState own) throws IOException {
         final List<InetSocketAddress> addresses = new ArrayList<>();
         for (final MemberEndpoints.Member member : others.members()) {
             final InetAddress address = names.address(member.id());
@@ -111,10 +111,10 @@ final class PeerProbe implements AutoCloseable {
     }
 
     /** Returns the address of another process that runs as this member, if a peer reports one. */
-    Optional<String> twin() {
+    Optional<String> duplicateAddress() {
         return replies().stream()
-                .map(PeerMessage::twin)
-                .filter(twin -> !twin.isEmpty())
+                .map(PeerMessage::duplicateAddress)
+                .filter(duplicate -> !duplicate.isEmpty())
                 .findFirst();
     }
 

@@ -13,7 +13,7 @@ import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.LossMarker;
 import io.stowage.server.cluster.log.RecordedLog;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.session.MemberCredentials;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.lifecycle.DiskFaults;
@@ -43,7 +43,7 @@ final class PendingJoin {
 
     private final ClusterMemberContext ctx;
     private final OwnState own;
-    private final MemberNames names;
+    private final MemberNameResolver names;
     private final PeerProbe probe;
     private final MembershipWatch watch;
     private final long startNs = System.nanoTime();
@@ -54,7 +54,7 @@ final class PendingJoin {
     PendingJoin(
             final ClusterMemberContext ctx,
             final OwnState own,
-            final MemberNames names,
+            final MemberNameResolver names,
             final PeerProbe probe,
             final MembershipWatch watch) {
         this.ctx = ctx;
@@ -116,9 +116,9 @@ final class PendingJoin {
                 names.accept(reply.hosts());
             }
         }
-        final Optional<String> twin = probe.twin();
-        return twin.isPresent()
-                ? new JoinRules.Wait("the end of another process that runs as this member, at " + twin.get())
+        final Optional<String> duplicate = probe.duplicateAddress();
+        return duplicate.isPresent()
+                ? new JoinRules.Wait("the end of another process that runs as this member, at " + duplicate.get())
                 : rules.decide(System.nanoTime() - startNs > ctx.elections().startupCanvassTimeoutNs());
     }
 
@@ -192,7 +192,7 @@ final class PendingJoin {
             if (copied.condition() != Condition.INTACT) {
                 throw new ServerException(copied.cause());
             }
-            HostDirectory.keepMemberNumber(ctx.directory(), ctx.memberId());
+            HostDirectory.writeMemberNumber(ctx.directory(), ctx.memberId());
             staged.install(leader.identity(), watch.rules().highestTerm(leader.identity()), names.list());
             own.identity(leader.identity());
             own.log(copied);

@@ -10,7 +10,7 @@ import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.TermHistory;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberListFile;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.snapshot.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ public final class StagedCopy {
     }
 
     /** Installs the finished copy for a member that is not running, with the identity of the member that it came from. */
-    public void install(final MemberEndpoints members, final int member, final int source, final MemberNames names)
+    public void install(final MemberEndpoints members, final int member, final int source, final MemberNameResolver names)
             throws IOException {
         final PeerState own = new PeerState(
                 member,
@@ -52,7 +52,7 @@ public final class StagedCopy {
                 LogState.NO_TERM);
         try (PeerProbe probe = new PeerProbe(members, member, names, TimeUnit.MINUTES.toNanos(1))) {
             for (int round = 0; round < QUERY_ROUNDS && probe.current().size() < members.size() - 1; round++) {
-                probe.ask(own);
+                probe.queryAll(own);
             }
             // Members of earlier releases do not reply, and have no identity beyond the UUID.
             final List<PeerState> peers = probe.current();
@@ -97,7 +97,7 @@ public final class StagedCopy {
     private void move(final Path from, final Path to) throws IOException {
         if (Files.exists(from)) {
             Files.move(from, to);
-            DurableFiles.forceFolder(target.directory());
+            DurableFiles.forceDirectory(target.directory());
         }
     }
 }

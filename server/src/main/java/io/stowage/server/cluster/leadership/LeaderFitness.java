@@ -73,7 +73,7 @@ final class LeaderFitness {
      * Records a transfer, and doubles the backoff if a slow disk has recovered and relapsed. Otherwise, disks that are
      * slow only under a leader's load would cause endless transfers.
      */
-    void onHandOver(final Fault fault, final long nowNs) {
+    void onTransfer(final Fault fault, final long nowNs) {
         isConfirming = false;
         if (fault == Fault.DISK_SLOW) {
             final boolean isFirst = backoffNs == 0 || nowNs - handedOverNs > 4 * MAX_BACKOFF_NS;
@@ -101,7 +101,7 @@ final class LeaderFitness {
         for (final Fault fault : Fault.values()) {
             if (has(own, fault, nowNs, nowMs)
                     && members.stream()
-                                    .filter(other -> canSucceed(other, own, fault, nowMs))
+                                    .filter(other -> isFitSuccessor(other, own, fault, nowMs))
                                     .count()
                             >= membersNeeded) {
                 return fault;
@@ -123,7 +123,7 @@ final class LeaderFitness {
         };
     }
 
-    private static boolean canSucceed(
+    private static boolean isFitSuccessor(
             final MemberStatus other, final MemberStatus own, final Fault fault, final long nowMs) {
         // If the leader's certificate lacks its name too, clients may well use other names.
         final boolean isNameAcceptable =

@@ -16,18 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The service's side of a {@link HandOver}: requests a transfer on an operator's command or when this member's node
+ * The service's side of a {@link LeadershipTransfer}: requests a transfer on an operator's command or when this member's node
  * enters maintenance, and replies to the operator. All members see the command in the log, but only the leader acts. It
  * changes no state and is not journaled. Confined to the service thread.
  */
 public final class LeadershipControl {
-    private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MemberControlDecoder.class);
+    private static final int MIN_BLOCK_LENGTH = FirstBlock.length(MemberControlDecoder.class);
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LeadershipControl.class);
-    private static final long NOBODY = -1;
+    private static final long NO_SESSION = -1;
 
     private final int memberId;
-    private final HandOver handOver;
+    private final LeadershipTransfer transfer;
     private final MaintenanceWatch maintenance;
     private final Engine engine;
     private final ClusterSessions sessions;
@@ -37,24 +37,24 @@ public final class LeadershipControl {
     /** Cached to avoid an allocation in each duty cycle. */
     private final BooleanSupplier stillWanted = this::isStillWanted;
 
-    private long askingSession = NOBODY;
-    private long askingCorrelation;
+    private long requestSessionId = NO_SESSION;
+    private long requestCorrelationId;
 
     public LeadershipControl(
             final int memberId,
-            final HandOver handOver,
+            final LeadershipTransfer transfer,
             final MaintenanceWatch maintenance,
             final Engine engine,
             final ClusterSessions sessions,
             final ClusterReplies replies) {
         this.memberId = memberId;
-        this.handOver = handOver;
+        this.transfer = transfer;
         this.maintenance = maintenance;
         this.engine = engine;
         this.sessions = sessions;
         this.replies = replies;
         // A member that rejoins has a new service, so cancel any request of the previous one.
-        handOver.withdraw();
+        transfer.withdraw();
     }
 
     /** Handles a validated {@code MemberControl}. Followers ignore it. */
@@ -66,14 +66,14 @@ public final class LeadershipControl {
         header.wrap(buffer, offset);
         control.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
         final long correlationId = control.header().correlationId();
-        if (header.blockLength() < LEAST_BLOCK_LENGTH) {
+        if (header.blockLength() < MIN_BLOCK_LENGTH) {
             replies.refuse(
                     session,
                     correlationId,
                     position,
                     ResultCode.MALFORMED,
                     Reason.TRUNCATED,
-                    LEAST_BLOCK_LENGTH,
+                    MIN_BLOCK_LENGTH,
                     header.blockLength());
         } else if (control.action() != MemberAction.HAND_OVER) {
             replies.refuse(
@@ -93,9 +93,9 @@ public final class LeadershipControl {
                     Reason.NOT_LEADING,
                     memberId,
                     control.member());
-        } else if (handOver.ask()) {
-            askingSession = session.id();
-            askingCorrelation = correlationId;
+        } else if (transfer.request()) {
+            requestSessionId = session.id();
+            requestCorrelationId = correlationId;
         } else {
             replies.refuse(session, correlationId, position, ResultCode.BUSY, Reason.NONE, 0, 0);
         }
@@ -103,21 +103,21 @@ public final class LeadershipControl {
 
     /** Schedules a transfer if the entry just applied put the leader's node into maintenance. On the hot path. */
     public void onApplied(final DirectBuffer buffer, final int offset, final int length) {
-        if (replies.isLeading() && maintenance.wantsToYield(engine, buffer, offset, length)) {
-            want("its node enters maintenance");
+        if (replies.isLeading() && maintenance.shouldTransfer(engine, buffer, offset, length)) {
+            scheduleTransfer("its node enters maintenance");
         }
     }
 
     /** Called when this member is elected. Schedules a transfer if its node is in maintenance. */
     public void lead() {
-        if (maintenance.wantsToYield(engine)) {
-            want("it was elected while its node is in maintenance");
+        if (maintenance.shouldTransfer(engine)) {
+            scheduleTransfer("it was elected while its node is in maintenance");
         }
     }
 
     /** Called when this member loses leadership. Cancels any pending transfer without a reply. */
     public void follow() {
-        handOver.withdraw();
+        transfer.withdraw();
     }
 
     /**
@@ -125,43 +125,43 @@ public final class LeadershipControl {
      * was a decision, otherwise 0.
      */
     public int work(final long nowNs) {
-        if (handOver.askIfWanted(nowNs, stillWanted)) {
-            askingSession = NOBODY;
+        if (transfer.requestIfDue(nowNs, stillWanted)) {
+            requestSessionId = NO_SESSION;
         }
-        final HandOver.Stage stage = handOver.stage();
-        if (stage != HandOver.Stage.GRANTED && stage != HandOver.Stage.REFUSED) {
+        final LeadershipTransfer.Stage stage = transfer.stage();
+        if (stage != LeadershipTransfer.Stage.GRANTED && stage != LeadershipTransfer.Stage.REFUSED) {
             return 0;
         }
         answer(engine.position());
-        handOver.conclude();
+        transfer.conclude();
         return 1;
     }
 
-    private void want(final String why) {
+    private void scheduleTransfer(final String why) {
         LOGGER.info("member {} is the leader and wants to hand over: {}", memberId, why);
-        handOver.want();
+        transfer.schedule();
     }
 
     private boolean isStillWanted() {
-        return replies.isLeading() && maintenance.isOn(engine);
+        return replies.isLeading() && maintenance.isInMaintenance(engine);
     }
 
     private void answer(final long position) {
-        final ClusterSession session = askingSession == NOBODY ? null : sessions.byId(askingSession);
+        final ClusterSession session = requestSessionId == NO_SESSION ? null : sessions.byId(requestSessionId);
         if (session == null) {
             return;
         }
-        if (handOver.stage() == HandOver.Stage.GRANTED) {
-            replies.accept(session, askingCorrelation, position);
+        if (transfer.stage() == LeadershipTransfer.Stage.GRANTED) {
+            replies.accept(session, requestCorrelationId, position);
         } else {
             replies.refuse(
                     session,
-                    askingCorrelation,
+                    requestCorrelationId,
                     position,
                     ResultCode.CONFLICT,
                     Reason.NO_SUCCESSOR,
-                    handOver.membersNeeded(),
-                    handOver.membersHeard());
+                    transfer.membersNeeded(),
+                    transfer.membersReachable());
         }
     }
 }

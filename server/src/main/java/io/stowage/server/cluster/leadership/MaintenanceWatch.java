@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * nodes are all in maintenance would transfer leadership forever. Confined to the current service thread.
  */
 public final class MaintenanceWatch {
-    private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MaintenanceDecoder.class);
+    private static final int MIN_BLOCK_LENGTH = FirstBlock.length(MaintenanceDecoder.class);
 
     private final String node;
     private final IpAddresses.@Nullable Words address;
@@ -43,32 +43,32 @@ public final class MaintenanceWatch {
                 : IpAddresses.parse(own.getHostAddress());
     }
 
-    private boolean isBlind() {
+    private boolean isNodeUnknown() {
         return node.isEmpty() && address == null;
     }
 
-    private boolean isOwn(final int id, final String name, final long ipHigh, final long ipLow) {
+    private boolean isOwnNode(final int id, final String name, final long ipHigh, final long ipLow) {
         return node.isEmpty()
                 ? address != null && address.high() == ipHigh && address.low() == ipLow
                 : node.equals(name) || node.equals(Integer.toUnsignedString(id));
     }
 
     /** Returns whether the entry just applied has put this member's node into maintenance. */
-    public boolean wantsToYield(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
-        final int template = isBlind() ? 0 : Engine.templateId(buffer, offset, length);
+    public boolean shouldTransfer(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
+        final int template = isNodeUnknown() ? 0 : Engine.templateId(buffer, offset, length);
         if (template == CheckStopDecoder.TEMPLATE_ID) {
             return isNewHold(engine, buffer, offset, length);
         } else if (template != MaintenanceDecoder.TEMPLATE_ID) {
             return false;
         }
         header.wrap(buffer, offset);
-        if (header.blockLength() < LEAST_BLOCK_LENGTH) {
+        if (header.blockLength() < MIN_BLOCK_LENGTH) {
             return false;
         }
         maintenance.wrapAndApplyHeader(buffer, offset, header);
         final int named = (int) maintenance.node();
         return maintenance.on() == BooleanType.TRUE
-                && engine.isInMaintenance((id, name, ipHigh, ipLow) -> id == named && isOwn(id, name, ipHigh, ipLow));
+                && engine.isInMaintenance((id, name, ipHigh, ipLow) -> id == named && isOwnNode(id, name, ipHigh, ipLow));
     }
 
     /**
@@ -85,26 +85,26 @@ public final class MaintenanceWatch {
         if (stop.modeRaw() == StopMode.CHECK.value()) {
             return false;
         }
-        final boolean isHeld = stop.modeRaw() == StopMode.HOLD.value() && isOn(engine);
+        final boolean isHeld = stop.modeRaw() == StopMode.HOLD.value() && isInMaintenance(engine);
         final boolean isNew = isHeld && stop.owner() != yieldedToOwner;
         yieldedToOwner = isHeld ? stop.owner() : 0;
         return isNew;
     }
 
     /** Returns whether this newly elected member should transfer leadership. */
-    public boolean wantsToYield(final Engine engine) {
+    public boolean shouldTransfer(final Engine engine) {
         if (!engine.isStarted()) {
             return false;
         }
-        final boolean isOn = isOn(engine);
-        final boolean wantsTo = isOn && !hasYielded;
-        hasYielded = isOn;
-        yieldedToOwner = isOn ? yieldedToOwner : 0;
+        final boolean isInMaintenance = isInMaintenance(engine);
+        final boolean wantsTo = isInMaintenance && !hasYielded;
+        hasYielded = isInMaintenance;
+        yieldedToOwner = isInMaintenance ? yieldedToOwner : 0;
         return wantsTo;
     }
 
     /** Returns whether this member's node is in maintenance. Scans all nodes. */
-    public boolean isOn(final Engine engine) {
-        return engine.isInMaintenance(this::isOwn);
+    public boolean isInMaintenance(final Engine engine) {
+        return engine.isInMaintenance(this::isOwnNode);
     }
 }

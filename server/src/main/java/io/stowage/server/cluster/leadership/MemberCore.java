@@ -26,15 +26,15 @@ public final class MemberCore implements AutoCloseable {
     private ResourceStack opened = new ResourceStack();
     private volatile @Nullable ConsensusCounters counters;
     private volatile @Nullable Aeron aeron;
-    private volatile boolean isIn;
+    private volatile boolean isActive;
 
     public MemberCore(final Launcher launcher) {
         this.launcher = launcher;
     }
 
     /** Returns whether the member has joined or is joining, in which case a termination is unexpected. */
-    public boolean isIn() {
-        return isIn;
+    public boolean isActive() {
+        return isActive;
     }
 
     /**
@@ -43,12 +43,12 @@ public final class MemberCore implements AutoCloseable {
      */
     boolean hasEnded() {
         final Aeron current = aeron;
-        return isIn && current != null && current.isClosed();
+        return isActive && current != null && current.isClosed();
     }
 
     /** Starts the components, which join the cluster. On failure, closes those already opened. */
     public void join() {
-        isIn = true;
+        isActive = true;
         final ResourceStack fresh = new ResourceStack();
         try {
             final ConsensusModule launched = launcher.launch(fresh);
@@ -56,7 +56,7 @@ public final class MemberCore implements AutoCloseable {
             counters = ConsensusCounters.of(launched.context());
             aeron = launched.context().aeron();
         } catch (final RuntimeException | Error e) {
-            isIn = false;
+            isActive = false;
             fresh.closeAll(e);
             throw e;
         }
@@ -64,7 +64,7 @@ public final class MemberCore implements AutoCloseable {
 
     /** Closes the components, which leaves the cluster. The other members notice immediately. */
     void leave() {
-        isIn = false;
+        isActive = false;
         counters = null;
         aeron = null;
         switch (opened.closeAll(null)) {

@@ -2,8 +2,8 @@
  * Leadership transfer, on an operator's request, for node maintenance, or because the leader is unfit.
  *
  * <p>Aeron Cluster cannot transfer leadership. The leader therefore leaves, the others hold an election, and it rejoins
- * as a follower. {@link io.stowage.server.cluster.leadership.HandOver} is the state machine, and
- * {@link io.stowage.server.cluster.leadership.HandOverHost} leaves and rejoins.
+ * as a follower. {@link io.stowage.server.cluster.leadership.LeadershipTransfer} is the state machine, and
+ * {@link io.stowage.server.cluster.leadership.LeadershipTransferRunner} leaves and rejoins.
  *
  * <ol>
  *   <li>The leader's service reads {@code cluster transfer-leader} from the log ({@code LeadershipControl.onCommand}),

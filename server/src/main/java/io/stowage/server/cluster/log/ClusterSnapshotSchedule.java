@@ -27,9 +27,9 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
     private final LongSupplier snapshots;
     private final BooleanSupplier takeSnapshot;
     private final PeriodicTask task;
-    private boolean isRoomMissed;
+    private boolean wasSpaceShort;
     private long snapshotsSeen;
-    private long positionThen;
+    private long lastSnapshotPosition;
 
     private ClusterSnapshotSchedule(
             final long intervalBytes,
@@ -47,7 +47,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         this.loaded = loaded;
         this.snapshots = snapshots;
         this.takeSnapshot = takeSnapshot;
-        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::look, errorHandler);
+        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, errorHandler);
     }
 
     /**
@@ -82,19 +82,19 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
      * Requests a snapshot if one is due. Followers track the interval too, so that it does not restart after a
      * failover.
      */
-    private void look() {
+    private void check() {
         final long now = position.getAsLong();
         if (snapshots.getAsLong() != snapshotsSeen) {
             snapshotsSeen = snapshots.getAsLong();
-            positionThen = now;
+            lastSnapshotPosition = now;
         }
-        positionThen = Math.max(positionThen, loaded.getAsLong());
-        final long grownBytes = now - positionThen;
+        lastSnapshotPosition = Math.max(lastSnapshotPosition, loaded.getAsLong());
+        final long grownBytes = now - lastSnapshotPosition;
         if ((grownBytes >= intervalBytes || isWantedEarly.test(grownBytes))
-                && hasRoom()
+                && hasSpace()
                 && takeSnapshot.getAsBoolean()) {
             LOGGER.info("all members take a snapshot at about position {}", now);
-            positionThen = now;
+            lastSnapshotPosition = now;
         }
     }
 
@@ -102,18 +102,18 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
      * Returns whether the disk has space for a snapshot, and warns once if not. Aeron Cluster terminates a member whose
      * snapshot does not fit.
      */
-    private boolean hasRoom() {
+    private boolean hasSpace() {
         final long freeBytes = disk.freeBytes();
         final long neededBytes = disk.neededForSnapshotBytes();
-        final boolean hasRoom = freeBytes >= neededBytes;
-        if (!hasRoom && !isRoomMissed) {
+        final boolean hasSpace = freeBytes >= neededBytes;
+        if (!hasSpace && !wasSpaceShort) {
             LOGGER.warn(
                     "skipping the snapshot: the disk has {} bytes free, {} are needed; free space on the disks of all members",
                     freeBytes,
                     neededBytes);
         }
-        isRoomMissed = !hasRoom;
-        return hasRoom;
+        wasSpaceShort = !hasSpace;
+        return hasSpace;
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Makes all members take a snapshot, given the data directory of the leader, which runs on this machine. */
 public final class LeaderSnapshot {
-    private static final long PATIENCE_S = 60;
+    private static final long TIMEOUT_S = 60;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Matches the output of Aeron's cluster tool when another snapshot is in progress or has been requested. */
@@ -27,10 +27,10 @@ public final class LeaderSnapshot {
      * lack the latest commands.
      */
     public static void take(final Path member) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         while (!tryToTake(member)) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new ServerException("another snapshot is still in progress after " + PATIENCE_S
+                throw new ServerException("another snapshot is still in progress after " + TIMEOUT_S
                         + " s; check the log of the member in " + member + ", and try again");
             }
             LockSupport.parkNanos(PAUSE_NS);
@@ -40,10 +40,10 @@ public final class LeaderSnapshot {
     /** Takes a snapshot, or returns false if another is in progress. */
     private static boolean tryToTake(final Path member) {
         final long before = newest(member);
-        final ByteArrayOutputStream words = new ByteArrayOutputStream();
+        final ByteArrayOutputStream output = new ByteArrayOutputStream();
         if (!ClusterTool.snapshot(
-                member.resolve("cluster").toFile(), new PrintStream(words, true, StandardCharsets.UTF_8))) {
-            final String why = words.toString(StandardCharsets.UTF_8).strip().replace('\n', ' ');
+                member.resolve("cluster").toFile(), new PrintStream(output, true, StandardCharsets.UTF_8))) {
+            final String why = output.toString(StandardCharsets.UTF_8).strip().replace('\n', ' ');
             if (UNDER_WAY.matcher(why).find()) {
                 return false;
             }

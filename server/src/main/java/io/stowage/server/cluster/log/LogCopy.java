@@ -58,8 +58,8 @@ public final class LogCopy implements AutoCloseable {
     private static final long COOL_DOWN_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long SNAPSHOT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long QUESTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long QUERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long UNKNOWN = -1;
 
     private final Path to;
@@ -68,12 +68,12 @@ public final class LogCopy implements AutoCloseable {
     private final LogCopyEvents events = new LogCopyEvents();
     private final String aeronDirectory;
     private final ClusterBackup backup;
-    private final ErrorHandler silent = toldByTheEvents -> {};
+    private final ErrorHandler silent = reportedByEvents -> {};
     private volatile boolean hasEnded;
     private long target = UNKNOWN;
     private long recordedBefore;
     private long progressNs = System.nanoTime();
-    private long lookedNs = progressNs;
+    private long checkedNs = progressNs;
 
     /**
      * What a copy holds. Positions are those of the replicated log.
@@ -105,7 +105,7 @@ public final class LogCopy implements AutoCloseable {
     /** Starts to copy. Throws {@link ServerException} if the directory is not writable or another copy is using it. */
     public static LogCopy start(final Path to, final LogCopySource source) {
         try {
-            OwnerOnly.createFolder(to);
+            OwnerOnly.createDirectory(to);
         } catch (final IOException e) {
             throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
         }
@@ -119,7 +119,7 @@ public final class LogCopy implements AutoCloseable {
     public int work() {
         final int workCount = backup.conductorAgentInvoker().invoke();
         if (target == UNKNOWN && isFollowing()) {
-            target = askForTarget();
+            target = queryTargetPosition();
         }
         requireProgress();
         return workCount;
@@ -136,7 +136,7 @@ public final class LogCopy implements AutoCloseable {
     }
 
     /** Returns a human-readable description of the progress. */
-    public String words() {
+    public String progressText() {
         return switch (state()) {
             case SNAPSHOT_RETRIEVE -> "copying the newest snapshot from member " + events.sourceMember();
             case LIVE_LOG_RECORD, LIVE_LOG_REPLAY, UPDATE_RECORDING_LOG ->
@@ -201,9 +201,9 @@ public final class LogCopy implements AutoCloseable {
         return sum[0] + position();
     }
 
-    private long askForTarget() {
-        final RecordedLog log = RecordedLog.ask(
-                aeronDirectory, events.sourceArchive(), source.host(), QUESTION_TIMEOUT_NS, credentials());
+    private long queryTargetPosition() {
+        final RecordedLog log = RecordedLog.query(
+                aeronDirectory, events.sourceArchive(), source.host(), QUERY_TIMEOUT_NS, credentials());
         return log == null ? UNKNOWN : log.end();
     }
 
@@ -216,10 +216,10 @@ public final class LogCopy implements AutoCloseable {
                     + "; it needs this cluster's operator secret, in the data directory or passed with --secrets");
         }
         final long nowNs = System.nanoTime();
-        if (nowNs - lookedNs < LOOK_INTERVAL_NS) {
+        if (nowNs - checkedNs < CHECK_INTERVAL_NS) {
             return;
         }
-        lookedNs = nowNs;
+        checkedNs = nowNs;
         final long recorded = recorded();
         if (recorded != recordedBefore) {
             recordedBefore = recorded;
@@ -231,7 +231,7 @@ public final class LogCopy implements AutoCloseable {
 
     private ServerException failed(final String what) {
         return new ServerException(
-                what + " while " + words() + " ("
+                what + " while " + progressText() + " ("
                         + (events.lastFailure().isEmpty()
                                 ? "no member answers: a leader and a majority must run, and reach " + source.host()
                                 : "last: " + events.lastFailure())
@@ -321,7 +321,7 @@ public final class LogCopy implements AutoCloseable {
                         .credentialsSupplier(credentials())
                         .errorHandler(silent))
                 .credentialsSupplier(credentials())
-                .sourceType(source.ofTheLeader() ? ClusterBackup.SourceType.LEADER : ClusterBackup.SourceType.ANY)
+                .sourceType(source.isLeaderOnly() ? ClusterBackup.SourceType.LEADER : ClusterBackup.SourceType.ANY)
                 .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
                 .clusterBackupIntervalNs(SNAPSHOT_INTERVAL_NS)
                 .clusterBackupResponseTimeoutNs(RESPONSE_TIMEOUT_NS)

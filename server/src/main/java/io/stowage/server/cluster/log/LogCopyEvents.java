@@ -12,7 +12,7 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
      * Rejections before the secret counts as wrong. Two copies that authenticate simultaneously may be confused with
      * each other once or twice.
      */
-    private static final int REFUSALS_BELIEVED = 3;
+    private static final int MAX_REFUSALS = 3;
 
     private static final String REFUSED = "AUTHENTICATION_REJECTED";
 
@@ -54,7 +54,7 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
     }
 
     boolean isRefused() {
-        return refusals >= REFUSALS_BELIEVED;
+        return refusals >= MAX_REFUSALS;
     }
 
     /** Returns the message of the last failure, or an empty string. */

@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.log;
 
 import io.stowage.server.cluster.MemberEndpoints;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.session.Secrets;
 import java.util.List;
 
@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param members the members to contact.
  * @param names resolves the host names in the members' replies.
- * @param ofTheLeader whether to copy only from the leader, whose log is never behind.
+ * @param isLeaderOnly whether to copy only from the leader, whose log is never behind.
  * @param secrets must include the operator's secret, if the cluster uses secrets.
  * @param host this machine's address, as reachable from the members.
  * @param segmentBytes the length of the copy's log files, at least the log's term length.
@@ -18,8 +18,8 @@ import java.util.List;
  */
 public record LogCopySource(
         List<MemberEndpoints.Member> members,
-        MemberNames names,
-        boolean ofTheLeader,
+        MemberNameResolver names,
+        boolean isLeaderOnly,
         Secrets secrets,
         String host,
         int segmentBytes,

@@ -44,14 +44,14 @@ public record LogFiles(Path directory) {
         if (!Files.exists(cluster()) || !Files.exists(archive())) {
             Files.createDirectories(cluster());
             Files.createDirectories(archive());
-            DurableFiles.forceFolder(directory);
+            DurableFiles.forceDirectory(directory);
         }
         write(SYNC, level == SyncLevel.BATCH ? FLUSHED : unflushedInThisBoot());
     }
 
     public void markCaughtUp() throws IOException {
         Files.deleteIfExists(cluster().resolve(INCOMPLETE));
-        DurableFiles.forceFolder(cluster());
+        DurableFiles.forceDirectory(cluster());
     }
 
     /** Makes the next start fetch the state. */
@@ -89,7 +89,7 @@ public record LogFiles(Path directory) {
         try (NodeStateFile votes = new NodeStateFile(cluster().toFile(), true, 1)) {
             votes.proposeMaxCandidateTermId(term, 0, System.currentTimeMillis());
         }
-        DurableFiles.forceFolder(cluster());
+        DurableFiles.forceDirectory(cluster());
     }
 
     /** Flushes the entry at position 0 and returns its checksum; 0 if the log no longer has that entry. */

@@ -152,7 +152,7 @@ final class LogPurge {
                 }
             }
         }
-        DurableFiles.forceFolder(directory);
+        DurableFiles.forceDirectory(directory);
     }
 
     private static boolean succeeds(final Runnable deletion) {

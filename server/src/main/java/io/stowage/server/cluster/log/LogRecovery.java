@@ -227,6 +227,6 @@ public final class LogRecovery {
         Files.move(
                 staged, files.cluster().resolve(RecordingLog.RECORDING_LOG_FILE_NAME), StandardCopyOption.ATOMIC_MOVE);
         Files.delete(staging);
-        DurableFiles.forceFolder(files.cluster());
+        DurableFiles.forceDirectory(files.cluster());
     }
 }

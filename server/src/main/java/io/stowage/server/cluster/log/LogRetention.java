@@ -51,7 +51,7 @@ public final class LogRetention implements AutoCloseable {
 
     private long snapshotsSeen = NEVER;
     private long shortfallSeen;
-    private boolean isToBeRepeated;
+    private boolean needsRetry;
     private long triedNs;
     private volatile long snapshotWantedAfter = NEVER;
 
@@ -78,8 +78,8 @@ public final class LogRetention implements AutoCloseable {
                 ctx.snapshots().keep(),
                 ctx.log().keepBytes());
         this.snapshots = snapshots;
-        this.needed = new LivingMembers(clusterDirectory, isLeader);
-        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::look, errors);
+        this.needed = new SlowestFollowerPosition(clusterDirectory, isLeader);
+        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, errors);
     }
 
     /**
@@ -126,14 +126,14 @@ public final class LogRetention implements AutoCloseable {
         return snapshotWantedAfter == snapshots.getAsLong();
     }
 
-    private void look() {
+    private void check() {
         final long nowNs = System.nanoTime();
         final long taken = snapshots.getAsLong();
         final long shortfall = shortfallAfterJournal();
         shortfallSeen = Math.min(shortfallSeen, shortfall);
         final boolean isShorter =
                 shortfall - shortfallSeen > (shortfallSeen == 0 ? 0 : ctx.log().segmentBytes() / PASSES_PER_SEGMENT);
-        final boolean isRetryDue = isToBeRepeated && nowNs - triedNs >= RETRY_INTERVAL_NS;
+        final boolean isRetryDue = needsRetry && nowNs - triedNs >= RETRY_INTERVAL_NS;
         if ((taken == snapshotsSeen && !isShorter && !isRetryDue) || !HostDirectory.hasClusterState(ctx.directory())) {
             return;
         }
@@ -141,10 +141,10 @@ public final class LogRetention implements AutoCloseable {
         shortfallSeen = shortfall;
         triedNs = nowNs;
         // Stays set if the pass throws.
-        isToBeRepeated = true;
+        needsRetry = true;
         final LogPurge.Outcome outcome =
                 purge(disk.isNearlyFull() ? LogPurge.UNBOUNDED : needed.getAsLong(), shortfall, false);
-        isToBeRepeated = outcome.isHeldBack() || shortfall > 0;
+        needsRetry = outcome.isHeldBack() || shortfall > 0;
         snapshotWantedAfter = outcome.wantsSnapshot() ? taken : NEVER;
     }
 

@@ -35,7 +35,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
      * @param timeoutNs the timeout for connecting and for each reply.
      * @return the log's range, or null if the archive does not reply or refuses the request.
      */
-    public static @Nullable RecordedLog ask(
+    public static @Nullable RecordedLog query(
             final String aeronDirectoryName,
             final String archiveEndpoint,
             final String host,
@@ -50,9 +50,9 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
 
     /**
      * Returns whether a member's archive replies, even if only to reject the unauthenticated request. The parameters
-     * are those of {@link #ask}.
+     * are those of {@link #query}.
      */
-    public static boolean isThere(
+    public static boolean isReachable(
             final String aeronDirectoryName, final String archiveEndpoint, final String host, final long timeoutNs) {
         try (AeronArchive archive =
                 connect(aeronDirectoryName, archiveEndpoint, host, timeoutNs, new NullCredentialsSupplier())) {
@@ -65,7 +65,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
     }
 
     /**
-     * Returns whether a member's archive replies and rejects the credentials. The parameters are those of {@link #ask}.
+     * Returns whether a member's archive replies and rejects the credentials. The parameters are those of {@link #query}.
      */
     public static boolean rejects(
             final String aeronDirectoryName,
@@ -95,7 +95,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
                 .controlResponseChannel("aeron:udp?endpoint=" + host + ":0")
                 .messageTimeoutNs(timeoutNs)
                 .credentialsSupplier(credentials)
-                .errorHandler(repeatedByTheCall -> {}));
+                .errorHandler(alsoThrown -> {}));
     }
 
     /**
@@ -109,7 +109,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
                 .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
                 .controlResponseChannel(AeronArchive.Configuration.localControlChannel())
                 .messageTimeoutNs(TimeUnit.SECONDS.toNanos(10))
-                .errorHandler(repeatedByTheCall -> {});
+                .errorHandler(alsoThrown -> {});
     }
 
     /** Returns the newest recording of the log in an archive. Any earlier ones were abandoned. */

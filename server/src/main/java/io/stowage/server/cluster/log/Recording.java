@@ -157,7 +157,7 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
                 file.getChannel().force(true);
             }
         }
-        DurableFiles.forceFolder(archive);
+        DurableFiles.forceDirectory(archive);
     }
 
     /** Returns the file that contains a position. */

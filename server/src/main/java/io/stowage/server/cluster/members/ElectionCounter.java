@@ -37,7 +37,7 @@ public final class ElectionCounter implements AutoCloseable {
     }
 
     /** Returns whether an election is in progress; false if there is no consensus module. */
-    boolean isOpen() {
+    boolean isElecting() {
         final int counter = ClusterCounters.find(
                 counters,
                 AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID,

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderWatch implements AutoCloseable {
     private static final String THREAD_NAME = "stowage-leader-watch";
     private static final String FILE = "no-leader-since";
-    private static final long LOOK_INTERVAL_MS = 250;
+    private static final long CHECK_INTERVAL_MS = 250;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final Path file;
@@ -31,7 +31,7 @@ public final class LeaderWatch implements AutoCloseable {
     private LeaderWatch(final String aeronDirectory, final BooleanSupplier hasLeader, final ErrorHandler errorHandler) {
         this.file = Path.of(aeronDirectory, FILE);
         this.hasLeader = hasLeader;
-        this.task = new PeriodicTask(THREAD_NAME, LOOK_INTERVAL_MS, this::look, errorHandler);
+        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, errorHandler);
     }
 
     /** Starts the watch, which must be closed before the media driver. */
@@ -55,7 +55,7 @@ public final class LeaderWatch implements AutoCloseable {
         }
     }
 
-    private void look() {
+    private void check() {
         if (hasLeader.getAsBoolean() == hadLeader) {
             return;
         }

@@ -35,7 +35,7 @@ public final class MemberAddresses implements AutoCloseable {
     private static final long STARTUP_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final ClusterMemberContext ctx;
-    private final MemberNames names;
+    private final MemberNameResolver names;
     private final AddressCache cache;
     private final Path directory;
     private final Set<String> failing = new HashSet<>();
@@ -47,7 +47,7 @@ public final class MemberAddresses implements AutoCloseable {
     private Map<String, InetAddress> stored;
     private boolean hasWriteFailed;
 
-    MemberAddresses(final ClusterMemberContext ctx, final MemberNames names, final AddressCache cache) {
+    MemberAddresses(final ClusterMemberContext ctx, final MemberNameResolver names, final AddressCache cache) {
         this.ctx = ctx;
         this.names = names;
         this.cache = cache;
@@ -66,7 +66,7 @@ public final class MemberAddresses implements AutoCloseable {
     }
 
     /** Resolves all names on this thread, so that the media driver never has to wait for one. Call it before any of them is used. */
-    public static MemberAddresses start(final ClusterMemberContext ctx, final MemberNames names) {
+    public static MemberAddresses start(final ClusterMemberContext ctx, final MemberNameResolver names) {
         final MemberAddresses addresses = new MemberAddresses(ctx, names, AddressCache.shared());
         addresses.task.start();
         return addresses;

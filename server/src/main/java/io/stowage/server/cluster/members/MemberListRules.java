@@ -29,7 +29,7 @@ public final class MemberListRules {
      * Returns the reason to refuse a list, or {@link Reason#NONE} to pass it to the engine. Malformed messages are also
      * left to the engine.
      */
-    Reason judge(final DirectBuffer buffer, final int offset, final int length) {
+    Reason validate(final DirectBuffer buffer, final int offset, final int length) {
         expected = 0;
         if (CommandShape.check(buffer, offset, length) != Reason.NONE) {
             return Reason.NONE;

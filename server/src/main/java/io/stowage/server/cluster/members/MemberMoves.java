@@ -23,7 +23,7 @@ public final class MemberMoves {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberMoves.class);
 
     private final ClusterMemberContext ctx;
-    private final MemberNames names;
+    private final MemberNameResolver names;
     private final Engine engine;
     private final ClusterReplies replies;
     private final MemberListRules rules;
@@ -33,7 +33,7 @@ public final class MemberMoves {
 
     public MemberMoves(
             final ClusterMemberContext ctx,
-            final MemberNames names,
+            final MemberNameResolver names,
             final Engine engine,
             final ClusterReplies replies) {
         this.ctx = ctx;
@@ -44,8 +44,8 @@ public final class MemberMoves {
     }
 
     /** Returns the reason to refuse a member list that does not match the configuration, or {@link Reason#NONE}. */
-    public Reason judge(final DirectBuffer buffer, final int offset, final int length) {
-        return rules.judge(buffer, offset, length);
+    public Reason validate(final DirectBuffer buffer, final int offset, final int length) {
+        return rules.validate(buffer, offset, length);
     }
 
     public MemberListRules rules() {

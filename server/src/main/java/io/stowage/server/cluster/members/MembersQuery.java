@@ -55,14 +55,14 @@ public final class MembersQuery {
      * @return the membership, without {@link ClusterMembership#activeMembersStr} and with {@link #NO_LEADER} during an
      *     election; null if the member does not reply because it is down, starting or stopping.
      */
-    public static @Nullable ClusterMembership ask(final File clusterDirectory, final long timeoutMs) {
+    public static @Nullable ClusterMembership query(final File clusterDirectory, final long timeoutMs) {
         try (ClusterMarkFile mark = new ClusterMarkFile(
                 markFiles(clusterDirectory),
                 ClusterMarkFile.FILENAME,
                 System::currentTimeMillis,
                 timeoutMs,
                 starting -> {})) {
-            return new MembersQuery(timeoutMs).ask(mark.loadControlProperties());
+            return new MembersQuery(timeoutMs).query(mark.loadControlProperties());
         } catch (final RuntimeException | IOException doesNotRun) {
             return null;
         }
@@ -74,7 +74,7 @@ public final class MembersQuery {
      */
     public static boolean isInElection(final String aeronDirectory) {
         try (ElectionCounter election = new ElectionCounter(aeronDirectory)) {
-            return election.isOpen();
+            return election.isElecting();
         }
     }
 
@@ -94,7 +94,7 @@ public final class MembersQuery {
         return link.exists() ? new File(Files.readString(link.toPath()).strip()) : clusterDirectory;
     }
 
-    private @Nullable ClusterMembership ask(final ClusterNodeControlProperties member) {
+    private @Nullable ClusterMembership query(final ClusterNodeControlProperties member) {
         final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
         final FragmentHandler handler = this::onFragment;
         try (Aeron aeron = Aeron.connect(new Aeron.Context()
@@ -102,25 +102,25 @@ public final class MembersQuery {
                         .epochClock(new DriverTime(member.aeronDirectoryName))
                         .errorHandler(SILENT)
                         .subscriberErrorHandler(SILENT));
-                Subscription answers = aeron.addSubscription(member.controlChannel, member.serviceStreamId);
-                Publication questions =
+                Subscription responses = aeron.addSubscription(member.controlChannel, member.serviceStreamId);
+                Publication requests =
                         aeron.addExclusivePublication(member.controlChannel, member.consensusModuleStreamId);
-                ConsensusModuleProxy consensusModule = new ConsensusModuleProxy(questions);
+                ConsensusModuleProxy consensusModule = new ConsensusModuleProxy(requests);
                 ElectionCounter election = new ElectionCounter(member.aeronDirectoryName)) {
-            final boolean wasInElection = election.isOpen();
+            final boolean wasInElection = election.isElecting();
             correlationId = aeron.nextCorrelationId();
-            boolean isAsked = false;
+            boolean isSent = false;
             while (!isAnswered) {
                 if (System.nanoTime() - deadlineNs > 0 || aeron.isClosed()) {
                     return null;
                 }
-                isAsked = isAsked
-                        || (answers.isConnected()
-                                && questions.isConnected()
+                isSent = isSent
+                        || (responses.isConnected()
+                                && requests.isConnected()
                                 && consensusModule.clusterMembersQuery(correlationId));
-                idle.idle(answers.poll(handler, 1));
+                idle.idle(responses.poll(handler, 1));
             }
-            if (wasInElection || election.isOpen()) {
+            if (wasInElection || election.isElecting()) {
                 membership.leaderMemberId = NO_LEADER;
             }
             return membership;
@@ -150,7 +150,7 @@ public final class MembersQuery {
             final int id = member.memberId();
             final long termId = member.leadershipTermId();
             final long position = member.logPosition();
-            final long heardNs = member.timeOfLastAppendNs();
+            final long lastAppendNs = member.timeOfLastAppendNs();
             final String ingress = member.ingressEndpoint();
             final String consensus = member.consensusEndpoint();
             final String log = member.logEndpoint();
@@ -166,7 +166,7 @@ public final class MembersQuery {
                             String.join(",", ingress, consensus, log, catchup, archive))
                     .leadershipTermId(termId)
                     .logPosition(position)
-                    .timeOfLastAppendPositionNs(heardNs));
+                    .timeOfLastAppendPositionNs(lastAppendNs));
         }
         return members;
     }

@@ -23,23 +23,23 @@ import org.slf4j.LoggerFactory;
 public final class MoveWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MoveWatch.class);
     private static final String THREAD_NAME = "stowage-move-watch";
-    private static final long LOOK_INTERVAL_MS = 200;
+    private static final long CHECK_INTERVAL_MS = 200;
     /** The delay before stopping, so that the client that set the list gets its reply. */
     private static final long LINGER_MS = 500;
 
     private static final long CLOSE_TIMEOUT_MS = 20_000;
-    private static final int LOOKS_TO_REPORT = 25;
+    private static final int CHECKS_TO_REPORT = 25;
     private static final String NOTHING_TO_DO = "";
 
     private final ClusterMemberContext ctx;
-    private final MemberNames names;
-    private final OtherMembers others;
+    private final MemberNameResolver names;
+    private final ReachableFollowers others;
     private final BooleanSupplier isLeader;
     private final Consumer<String> onMoved;
     private final String startedWith;
     private final @Nullable InetAddress startedAt;
-    private final PeriodicTask task = new PeriodicTask(THREAD_NAME, LOOK_INTERVAL_MS, this::look, this::onError);
-    private int looksInVain;
+    private final PeriodicTask task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, this::onError);
+    private int blockedChecks;
 
     /**
      * Records the address at which the member starts. Call before newer lists are applied.
@@ -51,21 +51,21 @@ public final class MoveWatch implements AutoCloseable {
      */
     public MoveWatch(
             final ClusterMemberContext ctx,
-            final MemberNames names,
+            final MemberNameResolver names,
             final File clusterDirectory,
             final BooleanSupplier isLeader,
             final Consumer<String> onMoved) {
         this.ctx = ctx;
         this.names = names;
-        this.others = new OtherMembers(clusterDirectory, ctx.elections().queryTimeoutNs());
+        this.others = new ReachableFollowers(clusterDirectory, ctx.elections().queryTimeoutNs());
         this.isLeader = isLeader;
         this.onMoved = onMoved;
         this.startedWith = names.list().host(ctx.memberId());
         this.startedAt = names.address(ctx.memberId());
-        requireHere();
+        requireLocalAddress();
     }
 
-    private void requireHere() {
+    private void requireLocalAddress() {
         if (startedWith.isEmpty()) {
             return;
         }
@@ -93,13 +93,13 @@ public final class MoveWatch implements AutoCloseable {
         return this;
     }
 
-    private void look() {
+    private void check() {
         final String obstacle = hasMoved() ? obstacle() : NOTHING_TO_DO;
         if (obstacle != null) {
             report(obstacle);
         } else if (task.pause(LINGER_MS) && hasMoved()) {
             task.end();
-            go();
+            stopMember();
         }
     }
 
@@ -125,14 +125,14 @@ public final class MoveWatch implements AutoCloseable {
             return null;
         }
         final int needed = ctx.members().size() / 2 + 1;
-        final int heard = others.heard();
-        return heard >= needed
+        final int reachable = others.count();
+        return reachable >= needed
                 ? null
                 : "it is due to move to " + host + ", and remains the leader until " + needed
-                        + " other members are reachable to elect a new one (now " + heard + "); start them";
+                        + " other members are reachable to elect a new one (now " + reachable + "); start them";
     }
 
-    private void go() {
+    private void stopMember() {
         final String host = names.host(ctx.memberId());
         LOGGER.info(
                 "member {} stops here: the member list of generation {} has it at {}, and it listens at {}; seed it there"
@@ -150,10 +150,10 @@ public final class MoveWatch implements AutoCloseable {
      * reachable.
      */
     private void report(final String obstacle) {
-        looksInVain = NOTHING_TO_DO.equals(obstacle) ? 0 : looksInVain + 1;
-        if (looksInVain == 0) {
-            others.forget();
-        } else if (looksInVain == LOOKS_TO_REPORT) {
+        blockedChecks = NOTHING_TO_DO.equals(obstacle) ? 0 : blockedChecks + 1;
+        if (blockedChecks == 0) {
+            others.reset();
+        } else if (blockedChecks == CHECKS_TO_REPORT) {
             LOGGER.warn(
                     "member {}, by the member list of generation {}: {}",
                     ctx.memberId(),

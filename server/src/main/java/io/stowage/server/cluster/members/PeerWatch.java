@@ -23,15 +23,15 @@ public final class PeerWatch implements AutoCloseable {
     /** The term while there is no responsive leader. */
     public static final long NO_TERM = -1;
 
-    private static final long LOOK_INTERVAL_MS = 100;
+    private static final long CHECK_INTERVAL_MS = 100;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
     private static final int MISSED_HEARTBEATS = 5;
 
     private final CountersReader counters;
     private final int streamId = ConsensusModule.Configuration.consensusStreamId();
     private final int majority;
-    private final long leaderSilenceNs;
-    private final long peerSilenceNs;
+    private final long leaderTimeoutNs;
+    private final long peerTimeoutNs;
     private final PeriodicTask task;
 
     /** The images of the consensus stream, by counter ID. */
@@ -43,7 +43,7 @@ public final class PeerWatch implements AutoCloseable {
     private long electionState;
     private long termId;
 
-    private volatile long termOfHeardLeader = NO_TERM;
+    private volatile long liveLeaderTerm = NO_TERM;
     private volatile boolean lacksMajority;
 
     private record Image(long position, long advancedAtNs) {}
@@ -52,10 +52,10 @@ public final class PeerWatch implements AutoCloseable {
         // The mapping is released by garbage collection, so it outlives any check in progress.
         counters = ElectionCounter.countersOf(ElectionCounter.map(ctx.media().aeronDirectoryName()));
         majority = ctx.members().size() / 2 + 1;
-        peerSilenceNs = ctx.elections().electionTimeoutNs();
-        leaderSilenceNs =
-                Math.min(peerSilenceNs, MISSED_HEARTBEATS * ctx.elections().heartbeatIntervalNs());
-        task = new PeriodicTask("stowage-peer-watch", LOOK_INTERVAL_MS, this::look, errorHandler);
+        peerTimeoutNs = ctx.elections().electionTimeoutNs();
+        leaderTimeoutNs =
+                Math.min(peerTimeoutNs, MISSED_HEARTBEATS * ctx.elections().heartbeatIntervalNs());
+        task = new PeriodicTask("stowage-peer-watch", CHECK_INTERVAL_MS, this::check, errorHandler);
     }
 
     /** Starts the watch. The member's media driver must be running. */
@@ -69,8 +69,8 @@ public final class PeerWatch implements AutoCloseable {
      * Returns the current term on a follower, or {@link #NO_TERM} during an election or after several missed
      * heartbeats. Thread-safe.
      */
-    public long termOfHeardLeader() {
-        return termOfHeardLeader;
+    public long liveLeaderTerm() {
+        return liveLeaderTerm;
     }
 
     /**
@@ -81,7 +81,7 @@ public final class PeerWatch implements AutoCloseable {
         return lacksMajority;
     }
 
-    private void look() {
+    private void check() {
         nowNs = System.nanoTime();
         electionState = ElectionState.INIT.code();
         termId = NO_TERM;
@@ -98,9 +98,9 @@ public final class PeerWatch implements AutoCloseable {
         if (electionState != ElectionState.CANVASS.code()) {
             notCanvassingAtNs = nowNs;
         }
-        termOfHeardLeader =
-                electionState == ElectionState.CLOSED.code() && heardWithin(leaderSilenceNs) > 0 ? termId : NO_TERM;
-        lacksMajority = nowNs - notCanvassingAtNs >= peerSilenceNs && 1 + heardWithin(peerSilenceNs) < majority;
+        liveLeaderTerm =
+                electionState == ElectionState.CLOSED.code() && countActiveWithin(leaderTimeoutNs) > 0 ? termId : NO_TERM;
+        lacksMajority = nowNs - notCanvassingAtNs >= peerTimeoutNs && 1 + countActiveWithin(peerTimeoutNs) < majority;
     }
 
     private void onCounter(final int id, final int typeId) {
@@ -120,9 +120,9 @@ public final class PeerWatch implements AutoCloseable {
                 .getInt(CountersReader.metaDataOffset(id) + CountersReader.KEY_OFFSET + StreamCounter.STREAM_ID_OFFSET);
     }
 
-    private long heardWithin(final long silenceNs) {
+    private long countActiveWithin(final long windowNs) {
         return images.values().stream()
-                .filter(image -> nowNs - image.advancedAtNs() < silenceNs)
+                .filter(image -> nowNs - image.advancedAtNs() < windowNs)
                 .count();
     }
 

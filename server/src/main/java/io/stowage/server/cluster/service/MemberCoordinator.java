@@ -47,9 +47,9 @@ final class MemberCoordinator {
         this.memberId = ctx.memberId();
         this.replies = replies;
         this.leadership =
-                new LeadershipControl(ctx.memberId(), host.handOver(), host.maintenance(), engine, sessions, replies);
+                new LeadershipControl(ctx.memberId(), host.transfer(), host.maintenance(), engine, sessions, replies);
         this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, replies);
-        this.credentials = new CredentialReports(ctx, host.doors(), host.hashPublisher(), engine, replies);
+        this.credentials = new CredentialReports(ctx, host.authenticationMonitor(), host.hashPublisher(), engine, replies);
         engine.troublesOfHost(credentials::addTo);
         engine.memberStatusOfHost(host.statuses()::writeTo);
         this.moves = new MemberMoves(ctx, host.names(), engine, replies);
@@ -88,7 +88,7 @@ final class MemberCoordinator {
         replies.follow();
         leadership.follow();
         if (chunkFeed != null) {
-            chunkFeed.follow();
+            chunkFeed.onLeadershipLost();
         }
     }
 
@@ -98,7 +98,7 @@ final class MemberCoordinator {
      */
     void leave() {
         if (chunkFeed != null) {
-            chunkFeed.leave();
+            chunkFeed.stopServing();
         }
     }
 
@@ -108,7 +108,7 @@ final class MemberCoordinator {
     }
 
     /** Returns whether this class, rather than the engine, handles a message type. */
-    boolean concerns(final int templateId) {
+    boolean handles(final int templateId) {
         return templateId == MemberStateHashDecoder.TEMPLATE_ID
                 || templateId == MemberControlDecoder.TEMPLATE_ID
                 || templateId == MemberCredentialStatusDecoder.TEMPLATE_ID;

@@ -26,7 +26,7 @@ final class MemberCounters {
             final long queries,
             final long refused,
             final long dropped,
-            final long atTheDoor,
+            final long datagramsDropped,
             final ClusterReplies replies,
             final LoopMeter meter,
             final long errors) {
@@ -35,8 +35,8 @@ final class MemberCounters {
         counters.set(ServerCounter.SESSIONS_OPEN, sessions);
         counters.set(ServerCounter.QUERIES, queries);
         counters.set(ServerCounter.REFUSED, refused);
-        counters.set(ServerCounter.DROPPED, dropped + atTheDoor);
-        counters.set(ServerCounter.DATAGRAMS_DROPPED, atTheDoor);
+        counters.set(ServerCounter.DROPPED, dropped + datagramsDropped);
+        counters.set(ServerCounter.DATAGRAMS_DROPPED, datagramsDropped);
         counters.set(ServerCounter.REPLIES, replies.sentCount());
         counters.set(ServerCounter.ERRORS, errors);
         counters.set(ServerCounter.BACK_PRESSURE, replies.queuedCount());

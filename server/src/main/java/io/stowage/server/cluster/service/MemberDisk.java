@@ -2,7 +2,7 @@ package io.stowage.server.cluster.service;
 
 import io.stowage.engine.Engine;
 import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.host.DiskNotice;
+import io.stowage.server.host.FullDiskReporter;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
 
@@ -11,18 +11,18 @@ import java.util.concurrent.TimeUnit;
  * service thread.
  */
 final class MemberDisk {
-    private static final long LOOK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final File directory;
     private final long neededBytes;
-    private final DiskNotice notice;
-    private long nextLookNs = System.nanoTime();
+    private final FullDiskReporter reporter;
+    private long nextCheckNs = System.nanoTime();
     private boolean isFull;
 
     MemberDisk(final ClusterMemberContext ctx, final Engine engine) {
         directory = ctx.directory().toFile();
         neededBytes = ctx.journal().minFreeBytes();
-        notice = new DiskNotice(engine, ctx.memberId(), ctx.directory(), neededBytes);
+        reporter = new FullDiskReporter(engine, ctx.memberId(), ctx.directory(), neededBytes);
     }
 
     /**
@@ -30,14 +30,14 @@ final class MemberDisk {
      * 0.
      */
     int work(final long nowNs) {
-        if (nowNs - nextLookNs < 0) {
+        if (nowNs - nextCheckNs < 0) {
             return 0;
         }
-        nextLookNs = nowNs + LOOK_INTERVAL_NS;
+        nextCheckNs = nowNs + CHECK_INTERVAL_NS;
         final long freeBytes = directory.getUsableSpace();
         final boolean wasFull = isFull;
         isFull = freeBytes < neededBytes;
-        notice.tell(!isFull, freeBytes);
+        reporter.report(!isFull, freeBytes);
         return isFull == wasFull ? 0 : 1;
     }
 

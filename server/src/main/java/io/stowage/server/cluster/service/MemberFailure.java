@@ -41,8 +41,8 @@ public final class MemberFailure {
 
     /** Records the failure if it is the first, and returns the exception that the callback must throw. */
     public AgentTerminationException stop(final Throwable failed) {
-        if (failed instanceof final AgentTerminationException asked) {
-            return asked;
+        if (failed instanceof final AgentTerminationException termination) {
+            return termination;
         }
         if (cause.compareAndSet(null, failed)) {
             LOGGER.error("the member is stopping: {}", failed.getMessage(), failed);

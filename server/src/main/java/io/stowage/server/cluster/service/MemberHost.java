@@ -2,12 +2,12 @@ package io.stowage.server.cluster.service;
 
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
-import io.stowage.server.cluster.datagram.MemberDoor;
-import io.stowage.server.cluster.leadership.HandOver;
+import io.stowage.server.cluster.datagram.MemberDatagramListener;
+import io.stowage.server.cluster.leadership.LeadershipTransfer;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.status.MemberStatuses;
-import io.stowage.server.host.DoorWatch;
+import io.stowage.server.host.AuthenticationMonitor;
 import io.stowage.server.lifecycle.ErrorRelay;
 import org.jspecify.annotations.Nullable;
 
@@ -16,26 +16,26 @@ import org.jspecify.annotations.Nullable;
  * cluster.
  *
  * @param failure records the fatal error.
- * @param figures publishes the member's role and positions.
+ * @param progress publishes the member's role and positions.
  * @param statuses the status reports of all members.
- * @param handOver the state of a leadership transfer.
+ * @param transfer the state of a leadership transfer.
  * @param maintenance detects maintenance of the member's node.
  * @param names resolves the members' addresses.
  * @param hashPublisher publishes the member's state hashes.
- * @param door the datagram listener for chunks, or null.
+ * @param datagramListener the datagram listener for chunks, or null.
  * @param status the status that the admin listener serves.
- * @param doors tracks problems with listeners and credentials.
+ * @param authenticationMonitor tracks problems with listeners and credentials.
  * @param errorHandler receives non-fatal errors.
  */
 public record MemberHost(
         MemberFailure failure,
-        MemberFigures figures,
+        MemberProgress progress,
         MemberStatuses statuses,
-        HandOver handOver,
+        LeadershipTransfer transfer,
         MaintenanceWatch maintenance,
-        MemberNames names,
+        MemberNameResolver names,
         StateHashPublisher hashPublisher,
-        @Nullable MemberDoor door,
+        @Nullable MemberDatagramListener datagramListener,
         HostStatus status,
-        DoorWatch doors,
+        AuthenticationMonitor authenticationMonitor,
         ErrorRelay errorHandler) {}

@@ -36,7 +36,7 @@ public final class MemberJournal implements AutoCloseable {
     private static final long SPACE_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int NO_FLAGS = 0;
-    private static final JournalEntryHandler NOBODY =
+    private static final JournalEntryHandler DISCARD =
             (position, timestampMs, sessionId, flags, buffer, offset, length) -> {};
 
     private final Supplier<Journal.Context> settings;
@@ -91,7 +91,7 @@ public final class MemberJournal implements AutoCloseable {
         Journal opened = open(settings.get(), position);
         journal = opened;
         final long end = opened.recovery().position();
-        final long begin = end == 0 ? 0 : begin();
+        final long begin = end == 0 ? 0 : firstPosition();
         if (end < position || begin > position) {
             opened.close();
             LOGGER.warn(
@@ -108,7 +108,7 @@ public final class MemberJournal implements AutoCloseable {
         if (opened.recovery().position() == position) {
             appender = opened.appender();
         } else {
-            requireWhole(opened, position);
+            requireUndamaged(opened, position);
             comparison = new JournalComparison(
                     opened.reader(position), opened.recovery().position());
         }
@@ -129,11 +129,11 @@ public final class MemberJournal implements AutoCloseable {
      * Reads the rest of the journal to detect damage before the comparison starts, while a new journal can still begin
      * at the loaded state.
      */
-    private static void requireWhole(final Journal opened, final long position) {
+    private static void requireUndamaged(final Journal opened, final long position) {
         try (JournalReader reader = opened.reader(position)) {
             int entries;
             do {
-                entries = reader.poll(NOBODY);
+                entries = reader.poll(DISCARD);
             } while (entries > 0);
         }
     }
@@ -148,7 +148,7 @@ public final class MemberJournal implements AutoCloseable {
     }
 
     /** Returns the journal's first position. Retention may have deleted more than the cluster's snapshot covers. */
-    private long begin() {
+    private long firstPosition() {
         try (JournalReader reader = JournalReader.openOldest(settings.get().directory())) {
             return reader.position();
         }

@@ -22,26 +22,26 @@ import io.stowage.codecs.SetMemberListDecoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.ServerException;
 import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.datagram.ChunkEntries;
 import io.stowage.server.cluster.datagram.ChunkFeed;
-import io.stowage.server.cluster.datagram.MemberDoor;
+import io.stowage.server.cluster.datagram.MemberDatagramListener;
 import io.stowage.server.cluster.members.MemberMoves;
 import io.stowage.server.cluster.session.ClusterHandshake;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
-import io.stowage.server.cluster.session.LogSession;
+import io.stowage.server.cluster.session.EngineSessionIds;
 import io.stowage.server.cluster.session.Principal;
 import io.stowage.server.events.EventRecorder;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.host.MachineSetup;
 import io.stowage.server.host.NewChunkIds;
-import io.stowage.server.host.RulesUpgrade;
-import io.stowage.server.ingress.RequestScreen;
+import io.stowage.server.host.FeatureLevelUpgrade;
+import io.stowage.server.ingress.RequestValidator;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.SessionEventFrame;
 import io.stowage.server.snapshot.SnapshotStore;
@@ -75,14 +75,14 @@ public final class StowageService implements ClusteredService {
     private final EventRecorder recorder;
     private final MemberJournal journal;
     private final MemberDisk disk;
-    private final RulesUpgrade upgrade;
+    private final FeatureLevelUpgrade upgrade;
     private final MemberHost host;
     private final MemberFailure failure;
-    private final MemberFigures figures;
+    private final MemberProgress progress;
     private final LoopMeter meter;
     private final ClusterSessions sessions = new ClusterSessions();
     private final HostEntryFrames hostFrames = new HostEntryFrames();
-    private final RequestScreen screen;
+    private final RequestValidator validator;
     private final ChunkEntries chunkEntries;
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final RaiseMembersDecoder raise = new RaiseMembersDecoder();
@@ -93,7 +93,7 @@ public final class StowageService implements ClusteredService {
     private @Nullable MemberCounters counters;
     private @Nullable ChunkFeed chunkFeed;
     private boolean isBusy;
-    private boolean hasWarnedOfRules;
+    private boolean hasWarnedOfSettings;
     private long leadershipTermId;
     private long droppedCount;
     private long refusedCount;
@@ -106,31 +106,31 @@ public final class StowageService implements ClusteredService {
         this.recorder = new EventRecorder(engine, host.status().events());
         this.journal = journal;
         this.disk = new MemberDisk(ctx, engine);
-        this.upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
+        this.upgrade = new FeatureLevelUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
         this.host = host;
         this.failure = host.failure();
-        this.figures = host.figures();
+        this.progress = host.progress();
         this.meter = new LoopMeter(SystemNanoClock.INSTANCE, host.status().batchTimes());
         final UUID clusterId = ctx.clusterId();
-        this.screen = new RequestScreen(
+        this.validator = new RequestValidator(
                         Authorisation.ofMember(ctx.sessions().operatorMayActForOthers()),
                         clusterId.getMostSignificantBits(),
                         clusterId.getLeastSignificantBits(),
                         ctx.maxCommandBytes())
                 .atLevel(engine::level);
-        this.chunkEntries = new ChunkEntries(screen, this::apply);
+        this.chunkEntries = new ChunkEntries(validator, this::apply);
     }
 
     @Override
     public void onStart(final Cluster started, final @Nullable Image snapshotImage) {
         try {
             cluster = started;
-            final MemberDoor door = host.door();
+            final MemberDatagramListener listener = host.datagramListener();
             final ClusterReplies begun = new ClusterReplies(
                     started,
                     sessions,
                     ctx.sessions(),
-                    door == null ? null : door.link(),
+                    listener == null ? null : listener.link(),
                     new SessionEventFrame(
                             ctx.clusterId().getMostSignificantBits(),
                             ctx.clusterId().getLeastSignificantBits(),
@@ -141,9 +141,9 @@ public final class StowageService implements ClusteredService {
             handshake =
                     new ClusterHandshake(ctx.clusterId(), ctx.sessions(), ctx.memberId(), ctx.maxCommandBytes(), begun);
             counters = new MemberCounters(started.aeron(), host.status());
-            chunkFeed = door == null
+            chunkFeed = listener == null
                     ? null
-                    : new ChunkFeed(ctx, host.names(), door, started.aeron(), engine, sessions, begun);
+                    : new ChunkFeed(ctx, host.names(), listener, started.aeron(), engine, sessions, begun);
             coordinator = new MemberCoordinator(ctx, host, engine, sessions, begun, chunkFeed);
             if (snapshotImage != null) {
                 load(snapshotImage);
@@ -169,8 +169,8 @@ public final class StowageService implements ClusteredService {
                     raiseChunkIds();
                 }
             }
-            figures.firstLogPosition(started.logPosition());
-            figures.applied(engine.position(), engine.commands());
+            progress.firstLogPosition(started.logPosition());
+            progress.applied(engine.position(), engine.commands());
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
         }
@@ -195,11 +195,11 @@ public final class StowageService implements ClusteredService {
                 scheduleTick(timestamp + ctx.tickIntervalMs());
             }
             final ClusterSession session = new ClusterSession(client, principal);
-            final boolean hasRoom =
-                    sessions.haveRoomFor(session.role(), ctx.sessions().maxSessions());
+            final boolean hasCapacity =
+                    sessions.hasCapacityFor(session.role(), ctx.sessions().maxSessions());
             sessions.add(session);
             replies().onOpened(session);
-            if (!hasRoom) {
+            if (!hasCapacity) {
                 // Only the leader closes it, so the other members' session limits do not matter.
                 replies().endLater(session);
             }
@@ -227,7 +227,7 @@ public final class StowageService implements ClusteredService {
             }
             replies().timestampMs(timestamp);
             onFrame(session, timestamp, buffer, offset, length);
-            replies().endThoseThatMust();
+            replies().closeMarkedSessions();
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
         } finally {
@@ -243,8 +243,8 @@ public final class StowageService implements ClusteredService {
                 replies().timestampMs(timestamp);
                 apply(timestamp, hostFrames.tick(engine.commands()));
                 scheduleTick(timestamp + ctx.tickIntervalMs());
-                endTheRefused(timestamp);
-                replies().endThoseThatMust();
+                closeRefusedSessions(timestamp);
+                replies().closeMarkedSessions();
                 replies().tick();
             }
         } catch (final RuntimeException | Error e) {
@@ -260,7 +260,7 @@ public final class StowageService implements ClusteredService {
         try {
             final ClusterSession session = sessions.byId(client.id());
             if (session != null) {
-                apply(timestamp, hostFrames.sessionClosed(LogSession.ofStream(session, engine.level())));
+                apply(timestamp, hostFrames.sessionClosed(EngineSessionIds.ofStream(session, engine.level())));
                 replies().onClosed(session, closeReason);
                 sessions.remove(session);
             }
@@ -274,7 +274,7 @@ public final class StowageService implements ClusteredService {
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
         try {
-            figures.role(newRole);
+            progress.role(newRole);
             if (newRole == Cluster.Role.LEADER) {
                 coordinator().lead();
             } else {
@@ -300,7 +300,7 @@ public final class StowageService implements ClusteredService {
                 throw new ServerException("the cluster's clock counts " + timeUnit
                         + ", but members of Stowage count milliseconds; start all members with this program");
             }
-            figures.leader(leaderMemberId, leadershipTermId);
+            progress.leader(leaderMemberId, leadershipTermId);
             this.leadershipTermId = leadershipTermId;
             coordinator().beginTerm(leaderMemberId, leadershipTermId, logPosition);
             if (engine.isStarted()) {
@@ -342,9 +342,9 @@ public final class StowageService implements ClusteredService {
                     + disk.work(nowNs)
                     + (chunkFeed == null ? 0 : chunkFeed.work(nowNs))
                     + host.status().queries().answer(engine);
-            figures.logPosition(cluster().logPosition());
+            progress.logPosition(cluster().logPosition());
             if (workCount > 0) {
-                publishFigures();
+                publishCounters();
             }
             return workCount;
         } catch (final RuntimeException | Error e) {
@@ -360,8 +360,8 @@ public final class StowageService implements ClusteredService {
             coordinator.leave();
         }
         journal.commit();
-        publishFigures();
-        figures.role(Cluster.Role.FOLLOWER);
+        publishCounters();
+        progress.role(Cluster.Role.FOLLOWER);
     }
 
     private void onFrame(
@@ -389,9 +389,9 @@ public final class StowageService implements ClusteredService {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        switch (screen.check(session, buffer, offset, length)) {
+        switch (validator.check(session, buffer, offset, length)) {
             case DROP -> droppedCount++;
-            case REFUSE -> refuse(session, screen.result(), screen.reason(), screen.expected(), screen.found());
+            case REFUSE -> refuse(session, validator.result(), validator.reason(), validator.expected(), validator.found());
             case COMMAND -> {
                 if (session.isOpen()) {
                     onCommand(session, timestamp, buffer, offset, length);
@@ -412,7 +412,7 @@ public final class StowageService implements ClusteredService {
 
     private void onQuery(final ClusterSession session, final DirectBuffer buffer, final int offset, final int length) {
         if (Engine.templateId(buffer, offset, length) == MemberListQueryDecoder.TEMPLATE_ID) {
-            coordinator().moves().answer(session.id(), screen.correlationId());
+            coordinator().moves().answer(session.id(), validator.correlationId());
         } else {
             engine.onQuery(session.id(), buffer, offset, length, replies());
         }
@@ -425,7 +425,7 @@ public final class StowageService implements ClusteredService {
             final int offset,
             final int length) {
         final int templateId = Engine.templateId(buffer, offset, length);
-        if (coordinator().concerns(templateId)) {
+        if (coordinator().handles(templateId)) {
             coordinator().onMessage(session, templateId, buffer, offset);
         } else if (templateId == SetMemberListDecoder.TEMPLATE_ID) {
             onMemberList(session, timestamp, buffer, offset, length);
@@ -436,7 +436,7 @@ public final class StowageService implements ClusteredService {
                 droppedCount++;
             }
         } else {
-            apply(timestamp, LogSession.ofStream(session, engine.level()), buffer, offset, length);
+            apply(timestamp, EngineSessionIds.ofStream(session, engine.level()), buffer, offset, length);
         }
     }
 
@@ -461,11 +461,11 @@ public final class StowageService implements ClusteredService {
             LOGGER.info("member {}: feature level {} is in effect", ctx.memberId(), level);
         }
         if (replies().isLeading()) {
-            replies().accept(session, screen.correlationId(), engine.position());
+            replies().accept(session, validator.correlationId(), engine.position());
         }
     }
 
-    private RulesUpgrade.Entry raiseEntry(final long timestamp) {
+    private FeatureLevelUpgrade.Entry raiseEntry(final long timestamp) {
         return (level, release) -> apply(timestamp, hostFrames.raiseLevel(level, release));
     }
 
@@ -474,7 +474,7 @@ public final class StowageService implements ClusteredService {
      * because this member runs alone and the others start from its next snapshot.
      */
     private void raiseChunkIds() {
-        if (upgrade.raiseAlone(raiseEntry(engine.timestampMs())) >= RulesLevel.V0_3) {
+        if (upgrade.raiseStandalone(raiseEntry(engine.timestampMs())) >= FeatureLevel.V0_3) {
             final long first = NewChunkIds.first(
                     engine, ctx.journal().epochClock().time(), ctx.sessions().random());
             apply(engine.timestampMs(), hostFrames.raiseChunkIds(first));
@@ -488,9 +488,9 @@ public final class StowageService implements ClusteredService {
             final int offset,
             final int length) {
         final MemberMoves moves = coordinator().moves();
-        final Reason fault = moves.judge(buffer, offset, length);
+        final Reason fault = moves.validate(buffer, offset, length);
         if (fault == Reason.NONE) {
-            apply(timestamp, LogSession.ofStream(session, engine.level()), buffer, offset, length);
+            apply(timestamp, EngineSessionIds.ofStream(session, engine.level()), buffer, offset, length);
             moves.onList();
         } else {
             refuse(
@@ -509,7 +509,7 @@ public final class StowageService implements ClusteredService {
             final long expected,
             final long found) {
         refusedCount++;
-        replies().refuse(session, screen.correlationId(), engine.position(), result, reason, expected, found);
+        replies().refuse(session, validator.correlationId(), engine.position(), result, reason, expected, found);
     }
 
     private void apply(final long timestamp, final int length) {
@@ -523,7 +523,7 @@ public final class StowageService implements ClusteredService {
     private void apply(
             final long timestamp, final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         final long timestampMs =
-                engine.level() >= RulesLevel.V0_2 ? timestamp : Math.max(engine.timestampMs(), timestamp);
+                engine.level() >= FeatureLevel.V0_2 ? timestamp : Math.max(engine.timestampMs(), timestamp);
         final long position = LogPosition.after(engine.position(), length);
         meter.begin(System.nanoTime());
         journal.append(position, timestampMs, sessionId, buffer, offset, length);
@@ -538,10 +538,10 @@ public final class StowageService implements ClusteredService {
                 replies().isLeading() ? replies() : ReplySink.NONE);
         meter.applied(1, 1, position);
         coordinator().onApplied(cluster().logPosition(), buffer, offset, length);
-        figures.applied(position, engine.commands());
+        progress.applied(position, engine.commands());
     }
 
-    private void endTheRefused(final long timestamp) {
+    private void closeRefusedSessions(final long timestamp) {
         if (!replies().isLeading()) {
             return;
         }
@@ -581,8 +581,8 @@ public final class StowageService implements ClusteredService {
             throw new ServerException("the leader belongs to cluster " + theirs + ", this member to " + ctx.clusterId()
                     + "; configure the same cluster on all members");
         }
-        if (principal.rulesHash() != ctx.rulesHash() && !hasWarnedOfRules) {
-            hasWarnedOfRules = true;
+        if (principal.rulesHash() != ctx.rulesHash() && !hasWarnedOfSettings) {
+            hasWarnedOfSettings = true;
             LOGGER.warn(
                     "the leader of term {} differed from this member in its limits or other settings that must"
                             + " match: unless they have been changed since, make them equal on all members; a member that"
@@ -620,17 +620,17 @@ public final class StowageService implements ClusteredService {
                 RecoveryState.findCounterId(counters, starting.context().clusterId()));
     }
 
-    private void publishFigures() {
+    private void publishCounters() {
         final MemberCounters published = counters;
         if (published != null && !cluster().aeron().isClosed()) {
-            final long atTheDoor = chunkFeed == null ? 0 : chunkFeed.droppedCount();
+            final long datagramsDropped = chunkFeed == null ? 0 : chunkFeed.droppedCount();
             published.publish(
                     engine,
                     sessions.size() + (chunkFeed == null ? 0 : chunkFeed.sessionCount()),
                     queryCount,
                     refusedCount,
                     droppedCount,
-                    atTheDoor,
+                    datagramsDropped,
                     replies(),
                     meter,
                     host.errorHandler().count());

@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class ArchiveAccess implements AuthorisationService {
     private static final int KEY_LENGTH = 32;
     private static final byte[] OWNER = {1};
-    private static final byte[] STRANGER = {};
+    private static final byte[] ANONYMOUS = {};
 
-    private static final Set<Integer> READING = Set.of(
+    private static final Set<Integer> READ_ACTIONS = Set.of(
             ArchiveIdRequestDecoder.TEMPLATE_ID,
             BoundedReplayRequestDecoder.TEMPLATE_ID,
             CloseSessionRequestDecoder.TEMPLATE_ID,
@@ -59,21 +59,21 @@ public final class ArchiveAccess implements AuthorisationService {
             StopReplayRequestDecoder.TEMPLATE_ID);
 
     private final byte[] ownKey = new byte[KEY_LENGTH];
-    private final BooleanSupplier isOpenToReaders;
+    private final BooleanSupplier allowsAnonymousReads;
 
     /**
      * Creates the access control for one archive.
      *
      * @param settings provides the randomness for a key that only this process knows.
-     * @param isOpenToReaders whether anonymous clients may read; called on the archive's thread.
+     * @param allowsAnonymousReads whether anonymous clients may read; called on the archive's thread.
      */
-    public ArchiveAccess(final SessionContext settings, final BooleanSupplier isOpenToReaders) {
+    public ArchiveAccess(final SessionContext settings, final BooleanSupplier allowsAnonymousReads) {
         settings.random().nextBytes(ownKey);
-        this.isOpenToReaders = isOpenToReaders;
+        this.allowsAnonymousReads = allowsAnonymousReads;
     }
 
     /** Returns the credentials that give this process's archive clients full access. */
-    public CredentialsSupplier own() {
+    public CredentialsSupplier ownCredentials() {
         return new CredentialsSupplier() {
             @Override
             public byte[] encodedCredentials() {
@@ -89,7 +89,7 @@ public final class ArchiveAccess implements AuthorisationService {
 
     /** Creates the archive's authenticator, which runs on the archive's thread. */
     public Authenticator authenticator(final UUID clusterId, final long rulesHash, final SessionContext settings) {
-        return new Door(new ClusterAuthenticator(clusterId, rulesHash, settings, true, () -> false));
+        return new ArchiveAuthenticator(new ClusterAuthenticator(clusterId, rulesHash, settings, true, () -> false));
     }
 
     @Override
@@ -98,11 +98,11 @@ public final class ArchiveAccess implements AuthorisationService {
         if (Arrays.equals(encodedPrincipal, OWNER)) {
             return true;
         }
-        if (!READING.contains(actionId)) {
+        if (!READ_ACTIONS.contains(actionId)) {
             return false;
         }
         if (encodedPrincipal.length == 0) {
-            return isOpenToReaders.getAsBoolean();
+            return allowsAnonymousReads.getAsBoolean();
         }
         final Principal principal = Principal.decode(encodedPrincipal);
         return principal != null && (principal.role() == Role.MEMBER || principal.role() == Role.OPERATOR);
@@ -112,12 +112,12 @@ public final class ArchiveAccess implements AuthorisationService {
      * Accepts this process by its key and anonymous readers if allowed, and delegates all others to the cluster's
      * authenticator.
      */
-    private final class Door implements Authenticator {
+    private final class ArchiveAuthenticator implements Authenticator {
         private final Authenticator others;
         private final LongHashSet owners = new LongHashSet();
-        private final LongHashSet strangers = new LongHashSet();
+        private final LongHashSet anonymous = new LongHashSet();
 
-        private Door(final Authenticator others) {
+        private ArchiveAuthenticator(final Authenticator others) {
             this.others = others;
         }
 
@@ -125,8 +125,8 @@ public final class ArchiveAccess implements AuthorisationService {
         public void onConnectRequest(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
             if (MessageDigest.isEqual(encodedCredentials, ownKey)) {
                 owners.add(sessionId);
-            } else if (encodedCredentials.length == 0 && isOpenToReaders.getAsBoolean()) {
-                strangers.add(sessionId);
+            } else if (encodedCredentials.length == 0 && allowsAnonymousReads.getAsBoolean()) {
+                anonymous.add(sessionId);
             } else {
                 others.onConnectRequest(sessionId, encodedCredentials, nowMs);
             }
@@ -139,9 +139,9 @@ public final class ArchiveAccess implements AuthorisationService {
                 if (sessionProxy.authenticate(OWNER)) {
                     owners.remove(sessionId);
                 }
-            } else if (strangers.contains(sessionId)) {
-                if (sessionProxy.authenticate(STRANGER)) {
-                    strangers.remove(sessionId);
+            } else if (anonymous.contains(sessionId)) {
+                if (sessionProxy.authenticate(ANONYMOUS)) {
+                    anonymous.remove(sessionId);
                 }
             } else {
                 others.onConnectedSession(sessionProxy, nowMs);

@@ -34,7 +34,7 @@ public final class ClusterAuthenticator implements Authenticator {
     public static final int SPARE_HANDSHAKES = 1 << 16;
 
     /** The limit on proofs in one challenge response, because each takes time to verify. */
-    private static final int MOST_ANSWERS = 4;
+    private static final int MAX_PROOFS = 4;
 
     private static final String NO_ADDRESS = "";
 
@@ -108,7 +108,7 @@ public final class ClusterAuthenticator implements Authenticator {
         switch (admission.onCredentials(handshake.claim, isLocal)) {
             case ACCEPT -> authenticate(sessionProxy, handshake);
             case REJECT -> {
-                noteRefusal(handshake.claim);
+                recordRefusal(handshake.claim);
                 reject(sessionProxy);
             }
             case CHALLENGE -> {
@@ -126,9 +126,9 @@ public final class ClusterAuthenticator implements Authenticator {
         final Handshake handshake = handshakes.get(sessionId);
         if (handshake != null) {
             handshake.isAnswered = true;
-            handshake.isProved = isProof(sessionId, handshake, encodedCredentials);
-            if (!handshake.isProved && isAnswerOf(handshake.claim, encodedCredentials)) {
-                noteRefusal(handshake.claim);
+            handshake.isProved = hasValidProof(sessionId, handshake, encodedCredentials);
+            if (!handshake.isProved && isResponseFrom(handshake.claim, encodedCredentials)) {
+                recordRefusal(handshake.claim);
             }
         }
     }
@@ -137,13 +137,13 @@ public final class ClusterAuthenticator implements Authenticator {
      * Returns whether a response is from the client that was challenged. If two clients share a session ID, a mismatch
      * does not mean that a secret is wrong.
      */
-    private boolean isAnswerOf(final ClientClaim claim, final byte[] answers) {
+    private boolean isResponseFrom(final ClientClaim claim, final byte[] answers) {
         return answer.wrap(new UnsafeBuffer(answers), 0, answers.length)
                 && answer.claim().role() == claim.role()
                 && answer.claim().sender() == claim.sender();
     }
 
-    private void noteRefusal(final ClientClaim claim) {
+    private void recordRefusal(final ClientClaim claim) {
         settings.refusals().note(claim, NO_ADDRESS, admission.whyRejected(claim));
     }
 
@@ -178,10 +178,10 @@ public final class ClusterAuthenticator implements Authenticator {
     }
 
     /** Returns whether a response contains a valid proof. A client may send several, one for each of its secrets. */
-    private boolean isProof(final long sessionId, final Handshake handshake, final byte[] answers) {
+    private boolean hasValidProof(final long sessionId, final Handshake handshake, final byte[] answers) {
         final UnsafeBuffer buffer = new UnsafeBuffer(answers);
         int offset = 0;
-        for (int i = 0; i < MOST_ANSWERS && answer.wrap(buffer, offset, answers.length - offset); i++) {
+        for (int i = 0; i < MAX_PROOFS && answer.wrap(buffer, offset, answers.length - offset); i++) {
             if (answer.sessionId() == sessionId
                     && admission.onCredentialsProof(handshake.claim, handshake.nonce, answer)) {
                 return true;

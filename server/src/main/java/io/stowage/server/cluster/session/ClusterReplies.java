@@ -12,7 +12,7 @@ import io.stowage.engine.ReplySink;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.session.RefusalFrame;
 import io.stowage.server.session.ReplyChannel;
-import io.stowage.server.session.ReplyMemory;
+import io.stowage.server.session.ReplyBufferPool;
 import io.stowage.server.session.ResponseChannel;
 import io.stowage.server.session.SessionContext;
 import io.stowage.server.session.SessionEventFrame;
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterReplies implements ReplySink {
     private final ClusterSessions sessions;
     private final SessionContext settings;
-    private final ReplyMemory memory;
+    private final ReplyBufferPool memory;
     private final @Nullable DatagramLink chunks;
     private final ErrorHandler errorHandler;
-    private final List<ClusterSession> attended = new ArrayList<>();
+    private final List<ClusterSession> pending = new ArrayList<>();
     private final ReplyHeaderDecoder replyHeader = new ReplyHeaderDecoder();
     private final RefusalFrame refusal = new RefusalFrame();
     private final Cluster cluster;
@@ -42,7 +42,7 @@ public final class ClusterReplies implements ReplySink {
     private boolean isLeading;
     private long leadershipTermId;
     private long timestampMs;
-    private boolean someMustEnd;
+    private boolean hasSessionsToClose;
     private long sentCount;
     private long queuedCount;
 
@@ -59,7 +59,7 @@ public final class ClusterReplies implements ReplySink {
         this.sessions = sessions;
         this.settings = settings;
         this.chunks = chunks;
-        this.memory = new ReplyMemory(settings.replyQueueBytes());
+        this.memory = new ReplyBufferPool(settings.replyQueueBytes());
         this.errorHandler = errorHandler;
     }
 
@@ -78,8 +78,8 @@ public final class ClusterReplies implements ReplySink {
         for (int i = 0; i < sessions.size(); i++) {
             disconnect(sessions.at(i));
         }
-        attended.clear();
-        someMustEnd = false;
+        pending.clear();
+        hasSessionsToClose = false;
     }
 
     public boolean isLeading() {
@@ -112,12 +112,12 @@ public final class ClusterReplies implements ReplySink {
         final ReplyChannel replies = session.replies();
         if (replies != null && reason == CloseReason.TIMEOUT && session.isInherited()) {
             closeNotices.add(session.id(), replies);
-            session.unanswered();
+            session.detachReplies();
         } else {
             disconnect(session);
         }
-        if (attended.remove(session)) {
-            session.attended(false);
+        if (pending.remove(session)) {
+            session.hasPendingWork(false);
         }
     }
 
@@ -134,8 +134,8 @@ public final class ClusterReplies implements ReplySink {
     /** Returns the bytes currently queued for clients. */
     public long waitingBytes() {
         long bytes = 0;
-        for (int i = 0; i < attended.size(); i++) {
-            final ReplyChannel replies = attended.get(i).replies();
+        for (int i = 0; i < pending.size(); i++) {
+            final ReplyChannel replies = pending.get(i).replies();
             bytes += replies == null ? 0 : replies.waitingBytes();
         }
         return bytes;
@@ -144,15 +144,15 @@ public final class ClusterReplies implements ReplySink {
     /** Completes pending publications and sends queued frames. Returns the work count. */
     public int work() {
         int workCount = closeNotices.work();
-        for (int i = attended.size() - 1; i >= 0; i--) {
-            final ClusterSession session = attended.get(i);
+        for (int i = pending.size() - 1; i >= 0; i--) {
+            final ClusterSession session = pending.get(i);
             workCount += advance(session);
             final ReplyChannel replies = session.replies();
             if (replies == null || session.mustEnd() || (!replies.isOpening() && !replies.hasQueued())) {
-                session.attended(false);
-                final ClusterSession last = attended.removeLast();
-                if (i < attended.size()) {
-                    attended.set(i, last);
+                session.hasPendingWork(false);
+                final ClusterSession last = pending.removeLast();
+                if (i < pending.size()) {
+                    pending.set(i, last);
                 }
             }
         }
@@ -163,8 +163,8 @@ public final class ClusterReplies implements ReplySink {
      * Requests the consensus module to close the sessions marked by {@link #endLater}. Call only from callbacks in
      * which Aeron Cluster allows this.
      */
-    public void endThoseThatMust() {
-        if (!someMustEnd) {
+    public void closeMarkedSessions() {
+        if (!hasSessionsToClose) {
             return;
         }
         boolean someAreLeft = false;
@@ -174,14 +174,14 @@ public final class ClusterReplies implements ReplySink {
                 someAreLeft = true;
             }
         }
-        someMustEnd = someAreLeft;
+        hasSessionsToClose = someAreLeft;
     }
 
     /** Marks a session to be closed through the log. Does nothing on a follower. */
     public void endLater(final ClusterSession session) {
         if (isLeading) {
             session.endLater();
-            someMustEnd = true;
+            hasSessionsToClose = true;
         }
     }
 
@@ -224,7 +224,7 @@ public final class ClusterReplies implements ReplySink {
 
     @Override
     public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        if (LogSession.isOfDatagrams(sessionId)) {
+        if (EngineSessionIds.isDatagramSession(sessionId)) {
             // A leader without a datagram listener may still apply frames that its predecessor received. No chunk
             // awaits those replies here.
             if (chunks != null) {
@@ -233,7 +233,7 @@ public final class ClusterReplies implements ReplySink {
             }
             return;
         }
-        final ClusterSession session = sessions.byId(LogSession.stream(sessionId));
+        final ClusterSession session = sessions.byId(EngineSessionIds.clusterSessionId(sessionId));
         if (session != null && session.isOpen()) {
             send(session, buffer, offset, length);
         }
@@ -265,7 +265,7 @@ public final class ClusterReplies implements ReplySink {
             case SENT -> {}
             case QUEUED -> {
                 queuedCount++;
-                attendTo(session);
+                markPending(session);
             }
             case QUEUE_FULL, GONE -> endLater(session);
             case TOO_LONG -> {
@@ -313,7 +313,7 @@ public final class ClusterReplies implements ReplySink {
 
     private void connect(final ClusterSession session) {
         final ResponseChannel channel = session.channel();
-        final ReplyChannel replies = session.answered(memory, leadershipTermId);
+        final ReplyChannel replies = session.attachReplies(memory, leadershipTermId);
         if (channel == null) {
             endLater(session);
             return;
@@ -324,9 +324,9 @@ public final class ClusterReplies implements ReplySink {
         try {
             replies.open(
                     aeron, channel.withTermLength(termLength), session.client().responseStreamId());
-            attendTo(session);
-        } catch (final RuntimeException noRoomForTheCommand) {
-            errorHandler.onError(noRoomForTheCommand);
+            markPending(session);
+        } catch (final RuntimeException driverQueueFull) {
+            errorHandler.onError(driverQueueFull);
             endLater(session);
         }
     }
@@ -336,13 +336,13 @@ public final class ClusterReplies implements ReplySink {
         if (replies != null) {
             replies.close(aeron, false);
         }
-        session.unanswered();
+        session.detachReplies();
     }
 
-    private void attendTo(final ClusterSession session) {
-        if (!session.attended()) {
-            session.attended(true);
-            attended.add(session);
+    private void markPending(final ClusterSession session) {
+        if (!session.hasPendingWork()) {
+            session.hasPendingWork(true);
+            pending.add(session);
         }
     }
 }

@@ -6,9 +6,9 @@ import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.cluster.service.ClientSession;
 import io.stowage.codecs.Role;
 import io.stowage.server.session.ReplyChannel;
-import io.stowage.server.session.ReplyMemory;
+import io.stowage.server.session.ReplyBufferPool;
 import io.stowage.server.session.ResponseChannel;
-import io.stowage.server.session.Speaker;
+import io.stowage.server.session.SessionIdentity;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A client session in a cluster. Every member knows its identity and whether its connect request was accepted, because
  * these determine how its commands are handled. Only the leader has a reply channel. Confined to the service thread.
  */
-public final class ClusterSession implements Speaker {
+public final class ClusterSession implements SessionIdentity {
     /** The outcome of the session's connect request. Snapshots store the ordinals, so the order is fixed. */
     public enum State {
         /** No connect request has arrived yet. */
@@ -36,7 +36,7 @@ public final class ClusterSession implements Speaker {
     private State state = State.NEW;
     private long refusedAtMs;
     private @Nullable ReplyChannel replies;
-    private boolean attended;
+    private boolean hasPendingWork;
     private boolean mustEnd;
     private boolean isInherited;
 
@@ -108,7 +108,7 @@ public final class ClusterSession implements Speaker {
     }
 
     /** Creates the session's reply channel, which the caller must open. */
-    ReplyChannel answered(final ReplyMemory memory, final long leadershipTermId) {
+    ReplyChannel attachReplies(final ReplyBufferPool memory, final long leadershipTermId) {
         headerEncoder.leadershipTermId(leadershipTermId);
         final ReplyChannel begun = new ReplyChannel(memory, egressHeader);
         replies = begun;
@@ -126,9 +126,9 @@ public final class ClusterSession implements Speaker {
     }
 
     /** Detaches the reply channel without closing it. */
-    void unanswered() {
+    void detachReplies() {
         replies = null;
-        attended = false;
+        hasPendingWork = false;
         mustEnd = false;
     }
 
@@ -144,12 +144,12 @@ public final class ClusterSession implements Speaker {
      * Returns whether the session is polled in each duty cycle, because its publication is being added or frames are
      * queued.
      */
-    boolean attended() {
-        return attended;
+    boolean hasPendingWork() {
+        return hasPendingWork;
     }
 
-    void attended(final boolean value) {
-        attended = value;
+    void hasPendingWork(final boolean value) {
+        hasPendingWork = value;
     }
 
     /** Returns whether the leader has marked the session to be closed. */

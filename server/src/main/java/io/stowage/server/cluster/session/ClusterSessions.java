@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.session;
 
 import io.stowage.codecs.Role;
-import io.stowage.server.session.SessionShares;
+import io.stowage.server.session.SessionQuotas;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -44,9 +44,9 @@ public final class ClusterSessions {
      * Returns whether the session limits allow another session of this role. Members are always allowed, since they are
      * few.
      */
-    public boolean haveRoomFor(final Role role, final int maxSessions) {
+    public boolean hasCapacityFor(final Role role, final int maxSessions) {
         return role == Role.MEMBER
-                || SessionShares.hasRoom(role, maxSessions, ordered.size() - countOf(Role.MEMBER), this::countOf);
+                || SessionQuotas.hasCapacity(role, maxSessions, ordered.size() - countOf(Role.MEMBER), this::countOf);
     }
 
     public void add(final ClusterSession session) {

@@ -11,7 +11,7 @@ import io.stowage.codecs.RaiseMembersEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.Protocol;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.host.CredentialStatus;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
@@ -68,7 +68,7 @@ public final class MemberFrames {
     int raiseLevel(final long correlationId, final int level) {
         final RaiseMembersEncoder message = Blank.message(new RaiseMembersEncoder(), buffer, messageHeader);
         fill(message.header(), clusterId, sender, correlationId);
-        message.release(RulesLevel.release(level)).level(level);
+        message.release(FeatureLevel.release(level)).level(level);
         return MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
     }
 

@@ -30,7 +30,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         /** Aeron Cluster is finding the leader and authenticating. */
         CONNECTING,
         /** The connect request to the service is pending. */
-        GREETING,
+        HANDSHAKING,
         /** Messages can be sent. */
         OPEN,
         /** The session was refused or has ended. */
@@ -43,7 +43,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
     private final CommandReplyDecoder reply = new CommandReplyDecoder();
     private @Nullable AeronCluster cluster;
     private State state = State.CONNECTING;
-    private boolean isGreeted;
+    private boolean isConnectSent;
     private long correlationId;
     private long answeredId;
     private String lossText = "";
@@ -76,7 +76,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
                 .messageTimeoutNs(timeoutNs)
                 .credentialsSupplier(new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions()))
                 .egressListener(this)
-                .errorHandler(toldByTheCall -> {}));
+                .errorHandler(alsoThrown -> {}));
     }
 
     /**
@@ -98,12 +98,12 @@ public final class MemberSession implements EgressListener, AutoCloseable {
             final AeronCluster found = cluster;
             if (found == null) {
                 cluster = attempt.poll();
-                state = cluster == null ? State.CONNECTING : State.GREETING;
+                state = cluster == null ? State.CONNECTING : State.HANDSHAKING;
             } else if (found.isClosed()) {
                 lose("the cluster closed the session" + closingText);
             } else {
-                if (state == State.GREETING && !isGreeted) {
-                    isGreeted = found.offer(frames.buffer(), 0, frames.connect(++correlationId)) > 0;
+                if (state == State.HANDSHAKING && !isConnectSent) {
+                    isConnectSent = found.offer(frames.buffer(), 0, frames.connect(++correlationId)) > 0;
                 }
                 found.pollEgress();
             }
@@ -131,19 +131,19 @@ public final class MemberSession implements EgressListener, AutoCloseable {
      * Sends this member's state hash, or returns false if it cannot be sent now. Use {@link #isAnswered} to wait for
      * the reply.
      */
-    public boolean tellHash(
+    public boolean sendHash(
             final int member, final long position, final long hash, final long rulesHash, final int agreedLevel) {
-        return isOffered(frames.stateHash(++correlationId, member, position, hash, rulesHash, agreedLevel));
+        return offerFrame(frames.stateHash(++correlationId, member, position, hash, rulesHash, agreedLevel));
     }
 
     /** Sends the status of this member's certificates and secrets, or returns false if it cannot be sent now. */
     public boolean reportCredentials(final CredentialStatus status) {
-        return isOffered(frames.credentialStatus(++correlationId, status));
+        return offerFrame(frames.credentialStatus(++correlationId, status));
     }
 
     /** Sends the request to raise the feature level, or returns false if it cannot be sent now. */
     public boolean raiseLevel(final int level) {
-        return isOffered(frames.raiseLevel(++correlationId, level));
+        return offerFrame(frames.raiseLevel(++correlationId, level));
     }
 
     /**
@@ -175,7 +175,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         }
     }
 
-    private boolean isOffered(final int length) {
+    private boolean offerFrame(final int length) {
         return offer(frames.buffer(), length);
     }
 

@@ -25,7 +25,7 @@ public record Principal(
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SessionPrincipalEncoder.BLOCK_LENGTH;
 
     /** The length of the fields that all versions have, because the leader may run an older release. */
-    private static final int LEAST_LENGTH =
+    private static final int MIN_LENGTH =
             MessageHeaderDecoder.ENCODED_LENGTH + FirstBlock.length(SessionPrincipalDecoder.class);
 
     byte[] encode() {
@@ -44,7 +44,7 @@ public record Principal(
 
     /** Decodes a principal, or returns null if the bytes are not one. */
     public static @Nullable Principal decode(final byte[] bytes) {
-        if (bytes.length < LEAST_LENGTH) {
+        if (bytes.length < MIN_LENGTH) {
             return null;
         }
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

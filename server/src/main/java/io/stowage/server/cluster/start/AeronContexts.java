@@ -8,7 +8,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.stowage.codecs.wire.DriverTime;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogFiles;
@@ -23,7 +23,7 @@ import io.stowage.server.cluster.session.MemberCredentials;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.lifecycle.ErrorRelay;
-import io.stowage.server.session.SessionShares;
+import io.stowage.server.session.SessionQuotas;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -48,7 +48,7 @@ final class AeronContexts {
      */
     private static final int FORCED = 1;
 
-    private static final int LEFT_TO_THE_KERNEL = 0;
+    private static final int NOT_FORCED = 0;
 
     /**
      * The stream for the archive's responses to the consensus module. The service has a separate one, so that each
@@ -74,19 +74,19 @@ final class AeronContexts {
         this.me = ctx.members().member(ctx.memberId());
         this.files = new LogFiles(ctx.directory());
         this.lock = lock;
-        this.archiveAccess = new ArchiveAccess(ctx.sessions(), this::isArchiveOpenToReaders);
+        this.archiveAccess = new ArchiveAccess(ctx.sessions(), this::allowsAnonymousArchiveReads);
     }
 
     AeronArchive.Context ownArchive() {
-        return RecordedLog.localContext(ctx.media().aeronDirectoryName()).credentialsSupplier(archiveAccess.own());
+        return RecordedLog.localContext(ctx.media().aeronDirectoryName()).credentialsSupplier(archiveAccess.ownCredentials());
     }
 
     /**
      * Returns whether to allow anonymous reads of the archive. Members of version 0.1, and those without a MEMBER
      * secret, cannot authenticate but must read it to catch up.
      */
-    private boolean isArchiveOpenToReaders() {
-        return lock.mark().level() < RulesLevel.V0_2 || !ctx.canProveItself();
+    private boolean allowsAnonymousArchiveReads() {
+        return lock.mark().level() < FeatureLevel.V0_2 || !ctx.canProveItself();
     }
 
     Archive.Context archive(final ErrorRelay errors) {
@@ -107,7 +107,7 @@ final class AeronContexts {
                 .threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(ctx.idleStrategySupplier())
                 .segmentFileLength(ctx.log().segmentBytes())
-                .fileSyncLevel(ctx.syncLevel() == SyncLevel.BATCH ? FORCED : LEFT_TO_THE_KERNEL)
+                .fileSyncLevel(ctx.syncLevel() == SyncLevel.BATCH ? FORCED : NOT_FORCED)
                 .catalogFileSyncLevel(FORCED)
                 .recordChecksum(Recording.CHECKSUM)
                 .lowStorageSpaceThreshold(LogRetention.ARCHIVE_MIN_FREE_BYTES);
@@ -146,7 +146,7 @@ final class AeronContexts {
                 .fileSyncLevel(FORCED)
                 .clusterClock(new SlewingClock(SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE))
                 .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
-                .maxConcurrentSessions(SessionShares.atMost(ctx.sessions().maxSessions())
+                .maxConcurrentSessions(SessionQuotas.totalLimit(ctx.sessions().maxSessions())
                         + ctx.members().size()
                         + ClusterAuthenticator.SPARE_HANDSHAKES)
                 .sessionTimeoutNs(ctx.sessions().sessionTimeoutNs())

@@ -18,13 +18,13 @@ import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
-import io.stowage.server.cluster.datagram.MemberDoor;
+import io.stowage.server.cluster.datagram.MemberDatagramListener;
 import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.join.Participant;
 import io.stowage.server.cluster.leadership.BallotBackoff;
 import io.stowage.server.cluster.leadership.CatchUpBackoff;
-import io.stowage.server.cluster.leadership.HandOver;
-import io.stowage.server.cluster.leadership.HandOverHost;
+import io.stowage.server.cluster.leadership.LeadershipTransfer;
+import io.stowage.server.cluster.leadership.LeadershipTransferRunner;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.leadership.MemberCore;
 import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
@@ -32,12 +32,12 @@ import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MemberAddresses;
 import io.stowage.server.cluster.members.MemberListFile;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.cluster.members.MoveWatch;
 import io.stowage.server.cluster.members.PeerWatch;
 import io.stowage.server.cluster.service.MemberFailure;
-import io.stowage.server.cluster.service.MemberFigures;
+import io.stowage.server.cluster.service.MemberProgress;
 import io.stowage.server.cluster.service.MemberHost;
 import io.stowage.server.cluster.service.MemberJournal;
 import io.stowage.server.cluster.service.StowageService;
@@ -86,12 +86,12 @@ public final class MemberAssembly implements AutoCloseable {
     private final ErrorRelay errors;
     private final JournalDirectoryLock lock;
     private final AeronContexts contexts;
-    private final MemberNames names;
+    private final MemberNameResolver names;
     private final MoveWatch moves;
     private final JoinGate gate;
-    private final @Nullable MemberDoor door;
+    private final @Nullable MemberDatagramListener datagramListener;
     private final MemberFailure failure;
-    private final MemberFigures figures = new MemberFigures();
+    private final MemberProgress memberProgress = new MemberProgress();
     private final MemberStatuses statuses = new MemberStatuses();
     private final MemberCore core = new MemberCore(this::launch);
     private volatile @Nullable MemberHost shared;
@@ -105,7 +105,7 @@ public final class MemberAssembly implements AutoCloseable {
         this.failure = new MemberFailure(errors);
         this.lock = host.openDirectory();
         this.contexts = new AeronContexts(ctx, lock);
-        this.names = new MemberNames(ctx.members(), MemberListFile.read(ctx.directory()));
+        this.names = new MemberNameResolver(ctx.members(), MemberListFile.read(ctx.directory()));
         host.keep(MemberAddresses.start(ctx, names));
         this.moves = new MoveWatch(ctx, names, directory(CLUSTER), this::isLeader, this::onMoved);
         final HostStatus status = host.status();
@@ -118,16 +118,16 @@ public final class MemberAssembly implements AutoCloseable {
         this.gate = new JoinGate(ctx, names, new Voter(), host.storageErrors());
         host.keep(EmbeddedDriver.launch(
                 ctx.media(), ctx.sessions(), errors, gate.filter(), settings -> settings.nameResolver(names)));
-        this.door = openDoor(names);
+        this.datagramListener = openDatagramListener(names);
         host.keep(gate);
-        failure.leavesWhen(() -> !core.isIn());
+        failure.leavesWhen(() -> !core.isActive());
         host.supervise(this::progress, this::onFailure);
         host.keep(LeaderWatch.start(ctx.media().aeronDirectoryName(), core::hasLeader, errors));
         host.watchSecrets();
         if (ctx.isJournalOn()) {
             // A suspended journal has no files, and so nothing to take a snapshot of.
             host.scheduleSnapshots(
-                    () -> JournalRetention.hasJournal(ctx.directory()) ? figures.position() : 0,
+                    () -> JournalRetention.hasJournal(ctx.directory()) ? memberProgress.position() : 0,
                     fault -> errors.onError(new DiskFaults(ctx.directory()).failure(fault)));
         }
 
@@ -136,11 +136,11 @@ public final class MemberAssembly implements AutoCloseable {
                     ctx.clusterId(),
                     "cluster:" + ctx.memberId() + '=' + me().ingress(),
                     new MemberLeadership(this, host.keep(PeerWatch.start(ctx, errors))),
-                    door == null ? null : new DoorHost.ChunkWay(door.link(), door));
+                    datagramListener == null ? null : new DoorHost.ChunkWay(datagramListener.link(), datagramListener));
         }
         logStart();
         gate.open();
-        status.waitsFor(this::obstacle);
+        status.waitsFor(this::notReadyReason);
     }
 
     /** The parts that start only once the member may vote. */
@@ -153,29 +153,29 @@ public final class MemberAssembly implements AutoCloseable {
             final LogRetention retention = new LogRetention(
                     ctx, host, contexts::ownArchive, core::snapshotCount, MemberAssembly.this::isLeader);
             retention.reclaimAtStart();
-            final HandOver handOver = new HandOver();
+            final LeadershipTransfer transfer = new LeadershipTransfer();
             shared = new MemberHost(
                     failure,
-                    figures,
+                    memberProgress,
                     statuses,
-                    handOver,
+                    transfer,
                     new MaintenanceWatch(ctx.node(), names.address(ctx.memberId())),
                     names,
                     opened.keep(StateHashPublisher.start(ctx, names)),
-                    door,
+                    datagramListener,
                     host.status(),
-                    host.doors(),
+                    host.authenticationMonitor(),
                     errors);
-            HostDirectory.keepMemberNumber(ctx.directory(), ctx.memberId());
+            HostDirectory.writeMemberNumber(ctx.directory(), ctx.memberId());
             opened.keep(core).join();
-            keepLimits();
-            opened.keep(HandOverHost.start(
+            recordLimits();
+            opened.keep(LeadershipTransferRunner.start(
                     ctx,
                     directory(CLUSTER),
-                    handOver,
+                    transfer,
                     core,
                     statuses,
-                    figures::logPosition,
+                    memberProgress::logPosition,
                     failure::stop,
                     MemberAssembly.this::onTerminated));
             opened.keep(moves.start());
@@ -186,13 +186,13 @@ public final class MemberAssembly implements AutoCloseable {
                         host.disk(),
                         grownBytes -> retention.wantsSnapshot()
                                 || (grownBytes >= ctx.log().segmentBytes() / 2 && isAnyDiskNearlyFull()),
-                        figures::logPosition,
-                        figures::firstLogPosition,
+                        memberProgress::logPosition,
+                        memberProgress::firstLogPosition,
                         core::snapshotCount,
                         MemberAssembly.this::takeSnapshot,
                         errors));
             }
-            opened.keep(StatusExchange.start(ctx, host, statuses, core::hasLeader, figures::logPosition));
+            opened.keep(StatusExchange.start(ctx, host, statuses, core::hasLeader, memberProgress::logPosition));
         }
 
         @Override
@@ -220,41 +220,41 @@ public final class MemberAssembly implements AutoCloseable {
         }
     }
 
-    private String obstacle() {
+    private String notReadyReason() {
         final String awaited = gate.awaited();
         if (!awaited.isEmpty()) {
             return awaited;
         }
-        if (!core.isIn()) {
+        if (!core.isActive()) {
             return "another member to become leader, before it rejoins";
         }
         if (!core.hasLeader()) {
             return "a leader: a majority of the members " + ctx.members() + " must run and reach each other";
         }
-        final long behind = core.commitPosition() - figures.logPosition();
+        final long behind = core.commitPosition() - memberProgress.logPosition();
         return behind < CAUGHT_UP_BYTES ? "" : "the log: " + behind + " committed bytes are not applied yet";
     }
 
-    private @Nullable MemberDoor openDoor(final MemberNames names) {
-        final MemberDoor door = MemberDoor.open(ctx, names.address(ctx.memberId()), figures::position, errors);
-        if (door == null) {
+    private @Nullable MemberDatagramListener openDatagramListener(final MemberNameResolver names) {
+        final MemberDatagramListener datagramListener = MemberDatagramListener.open(ctx, names.address(ctx.memberId()), memberProgress::position, errors);
+        if (datagramListener == null) {
             return null;
         }
-        host.status().overflowCount(door::overflowCount);
-        return host.keep(door);
+        host.status().overflowCount(datagramListener::overflowCount);
+        return host.keep(datagramListener);
     }
 
     /**
      * Records the configured limits. Changed limits apply from the cluster snapshot that was loaded, of which this
      * member keeps a local copy.
      */
-    private void keepLimits() {
+    private void recordLimits() {
         final Limits before = LimitsFile.read(ctx.directory());
         if (before != null && !before.equals(ctx.limits())) {
             final SnapshotStore store = new SnapshotStore(ctx.directory());
             store.changeLimits(store.newestPosition());
         }
-        LimitsFile.keep(ctx.directory(), ctx.limits());
+        LimitsFile.write(ctx.directory(), ctx.limits());
     }
 
     /** Starts a new engine, journal, service and consensus module, each time that this member joins. */
@@ -280,7 +280,7 @@ public final class MemberAssembly implements AutoCloseable {
                         .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
         final ConsensusModule launched =
-                joined.keep(ConsensusModule.launch(contexts.consensus(() -> figures.position() > 0)
+                joined.keep(ConsensusModule.launch(contexts.consensus(() -> memberProgress.position() > 0)
                         .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
                                 .andThen(new CatchUpBackoff(module))
                                 .andThen(gate.observer(module)))
@@ -307,8 +307,8 @@ public final class MemberAssembly implements AutoCloseable {
         return host;
     }
 
-    public MemberFigures figures() {
-        return figures;
+    public MemberProgress memberProgress() {
+        return memberProgress;
     }
 
     public boolean isRunning() {
@@ -325,7 +325,7 @@ public final class MemberAssembly implements AutoCloseable {
      * before the service does, and accepts no sessions during one.
      */
     public boolean isLeader() {
-        return isRunning() && figures.role() == Cluster.Role.LEADER && core.hasLeader();
+        return isRunning() && memberProgress.role() == Cluster.Role.LEADER && core.hasLeader();
     }
 
     /**
@@ -333,13 +333,13 @@ public final class MemberAssembly implements AutoCloseable {
      * snapshot must query its consensus module.
      */
     public int leaderMember() {
-        final int logged = figures.leaderMember();
-        final ClusterMembership asked = logged == MemberFigures.NO_LEADER && core.hasLeader()
-                ? MembersQuery.ask(
+        final int logged = memberProgress.leaderMember();
+        final ClusterMembership membership = logged == MemberProgress.NO_LEADER && core.hasLeader()
+                ? MembersQuery.query(
                         directory(CLUSTER),
                         TimeUnit.NANOSECONDS.toMillis(ctx.elections().queryTimeoutNs()))
                 : null;
-        return asked == null ? logged : asked.leaderMemberId;
+        return membership == null ? logged : membership.leaderMemberId;
     }
 
     public long commitPosition() {
@@ -386,10 +386,10 @@ public final class MemberAssembly implements AutoCloseable {
 
     /** Stops the member when an Aeron agent terminates, unless the member is leaving in order to rejoin. */
     private void onTerminated() {
-        if (core.isIn() && failure.cause() == null && movedTo == null && !host.isClosing()) {
+        if (core.isActive() && failure.cause() == null && movedTo == null && !host.isClosing()) {
             errors.onError(termination());
         }
-        if (core.isIn() || failure.cause() != null) {
+        if (core.isActive() || failure.cause() != null) {
             end();
         }
     }
@@ -415,7 +415,7 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     private ThreadFactory coreThreads() {
-        return new VitalThreads(errors, () -> !core.isIn() || hasEnded || host.isClosing(), this::termination);
+        return new VitalThreads(errors, () -> !core.isActive() || hasEnded || host.isClosing(), this::termination);
     }
 
     /**
@@ -423,7 +423,7 @@ public final class MemberAssembly implements AutoCloseable {
      * applied.
      */
     private long progress() {
-        final long applied = figures.logPosition();
+        final long applied = memberProgress.logPosition();
         return core.hasLeader() && core.commitPosition() > applied ? applied : System.nanoTime();
     }
 
@@ -453,7 +453,7 @@ public final class MemberAssembly implements AutoCloseable {
                     + " 'stowage init --members' does; docs/operating/security.md explains how to rotate secrets");
         }
         if (!ctx.members().areLoopback()) {
-            LOGGER.warn(UdpEndpoint.OPEN_NETWORK);
+            LOGGER.warn(UdpEndpoint.UNENCRYPTED_WARNING);
         }
     }
 }

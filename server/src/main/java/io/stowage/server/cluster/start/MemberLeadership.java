@@ -3,7 +3,7 @@ package io.stowage.server.cluster.start;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.PeerWatch;
-import io.stowage.server.cluster.service.MemberFigures;
+import io.stowage.server.cluster.service.MemberProgress;
 import io.stowage.server.door.DoorHost;
 
 /** Provides a member's view of the leadership to its TLS listener. */
@@ -15,7 +15,7 @@ record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorH
 
     @Override
     public boolean hasLedSince(final long timeNs) {
-        return isLeading() && timeNs - member.figures().roleSinceNs() >= 0;
+        return isLeading() && timeNs - member.memberProgress().roleSinceNs() >= 0;
     }
 
     @Override
@@ -28,11 +28,11 @@ record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorH
         if (isLeading()) {
             return member.context().memberId();
         }
-        final long heard = peers.termOfHeardLeader();
-        final long logged = member.figures().leaderTermId();
+        final long liveTerm = peers.liveLeaderTerm();
+        final long logged = member.memberProgress().leaderTermId();
         // Until the service has read the start of a new term, the log names the previous leader.
-        return heard == PeerWatch.NO_TERM || (logged >= 0 && logged < heard)
-                ? MemberFigures.NO_LEADER
+        return liveTerm == PeerWatch.NO_TERM || (logged >= 0 && logged < liveTerm)
+                ? MemberProgress.NO_LEADER
                 : member.leaderMember();
     }
 

@@ -8,7 +8,7 @@ import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.config.Key;
 import io.stowage.server.host.Host;
 import io.stowage.server.lifecycle.PeriodicTask;
-import io.stowage.server.tls.TlsDoor;
+import io.stowage.server.tls.TlsListener;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +40,7 @@ public final class StatusExchange implements AutoCloseable {
     private final MemberStatuses statuses;
     private final BooleanSupplier isJoined;
     private final LongSupplier logPosition;
-    private final @Nullable TlsDoor tls;
+    private final @Nullable TlsListener tls;
     private final String serverName;
     private final DiskProbe disk;
     private final PeriodicTask task;

@@ -7,99 +7,99 @@ import org.junit.jupiter.api.Test;
 
 class StateHashVotesTest {
     private static final long POSITION = 4_096;
-    private static final long MINE = 0xA;
-    private static final long OTHER = 0xB;
+    private static final long OWN_HASH = 0xA;
+    private static final long OTHER_HASH = 0xB;
     private static final long RULES = 1;
-    private static final long OTHER_ONES = 2;
+    private static final long DIFFERENT_RULES = 2;
 
     private final StateHashVotes votes = new StateHashVotes(3, 0, RULES);
 
     @Test
     void shouldAgreeOnceWithAMajority() {
-        votes.open(POSITION, MINE);
+        votes.open(POSITION, OWN_HASH);
 
-        assertThat(votes.vote(0, POSITION, MINE, RULES)).isEqualTo(OPEN);
-        assertThat(votes.vote(1, POSITION, MINE, RULES)).isEqualTo(AGREED);
-        assertThat(votes.vote(2, POSITION, MINE, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(0, POSITION, OWN_HASH, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(1, POSITION, OWN_HASH, RULES)).isEqualTo(AGREED);
+        assertThat(votes.vote(2, POSITION, OWN_HASH, RULES)).isEqualTo(OPEN);
     }
 
     @Test
     void shouldDifferFromAMajorityThatHasAnotherHash() {
-        votes.open(POSITION, MINE);
+        votes.open(POSITION, OWN_HASH);
 
-        assertThat(votes.vote(0, POSITION, OTHER, RULES)).isEqualTo(OPEN);
-        assertThat(votes.vote(1, POSITION, OTHER, RULES)).isEqualTo(DIFFERS);
-        assertThat(votes.ownHash()).isEqualTo(MINE);
-        assertThat(votes.majorityHash()).isEqualTo(OTHER);
+        assertThat(votes.vote(0, POSITION, OTHER_HASH, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(1, POSITION, OTHER_HASH, RULES)).isEqualTo(DIFFERS);
+        assertThat(votes.ownHash()).isEqualTo(OWN_HASH);
+        assertThat(votes.majorityHash()).isEqualTo(OTHER_HASH);
     }
 
     @Test
-    void shouldGoOnWhereOneOtherDiffers() {
-        votes.open(POSITION, MINE);
+    void shouldAgreeIfOnlyOneVoteDiffers() {
+        votes.open(POSITION, OWN_HASH);
 
-        assertThat(votes.vote(0, POSITION, OTHER, RULES)).isEqualTo(OPEN);
-        assertThat(votes.vote(1, POSITION, MINE, RULES)).isEqualTo(OPEN);
-        assertThat(votes.vote(2, POSITION, MINE, RULES)).isEqualTo(AGREED);
+        assertThat(votes.vote(0, POSITION, OTHER_HASH, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(1, POSITION, OWN_HASH, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(2, POSITION, OWN_HASH, RULES)).isEqualTo(AGREED);
     }
 
     @Test
-    void shouldNoticeThatNobodyHasTheSame() {
-        votes.open(POSITION, MINE);
+    void shouldDetectThatAllHashesDiffer() {
+        votes.open(POSITION, OWN_HASH);
 
-        assertThat(votes.vote(0, POSITION, MINE, RULES)).isEqualTo(OPEN);
-        assertThat(votes.vote(1, POSITION, OTHER, RULES)).isEqualTo(OPEN);
-        assertThat(votes.vote(2, POSITION, OTHER + 1, RULES)).isEqualTo(SCATTERED);
+        assertThat(votes.vote(0, POSITION, OWN_HASH, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(1, POSITION, OTHER_HASH, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(2, POSITION, OTHER_HASH + 1, RULES)).isEqualTo(NO_MAJORITY);
     }
 
     @Test
-    void shouldTakeTheFirstWordOfAMember() {
-        votes.open(POSITION, MINE);
+    void shouldCountOnlyFirstVoteOfAMember() {
+        votes.open(POSITION, OWN_HASH);
 
-        assertThat(votes.vote(1, POSITION, MINE, RULES)).isEqualTo(OPEN);
-        assertThat(votes.vote(1, POSITION, OTHER, RULES)).isEqualTo(IGNORED);
-        assertThat(votes.vote(2, POSITION, OTHER, RULES)).isEqualTo(OPEN);
-        assertThat(votes.vote(0, POSITION, MINE, RULES)).isEqualTo(AGREED);
+        assertThat(votes.vote(1, POSITION, OWN_HASH, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(1, POSITION, OTHER_HASH, RULES)).isEqualTo(IGNORED);
+        assertThat(votes.vote(2, POSITION, OTHER_HASH, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(0, POSITION, OWN_HASH, RULES)).isEqualTo(AGREED);
     }
 
     @Test
-    void shouldIgnoreWhatItCannotCompare() {
-        votes.open(POSITION, MINE);
-        assertThat(votes.vote(0, POSITION + 1, OTHER, RULES)).isEqualTo(IGNORED);
-        assertThat(votes.vote(-1, POSITION, OTHER, RULES)).isEqualTo(IGNORED);
+    void shouldIgnoreVotesOfUnknownPositionOrMember() {
+        votes.open(POSITION, OWN_HASH);
+        assertThat(votes.vote(0, POSITION + 1, OTHER_HASH, RULES)).isEqualTo(IGNORED);
+        assertThat(votes.vote(-1, POSITION, OTHER_HASH, RULES)).isEqualTo(IGNORED);
 
-        for (int i = 1; i <= StateHashVotes.REMEMBERED; i++) {
-            votes.open(POSITION + i, MINE);
+        for (int i = 1; i <= StateHashVotes.MAX_BALLOTS; i++) {
+            votes.open(POSITION + i, OWN_HASH);
         }
-        assertThat(votes.vote(0, POSITION, OTHER, RULES)).isEqualTo(IGNORED);
-        assertThat(votes.vote(0, POSITION + 1, MINE, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(0, POSITION, OTHER_HASH, RULES)).isEqualTo(IGNORED);
+        assertThat(votes.vote(0, POSITION + 1, OWN_HASH, RULES)).isEqualTo(OPEN);
     }
 
     @Test
-    void shouldGoWhereAMajorityHasOtherRules() {
-        votes.open(POSITION, MINE);
+    void shouldDetectMajorityWithDifferentRules() {
+        votes.open(POSITION, OWN_HASH);
 
-        assertThat(votes.vote(1, POSITION, MINE, OTHER_ONES)).isEqualTo(OPEN);
-        assertThat(votes.vote(0, POSITION, MINE, RULES)).isEqualTo(AGREED);
-        assertThat(votes.vote(2, POSITION, MINE, OTHER_ONES)).isEqualTo(OTHER_RULES);
+        assertThat(votes.vote(1, POSITION, OWN_HASH, DIFFERENT_RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(0, POSITION, OWN_HASH, RULES)).isEqualTo(AGREED);
+        assertThat(votes.vote(2, POSITION, OWN_HASH, DIFFERENT_RULES)).isEqualTo(SETTINGS_DIFFER);
     }
 
     @Test
-    void shouldStayWithTheMajorityWhereOneHasOtherRules() {
-        votes.open(POSITION, MINE);
+    void shouldTolerateOneMemberWithDifferentRules() {
+        votes.open(POSITION, OWN_HASH);
 
-        assertThat(votes.vote(1, POSITION, MINE, OTHER_ONES)).isEqualTo(OPEN);
-        assertThat(votes.vote(0, POSITION, MINE, RULES)).isEqualTo(AGREED);
-        assertThat(votes.vote(2, POSITION, MINE, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(1, POSITION, OWN_HASH, DIFFERENT_RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(0, POSITION, OWN_HASH, RULES)).isEqualTo(AGREED);
+        assertThat(votes.vote(2, POSITION, OWN_HASH, RULES)).isEqualTo(OPEN);
     }
 
     /** All members were restarted with new limits, and replay their earlier votes. */
     @Test
-    void shouldNotMindTheRulesOfAnEarlierStart() {
-        votes.open(POSITION, MINE);
+    void shouldIgnoreRulesFromBeforeRestart() {
+        votes.open(POSITION, OWN_HASH);
 
-        assertThat(votes.vote(0, POSITION, MINE, OTHER_ONES)).isEqualTo(OPEN);
-        assertThat(votes.vote(1, POSITION, MINE, OTHER_ONES)).isEqualTo(AGREED);
-        assertThat(votes.vote(2, POSITION, MINE, OTHER_ONES)).isEqualTo(OPEN);
+        assertThat(votes.vote(0, POSITION, OWN_HASH, DIFFERENT_RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(1, POSITION, OWN_HASH, DIFFERENT_RULES)).isEqualTo(AGREED);
+        assertThat(votes.vote(2, POSITION, OWN_HASH, DIFFERENT_RULES)).isEqualTo(OPEN);
     }
 
     /**
@@ -107,13 +107,13 @@ class StateHashVotesTest {
      * a later term.
      */
     @Test
-    void shouldNotMindTheRulesThatOthersHadInAnEarlierTerm() {
-        votes.open(POSITION, MINE);
-        assertThat(votes.vote(1, POSITION, MINE, OTHER_ONES)).isEqualTo(OPEN);
-        assertThat(votes.vote(2, POSITION, MINE, OTHER_ONES)).isEqualTo(AGREED);
+    void shouldIgnoreRulesFromEarlierTerm() {
+        votes.open(POSITION, OWN_HASH);
+        assertThat(votes.vote(1, POSITION, OWN_HASH, DIFFERENT_RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(2, POSITION, OWN_HASH, DIFFERENT_RULES)).isEqualTo(AGREED);
 
         votes.beginTerm();
 
-        assertThat(votes.vote(0, POSITION, MINE, RULES)).isEqualTo(OPEN);
+        assertThat(votes.vote(0, POSITION, OWN_HASH, RULES)).isEqualTo(OPEN);
     }
 }

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 class ChunkFeedTest {
     @Test
-    void shouldServeNoMoreChunksThanItCanTellOf() {
+    void shouldRequireCommandLimitLargeEnoughToReportAllChunks() {
         final ClusterMemberContext ctx = new ClusterMemberContext()
                 .clusterId(new UUID(1, 2))
                 .members("0=localhost:5710")
                 .limits(Limits.defaults());
 
-        assertThat(ChunkFeed.canTellOfAll(ctx)).isTrue();
-        assertThat(ChunkFeed.canTellOfAll(ctx.maxCommandBytes(256))).isFalse();
+        assertThat(ChunkFeed.keepalivesFitInCommand(ctx)).isTrue();
+        assertThat(ChunkFeed.keepalivesFitInCommand(ctx.maxCommandBytes(256))).isFalse();
     }
 }

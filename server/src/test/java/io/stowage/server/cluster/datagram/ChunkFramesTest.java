@@ -14,47 +14,47 @@ class ChunkFramesTest {
     private static final int CAPACITY = 4 << 10;
 
     private final ChunkFrames message = new ChunkFrames(new UUID(1, 2), 1, CAPACITY);
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
 
     @Test
-    void shouldGiveBackWhatWasPutIn() {
+    void shouldRoundTripFrames() {
         add(11, 1, "one");
         add(12, -2, "");
         add(13, 3, "three");
 
         assertThat(read(message.length())).isTrue();
-        assertThat(heard).containsExactly("11 1 one", "12 -2 ", "13 3 three");
+        assertThat(received).containsExactly("11 1 one", "12 -2 ", "13 3 three");
 
         // when: the message is reused
         message.clear();
-        heard.clear();
+        received.clear();
         add(14, 4, "four");
 
         assertThat(read(message.length())).isTrue();
-        assertThat(heard).containsExactly("14 4 four");
+        assertThat(received).containsExactly("14 4 four");
     }
 
     @Test
-    void shouldTakeFramesUntilItIsFull() {
+    void shouldAcceptFramesUntilFull() {
         final int longest = ChunkFrames.maxFrameLength(CAPACITY);
-        assertThat(message.hasRoom(longest)).isTrue();
-        assertThat(message.hasRoom(longest + 1)).isFalse();
+        assertThat(message.hasSpace(longest)).isTrue();
+        assertThat(message.hasSpace(longest + 1)).isFalse();
 
         message.add(1, 1, new UnsafeBuffer(new byte[longest]), 0, longest);
 
-        assertThat(message.hasRoom(0)).isFalse();
+        assertThat(message.hasSpace(0)).isFalse();
         assertThat(read(message.length())).isTrue();
     }
 
     @Test
-    void shouldHandOutAllOrNothingOfWhatOthersMayHaveWritten() {
+    void shouldDeliverAllOrNoFramesOfDamagedMessage() {
         add(11, 1, "one");
         add(12, 2, "two");
         final int length = message.length();
         for (int shorter = 0; shorter < length; shorter++) {
             assertThat(read(shorter)).as("%d bytes", shorter).isFalse();
         }
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
 
         final SplittableRandom random = new SplittableRandom(5);
         final byte[] good = new byte[length];
@@ -62,9 +62,9 @@ class ChunkFramesTest {
         for (int i = 0; i < 10_000; i++) {
             final byte[] changed = good.clone();
             changed[random.nextInt(length)] = (byte) random.nextInt(256);
-            heard.clear();
-            final boolean isWhole = ChunkFrames.forEach(new UnsafeBuffer(changed), 0, length, this::hear);
-            assertThat(heard.isEmpty()).isEqualTo(!isWhole || count(changed) == 0);
+            received.clear();
+            final boolean isValid = ChunkFrames.forEach(new UnsafeBuffer(changed), 0, length, this::onFrame);
+            assertThat(received.isEmpty()).isEqualTo(!isValid || count(changed) == 0);
         }
     }
 
@@ -80,11 +80,11 @@ class ChunkFramesTest {
     }
 
     private boolean read(final int length) {
-        return ChunkFrames.forEach(message.buffer(), 0, length, this::hear);
+        return ChunkFrames.forEach(message.buffer(), 0, length, this::onFrame);
     }
 
-    private void hear(
+    private void onFrame(
             final long session, final int sender, final DirectBuffer buffer, final int offset, final int length) {
-        heard.add(session + " " + sender + " " + buffer.getStringWithoutLengthAscii(offset, length));
+        received.add(session + " " + sender + " " + buffer.getStringWithoutLengthAscii(offset, length));
     }
 }

@@ -7,11 +7,11 @@ import io.aeron.cluster.codecs.BackupQueryDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.protocol.DataHeaderFlyweight;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.members.ListedHosts;
-import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.members.MemberNameResolver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -41,11 +41,11 @@ class ConsensusFilterTest {
 
     @Test
     void shouldAcceptUntaggedVotesOnlyBelowFeatureLevel5AndBackupsAlways() {
-        filter.onFeatureLevel(RulesLevel.V0_4);
+        filter.onFeatureLevel(FeatureLevel.V0_4);
         assertThat(filter.accepts(PORT, frame(RequestVoteDecoder.TEMPLATE_ID), LENGTH))
                 .isTrue();
 
-        filter.onFeatureLevel(RulesLevel.V0_5);
+        filter.onFeatureLevel(FeatureLevel.V0_5);
         assertThat(filter.accepts(PORT, frame(RequestVoteDecoder.TEMPLATE_ID), LENGTH))
                 .isFalse();
         assertThat(filter.accepts(PORT, frame(BackupQueryDecoder.TEMPLATE_ID), LENGTH))
@@ -93,7 +93,7 @@ class ConsensusFilterTest {
 
     private static ConsensusFilter filterOf(final ClusterIdentity identity) {
         return new ConsensusFilter(
-                MEMBERS, stateOf(identity), new MemberNames(MEMBERS, ListedHosts.NONE), new TermGuard(0));
+                MEMBERS, stateOf(identity), new MemberNameResolver(MEMBERS, ListedHosts.NONE), new TermGuard(0));
     }
 
     private static OwnState stateOf(final ClusterIdentity identity) {

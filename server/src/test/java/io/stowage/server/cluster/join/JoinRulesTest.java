@@ -110,9 +110,9 @@ class JoinRulesTest {
 
     @Test
     void shouldJudgeMembersOfEarlierReleasesByTheirArchives() {
-        assertThat(besideEarlier(Map.of(1, false, 2, false))).isEqualTo(new Join(NEW, false));
-        assertThat(besideEarlier(Map.of(1, true, 2, false))).isInstanceOf(Wait.class);
-        assertThat(besideEarlier(Map.of(1, true, 2, true))).isEqualTo(new Fetch(NEW, -1, Set.of(1, 2)));
+        assertThat(decideWithOlderReleasePeers(Map.of(1, false, 2, false))).isEqualTo(new Join(NEW, false));
+        assertThat(decideWithOlderReleasePeers(Map.of(1, true, 2, false))).isInstanceOf(Wait.class);
+        assertThat(decideWithOlderReleasePeers(Map.of(1, true, 2, true))).isEqualTo(new Fetch(NEW, -1, Set.of(1, 2)));
     }
 
     @Test
@@ -146,7 +146,7 @@ class JoinRulesTest {
                 .isFalse();
     }
 
-    private static JoinRules.Decision besideEarlier(final Map<Integer, Boolean> hasLog) {
+    private static JoinRules.Decision decideWithOlderReleasePeers(final Map<Integer, Boolean> hasLog) {
         return new JoinRules(3, empty(0), List.of(), List.of(), hasLog).decide(false);
     }
 

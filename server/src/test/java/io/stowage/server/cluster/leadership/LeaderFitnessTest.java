@@ -25,7 +25,7 @@ class LeaderFitnessTest {
         "expired, CERTIFICATE_EXPIRED",
         "misnamed, CERTIFICATE_NAME"
     })
-    void shouldHandOverOnlyToAFitMajority(final String state, final Fault fault) {
+    void shouldTransferLeadershipOnlyToAHealthyMajority(final String state, final Fault fault) {
         assertThat(verdict(state, state, state)).isNull();
         assertThat(verdict(state, "fit")).as("a member has no report").isNull();
         for (final String other : List.of(
@@ -46,7 +46,7 @@ class LeaderFitnessTest {
                 .isNull();
         assertThat(verdict(state, "fit", "fit")).isEqualTo(fault);
 
-        fitness.onHandOver(fault, nowNs);
+        fitness.onTransfer(fault, nowNs);
         assertThat(verdict(state, "fit", "fit")).as("elected again").isEqualTo(fault);
         assertThat(fitness.check(false, members(state, "fit", "fit"), nowNs, NOW_MS))
                 .as("as a follower")
@@ -54,20 +54,20 @@ class LeaderFitnessTest {
     }
 
     @Test
-    void shouldStayWithoutAFault() {
+    void shouldKeepLeadershipWithoutAFault() {
         assertThat(List.of("fit", "stalling", "filling", "expiring", "lagging"))
                 .allMatch(state -> verdict(state, "fit", "fit") == null);
     }
 
     @Test
-    void shouldLeaveABadDiskAlthoughNoCertificateHasItsMembersName() {
+    void shouldTransferForHungDiskEvenIfAllCertificatesAreMisnamed() {
         assertThat(verdict("hung misnamed", "misnamed", "misnamed")).isEqualTo(Fault.DISK_HUNG);
     }
 
     @Test
-    void shouldWaitLongerAfterEachRelapse() {
+    void shouldBackOffAfterEachSlowDiskTransfer() {
         for (int factor = 1; factor <= 8; factor *= 2) {
-            fitness.onHandOver(Fault.DISK_SLOW, nowNs);
+            fitness.onTransfer(Fault.DISK_SLOW, nowNs);
             final long dueNs = nowNs + factor * LeaderFitness.FIRST_BACKOFF_NS;
             assertThat(verdict("fit", "fit", "fit")).isNull();
             assertThat(verdict("hung", "fit", "fit")).isEqualTo(Fault.DISK_HUNG);

@@ -11,7 +11,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.FrameBuilder;
 import io.stowage.server.cluster.TestCluster;
 import io.stowage.server.host.HostEntryFrames;
@@ -48,94 +48,94 @@ class MaintenanceWatchTest {
 
     @Test
     void shouldYieldWhenItsNodeEntersMaintenance() {
-        assertThat(yieldsTo(watch, frames.maintenance(OWN, true))).isTrue();
+        assertThat(yieldsAfter(watch, frames.maintenance(OWN, true))).isTrue();
     }
 
     @Test
     void shouldYieldOnceForEachHoldOfItsNode() {
         final HostEntryFrames host = new HostEntryFrames();
-        final int length = host.raiseLevel(RulesLevel.V0_4, 0);
+        final int length = host.raiseLevel(FeatureLevel.V0_4, 0);
         apply(HostEntryFrames.HOST_SESSION, host.buffer(), length);
-        assertThat(yieldsTo(watch, frames.checkStop(8, StopMode.CHECK, OWN))).isFalse();
-        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.HOLD, OTHER))).isFalse();
-        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.LOCK, OWN))).isFalse();
+        assertThat(yieldsAfter(watch, frames.checkStop(8, StopMode.CHECK, OWN))).isFalse();
+        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OTHER))).isFalse();
+        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.LOCK, OWN))).isFalse();
 
-        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isTrue();
-        assertThat(yieldsTo(watch, frames.checkStop(8, StopMode.CHECK, OWN))).isFalse();
-        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isFalse();
+        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isTrue();
+        assertThat(yieldsAfter(watch, frames.checkStop(8, StopMode.CHECK, OWN))).isFalse();
+        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isFalse();
 
-        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.RELEASE, OWN))).isFalse();
-        assertThat(yieldsTo(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isTrue();
-        assertThat(yieldsTo(watch, frames.bare(CheckStopDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
+        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.RELEASE, OWN))).isFalse();
+        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isTrue();
+        assertThat(yieldsAfter(watch, frames.headerOnly(CheckStopDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
                 .isFalse();
     }
 
     @Test
-    void shouldKnowItsNodeByItsIdToo() {
-        assertThat(yieldsTo(new MaintenanceWatch("2", null), frames.maintenance(OWN, true)))
+    void shouldIdentifyItsNodeById() {
+        assertThat(yieldsAfter(new MaintenanceWatch("2", null), frames.maintenance(OWN, true)))
                 .isTrue();
     }
 
     @Test
-    void shouldYieldWhereItsNodeCameAfterAnotherWasRemoved() {
+    void shouldYieldIfItsNodeReusesATableRow() {
         // given: the third node reuses the first node's table row
         apply(frames.removeNode(OTHER));
         apply(frames.registerNode("10.0.0.3", "third"));
 
         // when, then
-        assertThat(yieldsTo(new MaintenanceWatch("third", null), frames.maintenance(3, true)))
+        assertThat(yieldsAfter(new MaintenanceWatch("third", null), frames.maintenance(3, true)))
                 .isTrue();
     }
 
     @Test
-    void shouldStayForEverythingElse() {
-        assertThat(yieldsTo(watch, frames.maintenance(OTHER, true))).isFalse();
-        assertThat(yieldsTo(watch, frames.maintenance(OWN, false))).isFalse();
-        assertThat(yieldsTo(watch, frames.maintenance(0, true))).isFalse();
-        assertThat(yieldsTo(watch, frames.maintenance(77, true))).isFalse();
-        assertThat(yieldsTo(watch, frames.registerNode("10.0.0.3", "third"))).isFalse();
-        assertThat(yieldsTo(watch, frames.bare(MaintenanceDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
+    void shouldNotYieldForUnrelatedCommands() {
+        assertThat(yieldsAfter(watch, frames.maintenance(OTHER, true))).isFalse();
+        assertThat(yieldsAfter(watch, frames.maintenance(OWN, false))).isFalse();
+        assertThat(yieldsAfter(watch, frames.maintenance(0, true))).isFalse();
+        assertThat(yieldsAfter(watch, frames.maintenance(77, true))).isFalse();
+        assertThat(yieldsAfter(watch, frames.registerNode("10.0.0.3", "third"))).isFalse();
+        assertThat(yieldsAfter(watch, frames.headerOnly(MaintenanceDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
                 .isFalse();
     }
 
     @Test
-    void shouldKnowItsNodeByItsAddressWhereNoneIsTold() throws UnknownHostException {
+    void shouldIdentifyItsNodeByAddressIfNoneIsConfigured() throws UnknownHostException {
         final InetAddress own = InetAddress.getByName("10.0.0.2");
-        assertThat(yieldsTo(new MaintenanceWatch("", own), frames.maintenance(OTHER, true)))
+        assertThat(yieldsAfter(new MaintenanceWatch("", own), frames.maintenance(OTHER, true)))
                 .isFalse();
-        assertThat(yieldsTo(new MaintenanceWatch("", own), frames.maintenance(OWN, true)))
+        assertThat(yieldsAfter(new MaintenanceWatch("", own), frames.maintenance(OWN, true)))
                 .isTrue();
-        assertThat(yieldsTo(new MaintenanceWatch("other", own), frames.maintenance(OWN, true)))
+        assertThat(yieldsAfter(new MaintenanceWatch("other", own), frames.maintenance(OWN, true)))
                 .isFalse();
     }
 
     @Test
-    void shouldStayWhereNothingTellsItsNode() {
-        final InetAddress everybodys = InetAddress.getLoopbackAddress();
-        assertThat(yieldsTo(new MaintenanceWatch("", everybodys), frames.maintenance(OWN, true)))
+    void shouldNotYieldIfItsNodeIsUnknown() {
+        final InetAddress loopback = InetAddress.getLoopbackAddress();
+        assertThat(yieldsAfter(new MaintenanceWatch("", loopback), frames.maintenance(OWN, true)))
                 .isFalse();
-        assertThat(yieldsTo(new MaintenanceWatch("", null), frames.maintenance(OWN, true)))
+        assertThat(yieldsAfter(new MaintenanceWatch("", null), frames.maintenance(OWN, true)))
                 .isFalse();
     }
 
     @Test
-    void shouldYieldOnceWhereItIsElectedInMaintenance() {
-        assertThat(watch.wantsToYield(engine)).isFalse();
+    void shouldYieldOnceIfElectedDuringMaintenance() {
+        assertThat(watch.shouldTransfer(engine)).isFalse();
 
         apply(frames.maintenance(OWN, true));
-        assertThat(watch.wantsToYield(engine)).isTrue();
-        assertThat(watch.wantsToYield(engine)).isFalse();
+        assertThat(watch.shouldTransfer(engine)).isTrue();
+        assertThat(watch.shouldTransfer(engine)).isFalse();
 
         apply(frames.maintenance(OWN, false));
-        assertThat(watch.wantsToYield(engine)).isFalse();
+        assertThat(watch.shouldTransfer(engine)).isFalse();
 
         apply(frames.maintenance(OWN, true));
-        assertThat(watch.wantsToYield(engine)).isTrue();
+        assertThat(watch.shouldTransfer(engine)).isTrue();
     }
 
-    private boolean yieldsTo(final MaintenanceWatch watching, final UnsafeBuffer frame) {
+    private boolean yieldsAfter(final MaintenanceWatch watching, final UnsafeBuffer frame) {
         apply(frame);
-        return watching.wantsToYield(engine, frame, 0, frame.capacity());
+        return watching.shouldTransfer(engine, frame, 0, frame.capacity());
     }
 
     private void apply(final UnsafeBuffer frame) {

@@ -24,10 +24,10 @@ class MemberAddressesTest {
     void shouldStartWithTheNewestStoredAddressWhileDnsFails() throws IOException {
         Files.createDirectory(directory.resolve("cluster"));
 
-        assertThat(startWithAnswer(FIRST)).isEqualTo(FIRST);
-        assertThat(startWithAnswer(null)).isEqualTo(FIRST);
-        assertThat(startWithAnswer(MOVED)).isEqualTo(MOVED);
-        assertThat(startWithAnswer(null)).isEqualTo(MOVED);
+        assertThat(startWithDnsResult(FIRST)).isEqualTo(FIRST);
+        assertThat(startWithDnsResult(null)).isEqualTo(FIRST);
+        assertThat(startWithDnsResult(MOVED)).isEqualTo(MOVED);
+        assertThat(startWithDnsResult(null)).isEqualTo(MOVED);
     }
 
     @Test
@@ -35,19 +35,19 @@ class MemberAddressesTest {
         Files.writeString(
                 Files.createDirectory(directory.resolve("cluster")).resolve("member-addresses"), "alpha.te\0\0");
 
-        assertThat(startWithAnswer(null)).isNull();
-        assertThat(startWithAnswer(FIRST)).isEqualTo(FIRST);
-        assertThat(startWithAnswer(null)).isEqualTo(FIRST);
+        assertThat(startWithDnsResult(null)).isNull();
+        assertThat(startWithDnsResult(FIRST)).isEqualTo(FIRST);
+        assertThat(startWithDnsResult(null)).isEqualTo(FIRST);
     }
 
     @Test
-    void shouldLeaveAnEmptyMemberEmpty() {
-        assertThat(startWithAnswer(FIRST)).isEqualTo(FIRST);
+    void shouldWriteNothingToEmptyDataDirectory() {
+        assertThat(startWithDnsResult(FIRST)).isEqualTo(FIRST);
 
         assertThat(directory).isEmptyDirectory();
     }
 
-    private @Nullable InetAddress startWithAnswer(final @Nullable InetAddress answer) {
+    private @Nullable InetAddress startWithDnsResult(final @Nullable InetAddress answer) {
         final ClusterMemberContext ctx = new ClusterMemberContext()
                 .directory(directory)
                 .members("0=alpha.test:5710")
@@ -55,7 +55,7 @@ class MemberAddressesTest {
         final AddressCache cache = new AddressCache((name, parameter, isAgain) -> answer, () -> 0);
         // Wait for the lookup here, so that the startup timeout cannot affect the test.
         cache.address("alpha.test", TimeUnit.MINUTES.toNanos(1));
-        new MemberAddresses(ctx, new MemberNames(ctx.members(), ListedHosts.NONE), cache).close();
+        new MemberAddresses(ctx, new MemberNameResolver(ctx.members(), ListedHosts.NONE), cache).close();
         return cache.address("alpha.test", 0);
     }
 }

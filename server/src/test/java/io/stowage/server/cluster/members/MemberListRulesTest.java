@@ -18,52 +18,52 @@ class MemberListRulesTest {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[8192]);
 
     @Test
-    void shouldPassOnAListOfAllMembers() {
-        assertThat(judge(NAMED, 0, "", 1, "", 2, "10.0.0.9")).isEqualTo(Reason.NONE);
+    void shouldAcceptListOfAllMembers() {
+        assertThat(validate(NAMED, 0, "", 1, "", 2, "10.0.0.9")).isEqualTo(Reason.NONE);
     }
 
     @Test
     void shouldRefuseTooFewMembersAndTooMany() {
         final MemberListRules rules = new MemberListRules(MemberEndpoints.parse(NAMED));
 
-        assertThat(rules.judge(buffer, 0, list(0, "", 1, ""))).isEqualTo(Reason.MEMBER_COUNT);
+        assertThat(rules.validate(buffer, 0, list(0, "", 1, ""))).isEqualTo(Reason.MEMBER_COUNT);
         assertThat(rules.expected()).isEqualTo(3);
         assertThat(rules.found()).isEqualTo(2);
-        assertThat(rules.judge(buffer, 0, list(0, "", 1, "", 2, "", 3, ""))).isEqualTo(Reason.MEMBER_COUNT);
-        assertThat(rules.judge(buffer, 0, list())).isEqualTo(Reason.MEMBER_COUNT);
+        assertThat(rules.validate(buffer, 0, list(0, "", 1, "", 2, "", 3, ""))).isEqualTo(Reason.MEMBER_COUNT);
+        assertThat(rules.validate(buffer, 0, list())).isEqualTo(Reason.MEMBER_COUNT);
     }
 
     @Test
-    void shouldRefuseAMemberThatIsNone() {
+    void shouldRefuseUnknownMember() {
         final MemberListRules rules = new MemberListRules(MemberEndpoints.parse(NAMED));
 
-        assertThat(rules.judge(buffer, 0, list(0, "", 1, "", 7, ""))).isEqualTo(Reason.UNKNOWN_MEMBER);
+        assertThat(rules.validate(buffer, 0, list(0, "", 1, "", 7, ""))).isEqualTo(Reason.UNKNOWN_MEMBER);
         assertThat(rules.found()).isEqualTo(7);
     }
 
     @Test
-    void shouldRefuseToMoveWhatHasNoNameOfItsOwn() {
+    void shouldRefuseToMoveMemberWithoutUniqueHostName() {
         final String shared = "0=alpha:5710,1=Alpha:5720,2=gamma:5710";
-        assertThat(judge(shared, 0, "10.0.0.9", 1, "", 2, "")).isEqualTo(Reason.NAME_NOT_MOVABLE);
-        assertThat(judge(shared, 0, "", 1, "", 2, "10.0.0.9")).isEqualTo(Reason.NONE);
-        assertThat(judge("0=alpha:5710,1=10.0.0.3:5710,2=gamma:5710", 0, "", 1, "10.0.0.9", 2, ""))
+        assertThat(validate(shared, 0, "10.0.0.9", 1, "", 2, "")).isEqualTo(Reason.NAME_NOT_MOVABLE);
+        assertThat(validate(shared, 0, "", 1, "", 2, "10.0.0.9")).isEqualTo(Reason.NONE);
+        assertThat(validate("0=alpha:5710,1=10.0.0.3:5710,2=gamma:5710", 0, "", 1, "10.0.0.9", 2, ""))
                 .isEqualTo(Reason.NAME_NOT_MOVABLE);
-        assertThat(judge("0=alpha:5710,1=localhost:5710,2=gamma:5710", 0, "", 1, "10.0.0.9", 2, ""))
+        assertThat(validate("0=alpha:5710,1=localhost:5710,2=gamma:5710", 0, "", 1, "10.0.0.9", 2, ""))
                 .isEqualTo(Reason.NAME_NOT_MOVABLE);
     }
 
     @Test
-    void shouldLeaveAFrameThatLiesToTheEngine() {
+    void shouldLeaveTruncatedFrameForEngineToRefuse() {
         final int length = list(0, "", 1, "", 2, "");
         final MemberListRules rules = new MemberListRules(MemberEndpoints.parse(NAMED));
 
         for (int cut = MessageHeaderEncoder.ENCODED_LENGTH + SetMemberListEncoder.BLOCK_LENGTH; cut < length; cut++) {
-            assertThat(rules.judge(buffer, 0, cut)).as("%d bytes", cut).isEqualTo(Reason.NONE);
+            assertThat(rules.validate(buffer, 0, cut)).as("%d bytes", cut).isEqualTo(Reason.NONE);
         }
     }
 
-    private Reason judge(final String members, final Object... entries) {
-        return new MemberListRules(MemberEndpoints.parse(members)).judge(buffer, 0, list(entries));
+    private Reason validate(final String members, final Object... entries) {
+        return new MemberListRules(MemberEndpoints.parse(members)).validate(buffer, 0, list(entries));
     }
 
     /** Encodes a member list from alternating member IDs and hosts. Returns the length of the frame. */

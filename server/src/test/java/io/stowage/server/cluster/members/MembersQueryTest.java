@@ -43,24 +43,24 @@ class MembersQueryTest {
     private Path directory;
 
     @Test
-    void shouldTellWhatALeaderKnows() {
+    void shouldReturnMembershipFromLeader() {
         try (TestCluster cluster = new TestCluster(directory, 3, Secrets.generate(new SecureRandom())).startAll()) {
             // given
             final int leader = cluster.awaitLeader().memberId();
 
             // when: retry, because a member becomes leader shortly before its election ends
-            final List<ClusterMembership> answers = new ArrayList<>();
+            final List<ClusterMembership> responses = new ArrayList<>();
             cluster.await(
                     () -> {
-                        final ClusterMembership answer = MembersQuery.ask(
+                        final ClusterMembership response = MembersQuery.query(
                                 cluster.directoryOf(leader).resolve("cluster").toFile(), LONG_MS);
-                        if (answer != null) {
-                            answers.add(answer);
+                        if (response != null) {
+                            responses.add(response);
                         }
-                        return answer != null && answer.leaderMemberId != MembersQuery.NO_LEADER;
+                        return response != null && response.leaderMemberId != MembersQuery.NO_LEADER;
                     },
                     "no leader is known");
-            final ClusterMembership membership = answers.getLast();
+            final ClusterMembership membership = responses.getLast();
 
             // then
             assertThat(membership.memberId).isEqualTo(leader);
@@ -78,34 +78,34 @@ class MembersQueryTest {
     @EnumSource(
             value = ElectionState.class,
             names = {"FOLLOWER_CATCHUP", "CLOSED"})
-    void shouldTakeNobodyForALeaderWhileTheMemberIsInAnElection(final ElectionState state) {
+    void shouldReportNoLeaderDuringElection(final ElectionState state) {
         try (MediaDriver driver = driver();
                 ClusterMarkFile mark = mark(driver);
                 Aeron aeron = Aeron.connect(new Aeron.Context()
                         .aeronDirectoryName(driver.aeronDirectoryName())
                         .errorHandler(thrownByTheCall -> {}));
-                AnsweringModule module = new AnsweringModule(aeron, state)) {
+                FakeConsensusModule module = new FakeConsensusModule(aeron, state)) {
             // given a starting member, which reports itself as the leader
             mark.signalReady(System.currentTimeMillis());
             module.start();
 
             // when
-            final ClusterMembership membership = Objects.requireNonNull(MembersQuery.ask(directory.toFile(), LONG_MS));
+            final ClusterMembership membership = Objects.requireNonNull(MembersQuery.query(directory.toFile(), LONG_MS));
 
             // then
-            assertThat(membership.memberId).isEqualTo(AnsweringModule.MEMBER);
+            assertThat(membership.memberId).isEqualTo(FakeConsensusModule.MEMBER);
             assertThat(membership.leaderMemberId)
-                    .isEqualTo(state == ElectionState.CLOSED ? AnsweringModule.MEMBER : MembersQuery.NO_LEADER);
+                    .isEqualTo(state == ElectionState.CLOSED ? FakeConsensusModule.MEMBER : MembersQuery.NO_LEADER);
         }
     }
 
     @Test
-    void shouldHaveNoAnswerFromAMemberThatDoesNotRun() {
-        assertThat(MembersQuery.ask(directory.toFile(), 10)).isNull();
+    void shouldReturnNullIfMemberIsNotRunning() {
+        assertThat(MembersQuery.query(directory.toFile(), 10)).isNull();
     }
 
     @Test
-    void shouldHaveNoAnswerFromAMemberThatEndsMeanwhile() throws InterruptedException {
+    void shouldReturnNullIfMemberStopsDuringQuery() throws InterruptedException {
         final MediaDriver driver = driver();
         try (ClusterMarkFile mark = mark(driver)) {
             // given a member that has no consensus module yet
@@ -114,7 +114,7 @@ class MembersQueryTest {
             // when it shuts down during the query
             final Thread ending = new Thread(() -> {
                 final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
-                while (!isAsked(driver)) {
+                while (!hasClient(driver)) {
                     idle.idle();
                 }
                 driver.close();
@@ -122,7 +122,7 @@ class MembersQueryTest {
             ending.start();
 
             // then
-            assertThat(MembersQuery.ask(directory.toFile(), LONG_MS)).isNull();
+            assertThat(MembersQuery.query(directory.toFile(), LONG_MS)).isNull();
             ending.join(TimeUnit.SECONDS.toMillis(60));
             assertThat(ending.isAlive()).isFalse();
         }
@@ -144,10 +144,10 @@ class MembersQueryTest {
                 System::currentTimeMillis,
                 TIMEOUT_MS,
                 PAGE_BYTES);
-        mark.encoder().consensusModuleStreamId(AnsweringModule.QUESTIONS).serviceStreamId(AnsweringModule.ANSWERS);
+        mark.encoder().consensusModuleStreamId(FakeConsensusModule.REQUEST_STREAM_ID).serviceStreamId(FakeConsensusModule.RESPONSE_STREAM_ID);
         mark.encoder()
                 .aeronDirectory(driver.aeronDirectoryName())
-                .controlChannel(AnsweringModule.CHANNEL)
+                .controlChannel(FakeConsensusModule.CHANNEL)
                 .ingressChannel("")
                 .serviceName("")
                 .authenticator("");
@@ -155,13 +155,13 @@ class MembersQueryTest {
     }
 
     /** Returns whether any Aeron client is connected to the driver. */
-    private static boolean isAsked(final MediaDriver driver) {
-        final AtomicBoolean isAsked = new AtomicBoolean();
+    private static boolean hasClient(final MediaDriver driver) {
+        final AtomicBoolean hasClient = new AtomicBoolean();
         driver.context().countersManager().forEach((counterId, typeId, key, label) -> {
             if (typeId == HeartbeatTimestamp.HEARTBEAT_TYPE_ID) {
-                isAsked.set(true);
+                hasClient.set(true);
             }
         });
-        return isAsked.get();
+        return hasClient.get();
     }
 }

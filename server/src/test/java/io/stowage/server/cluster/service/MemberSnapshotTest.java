@@ -29,7 +29,7 @@ class MemberSnapshotTest {
     private static final int NODES = 100;
 
     @TempDir
-    private Path home;
+    private Path directory;
 
     private final Engine engine = new Engine(Limits.small());
     private final List<UnsafeBuffer> frames = new ArrayList<>();
@@ -57,9 +57,9 @@ class MemberSnapshotTest {
     }
 
     @Test
-    void shouldGiveTheSameStateAgain() {
+    void shouldRestoreTheSameState() {
         try (Engine restored = new Engine(Limits.small());
-                MemberSnapshotReader reader = new MemberSnapshotReader(home)) {
+                MemberSnapshotReader reader = new MemberSnapshotReader(directory)) {
             // when
             readAll(reader);
             reader.load(restored, false);
@@ -70,29 +70,29 @@ class MemberSnapshotTest {
             assertThat(restored.timestampMs()).isEqualTo(engine.timestampMs());
             assertThat(restored.stateHash()).isEqualTo(engine.stateHash());
         }
-        assertThat(new SnapshotStore(home).list()).isEmpty();
-        assertThat(home.resolve("snapshots")).isEmptyDirectory();
+        assertThat(new SnapshotStore(directory).list()).isEmpty();
+        assertThat(directory.resolve("snapshots")).isEmptyDirectory();
     }
 
     @Test
-    void shouldLeaveASnapshotThatToolsFind() {
+    void shouldKeepSnapshotFileForTools() {
         try (Engine restored = new Engine(Limits.small());
-                MemberSnapshotReader reader = new MemberSnapshotReader(home)) {
+                MemberSnapshotReader reader = new MemberSnapshotReader(directory)) {
             readAll(reader);
             reader.load(restored, true);
         }
 
-        try (Engine found = new SnapshotStore(home).restore(Limits.small()).engine()) {
+        try (Engine found = new SnapshotStore(directory).restore(Limits.small()).engine()) {
             assertThat(found.position()).isEqualTo(engine.position());
             assertThat(found.stateHash()).isEqualTo(engine.stateHash());
         }
     }
 
     @Test
-    void shouldRefuseASnapshotThatEndsTooEarly() {
+    void shouldRefuseTruncatedSnapshot() {
         for (int missing = 1; missing < frames.size(); missing++) {
             try (Engine restored = new Engine(Limits.small());
-                    MemberSnapshotReader reader = new MemberSnapshotReader(home)) {
+                    MemberSnapshotReader reader = new MemberSnapshotReader(directory)) {
                 frames.subList(0, frames.size() - missing).forEach(frame -> reader.onFrame(frame, 0, frame.capacity()));
 
                 assertThat(reader.isDone()).isFalse();
@@ -106,7 +106,7 @@ class MemberSnapshotTest {
     @Test
     void shouldRefuseASnapshotThatLacksAFrame() {
         for (int lacking = 0; lacking < frames.size() - 1; lacking++) {
-            try (MemberSnapshotReader reader = new MemberSnapshotReader(home)) {
+            try (MemberSnapshotReader reader = new MemberSnapshotReader(directory)) {
                 final List<UnsafeBuffer> rest = new ArrayList<>(frames);
                 rest.remove(lacking);
 
@@ -133,7 +133,7 @@ class MemberSnapshotTest {
 
     private void assertRefused(final int flipped) {
         try (Engine restored = new Engine(Limits.small());
-                MemberSnapshotReader reader = new MemberSnapshotReader(home)) {
+                MemberSnapshotReader reader = new MemberSnapshotReader(directory)) {
             assertThatThrownBy(() -> {
                         readAll(reader);
                         reader.load(restored, true);
@@ -141,7 +141,7 @@ class MemberSnapshotTest {
                     .as("frame %d", flipped)
                     .isInstanceOfAny(ServerException.class, SnapshotException.class);
         }
-        assertThat(new SnapshotStore(home).list()).isEmpty();
+        assertThat(new SnapshotStore(directory).list()).isEmpty();
     }
 
     private void readAll(final MemberSnapshotReader reader) {

@@ -15,7 +15,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.RawClusterClient;
@@ -58,7 +58,7 @@ class ArchiveAccessTest {
         cluster.await(
                 () -> Objects.requireNonNull(MarkFile.read(cluster.directoryOf(0)))
                                 .level()
-                        == RulesLevel.NEWEST,
+                        == FeatureLevel.NEWEST,
                 "the newest rules are not in force");
     }
 
@@ -69,15 +69,15 @@ class ArchiveAccessTest {
     }
 
     @Test
-    void shouldRefuseStrangers() {
+    void shouldRefuseMissingOrWrongCredentials() {
         assertThatThrownBy(() -> connect(new NullCredentialsSupplier())).isInstanceOf(ArchiveException.class);
-        final byte[] ofChunks = Objects.requireNonNull(secrets.of(Role.CHUNK));
-        assertThatThrownBy(() -> connect(ClusterCredentials.ofOperator(ofChunks)))
+        final byte[] chunkSecret = Objects.requireNonNull(secrets.of(Role.CHUNK));
+        assertThatThrownBy(() -> connect(ClusterCredentials.ofOperator(chunkSecret)))
                 .isInstanceOf(ArchiveException.class);
     }
 
     @Test
-    void shouldLetOperatorsReadAndNothingElse() {
+    void shouldGiveOperatorsReadOnlyAccess() {
         try (AeronArchive archive =
                 connect(ClusterCredentials.ofOperator(Objects.requireNonNull(secrets.of(Role.OPERATOR))))) {
             final RecordedLog log = RecordedLog.in(archive);
@@ -96,18 +96,18 @@ class ArchiveAccessTest {
 
     /** Forged votes would be dangerous, because a member that is outvoted stops permanently. */
     @Test
-    void shouldTakeNoVoteInTheNameOfAnotherMember() {
+    void shouldRefuseVoteOnBehalfOfAnotherMember() {
         final int self = Secrets.senderOf(0);
         final MemberFrames frames = new MemberFrames(TestCluster.CLUSTER, self);
         try (RawClusterClient member = cluster.client(
                         secrets.accepted(Role.MEMBER, self).getFirst())
                 .open(TestCluster.CLUSTER, Role.MEMBER, self)) {
-            final int length = frames.stateHash(1, 1, 4_096, 4_711, 0, RulesLevel.NEWEST);
+            final int length = frames.stateHash(1, 1, 4_096, 4_711, 0, FeatureLevel.NEWEST);
             member.send(new UnsafeBuffer(frames.buffer(), 0, length));
 
-            final UnsafeBuffer answer = member.await(CommandReplyDecoder.TEMPLATE_ID);
+            final UnsafeBuffer replyFrame = member.await(CommandReplyDecoder.TEMPLATE_ID);
             final CommandReplyDecoder reply =
-                    new CommandReplyDecoder().wrapAndApplyHeader(answer, 0, new MessageHeaderDecoder());
+                    new CommandReplyDecoder().wrapAndApplyHeader(replyFrame, 0, new MessageHeaderDecoder());
             assertThat(reply.header().result()).isEqualTo(ResultCode.NOT_AUTHORISED);
             assertThat(reply.header().reason()).isEqualTo(Reason.SENDER_MISMATCH);
         }
@@ -122,6 +122,6 @@ class ArchiveAccessTest {
                 .controlResponseChannel("aeron:udp?endpoint=localhost:0")
                 .messageTimeoutNs(TimeUnit.SECONDS.toNanos(30))
                 .credentialsSupplier(credentials)
-                .errorHandler(toldByTheCall -> {}));
+                .errorHandler(ignored -> {}));
     }
 }

@@ -35,17 +35,17 @@ class ClusterAuthenticatorTest {
     private static final long MUCH_LATER_MS = NOW_MS + 3_600_000;
 
     private final Secrets secrets = Secrets.generate(new SecureRandom());
-    private final Secrets ofMembers =
+    private final Secrets memberSecrets =
             Secrets.generate(new SecureRandom()).withMembers(new SecureRandom(), List.of(0, 1));
     private final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.EXTENT_MANAGER, EM);
     private final Proxy proxy = new Proxy();
 
     @Test
-    void shouldAuthenticateWhoProvesTheSecret() {
+    void shouldAuthenticateValidProof() {
         final ClusterAuthenticator authenticator = authenticator(secrets, false);
 
         connect(authenticator);
-        answer(authenticator, SESSION, secretOf(Role.EXTENT_MANAGER));
+        respondToChallenge(authenticator, SESSION, secretOf(Role.EXTENT_MANAGER));
 
         final Principal principal = Objects.requireNonNull(proxy.principal());
         assertThat(principal.role()).isEqualTo(Role.EXTENT_MANAGER);
@@ -59,7 +59,7 @@ class ClusterAuthenticatorTest {
         final ClusterAuthenticator authenticator = authenticator(secrets, false);
 
         connect(authenticator);
-        answer(authenticator, SESSION, secretOf(Role.OPERATOR));
+        respondToChallenge(authenticator, SESSION, secretOf(Role.OPERATOR));
 
         assertThat(proxy.isRejected).isTrue();
         assertThat(proxy.principal()).isNull();
@@ -70,7 +70,7 @@ class ClusterAuthenticatorTest {
         final ClusterAuthenticator authenticator = authenticator(secrets, false);
 
         connect(authenticator);
-        answer(authenticator, SESSION + 1, secretOf(Role.EXTENT_MANAGER));
+        respondToChallenge(authenticator, SESSION + 1, secretOf(Role.EXTENT_MANAGER));
 
         assertThat(proxy.isRejected).isTrue();
     }
@@ -80,13 +80,13 @@ class ClusterAuthenticatorTest {
     void shouldAcceptAMemberByAnyOfItsSecrets(@TempDir final Path directory) throws IOException {
         final Secrets next = Secrets.generate(new SecureRandom()).withMembers(new SecureRandom(), List.of(1));
         SecretsFile.write(directory.resolve("secrets"), next);
-        SecretsFile.write(directory.resolve("old"), ofMembers);
+        SecretsFile.write(directory.resolve("old"), memberSecrets);
         Files.writeString(
                 directory.resolve("secrets"), Files.readString(directory.resolve("old")), StandardOpenOption.APPEND);
-        final SessionContext asker = new SessionContext().secretsFile(directory.resolve("secrets"));
-        for (final Secrets known : List.of(next, ofMembers)) {
+        final SessionContext connecting = new SessionContext().secretsFile(directory.resolve("secrets"));
+        for (final Secrets known : List.of(next, memberSecrets)) {
             final ClusterAuthenticator authenticator = authenticator(known, false);
-            final MemberCredentials credentials = new MemberCredentials(CLUSTER, 1, asker);
+            final MemberCredentials credentials = new MemberCredentials(CLUSTER, 1, connecting);
             authenticator.onConnectRequest(SESSION, credentials.encodedCredentials(), NOW_MS);
             authenticator.onConnectedSession(proxy, NOW_MS);
             authenticator.onChallengeResponse(
@@ -99,7 +99,7 @@ class ClusterAuthenticatorTest {
 
     @Test
     void shouldRejectAMemberThatClaimsToBeAnotherOne() {
-        final ClusterAuthenticator authenticator = authenticator(ofMembers, false);
+        final ClusterAuthenticator authenticator = authenticator(memberSecrets, false);
         final MemberCredentials credentials = new MemberCredentials(
                 CLUSTER,
                 0,
@@ -117,15 +117,15 @@ class ClusterAuthenticatorTest {
 
     @Test
     void shouldRejectARoleWithoutASecret() {
-        final Secrets ofOperators = new Secrets(Map.of(Role.OPERATOR, secretOf(Role.OPERATOR)));
+        final Secrets operatorSecrets = new Secrets(Map.of(Role.OPERATOR, secretOf(Role.OPERATOR)));
 
-        connect(authenticator(ofOperators, true));
+        connect(authenticator(operatorSecrets, true));
 
         assertThat(proxy.isRejected).isTrue();
     }
 
     @Test
-    void shouldAcceptEverybodyOnLoopbackWithoutSecrets() {
+    void shouldAcceptAnyClientOnLoopbackWithoutSecrets() {
         connect(authenticator(Secrets.NONE, true));
 
         assertThat(Objects.requireNonNull(proxy.principal()).sender()).isEqualTo(EM);
@@ -133,14 +133,14 @@ class ClusterAuthenticatorTest {
     }
 
     @Test
-    void shouldRejectEverybodyElsewhereWithoutSecrets() {
+    void shouldRejectAllClientsOffLoopbackWithoutSecrets() {
         connect(authenticator(Secrets.NONE, false));
 
         assertThat(proxy.isRejected).isTrue();
     }
 
     @Test
-    void shouldRejectCredentialsThatAreNoConnectRequest() {
+    void shouldRejectTruncatedCredentials() {
         final byte[] connect = frames.connect(Protocol.VERSION, 0, "").byteArray();
         final ClusterAuthenticator authenticator = authenticator(secrets, true);
         for (int length = 0; length < connect.length; length++) {
@@ -156,13 +156,13 @@ class ClusterAuthenticatorTest {
     }
 
     @Test
-    void shouldRejectAnAnswerOfAnyOtherLength() {
-        final byte[] answer =
+    void shouldRejectTruncatedChallengeResponse() {
+        final byte[] response =
                 frames.challengeResponse(SESSION, new byte[SessionProof.LENGTH]).byteArray();
         final ClusterAuthenticator authenticator = authenticator(secrets, true);
-        for (int length = 0; length < answer.length; length++) {
+        for (int length = 0; length < response.length; length++) {
             final byte[] cut = new byte[length];
-            System.arraycopy(answer, 0, cut, 0, length);
+            System.arraycopy(response, 0, cut, 0, length);
             proxy.isRejected = false;
             connect(authenticator);
 
@@ -174,7 +174,7 @@ class ClusterAuthenticatorTest {
     }
 
     @Test
-    void shouldWaitForAnAnswerAndRejectAClientThatGivesNone() {
+    void shouldTimeOutUnansweredChallenge() {
         final ClusterAuthenticator authenticator = authenticator(secrets, false);
         connect(authenticator);
 
@@ -186,7 +186,7 @@ class ClusterAuthenticatorTest {
     }
 
     @Test
-    void shouldRejectMoreHandshakesThanItCanHoldUntilOldOnesAreForgotten() {
+    void shouldRejectExcessHandshakesUntilOldOnesExpire() {
         final ClusterAuthenticator authenticator = authenticator(secrets, false);
         final byte[] connect = frames.connect(Protocol.VERSION, 0, "").byteArray();
         for (int i = 1; i <= authenticator.maxHandshakes(); i++) {
@@ -204,7 +204,7 @@ class ClusterAuthenticatorTest {
     }
 
     @Test
-    void shouldLetOperatorsAloneAskForSnapshots() {
+    void shouldAllowOnlyOperatorsToRequestSnapshots() {
         final ClusterAuthorisation authorisation = new ClusterAuthorisation();
 
         assertThat(authorisation.isAuthorised(0, 0, null, principalOf(Role.OPERATOR)))
@@ -220,7 +220,7 @@ class ClusterAuthenticatorTest {
         authenticator.onConnectedSession(proxy, NOW_MS);
     }
 
-    private void answer(final ClusterAuthenticator authenticator, final long sessionId, final byte[] secret) {
+    private void respondToChallenge(final ClusterAuthenticator authenticator, final long sessionId, final byte[] secret) {
         final ChallengeDecoder challenge = new ChallengeDecoder()
                 .wrapAndApplyHeader(
                         new UnsafeBuffer(Objects.requireNonNull(proxy.challenge)), 0, new MessageHeaderDecoder());

@@ -20,13 +20,13 @@ class SlewingClockTest {
     }
 
     @Test
-    void shouldFollowTheMachine() {
+    void shouldFollowWallClock() {
         assertThat(after(0)).isEqualTo(BEGIN_MS);
         assertThat(after(1_500)).isEqualTo(BEGIN_MS + 1_500);
     }
 
     @Test
-    void shouldRunALittleFasterWhereTheClockIsSetForwards() {
+    void shouldSpeedUpAfterForwardJump() {
         epochMs += 60_000;
 
         assertThat(after(1_000)).isEqualTo(BEGIN_MS + 1_100);
@@ -34,7 +34,7 @@ class SlewingClockTest {
     }
 
     @Test
-    void shouldRunALittleSlowerWhereTheClockIsSetBack() {
+    void shouldSlowDownAfterBackwardJump() {
         epochMs -= 60_000;
 
         assertThat(after(1_000)).isEqualTo(BEGIN_MS + 900);

@@ -40,26 +40,26 @@ final class CephReader implements SystemReader {
     }
 
     @Override
-    public boolean knows(final InventoryFile file) {
+    public boolean canRead(final InventoryFile file) {
         return file.objects().stream()
                         .anyMatch(object -> object.path("nodes").path(0).has("type_id"))
                 || CephTable.isIn(file);
     }
 
     @Override
-    public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
+    public void read(final List<InventoryFile> files, final Hints hints, final InventoryBuilder builder) {
         final Map<String, ObjectNode> items = new LinkedHashMap<>();
         for (final InventoryFile file : files) {
             for (final JsonNode document : file.objects()) {
                 document.path("nodes").forEach(item -> join(items, item, file));
                 document.path("stray").forEach(item -> join(items, item, file));
-                checkTotal(file, document, "kb", "total size", findings);
-                checkTotal(file, document, "kb_used", "total usage", findings);
+                checkTotal(file, document, "kb", "total size", builder);
+                checkTotal(file, document, "kb_used", "total usage", builder);
             }
-            CephTable.read(file, findings).forEach(item -> join(items, item, file));
+            CephTable.read(file, builder).forEach(item -> join(items, item, file));
             HEALTH.matcher(file.text())
                     .results()
-                    .forEach(health -> findings.warn("Ceph reports " + health.group()
+                    .forEach(health -> builder.warn("Ceph reports " + health.group()
                             + "; the plan does not know of degraded placement groups"));
         }
         final Set<String> children = new HashSet<>();
@@ -74,28 +74,28 @@ final class CephReader implements SystemReader {
                     .fault("it does not say which host an OSD is in; save '" + COMMAND
                             + "', or add the output of 'ceph osd tree'");
         }
-        final List<ObjectNode> chosen = choose(roots, hints.root(), findings);
+        final List<ObjectNode> chosen = choose(roots, hints.root(), builder);
         final Set<String> types = new TreeSet<>();
         items.values().forEach(item -> types.add(Fields.text(item, "type")));
         final Tree tree = new Tree(
                 items,
-                type(types, "rack", hints.rackFrom(), List.of("rack"), items, findings),
-                type(types, "zone", hints.zoneFrom(), ZONE_TYPES, items, findings),
+                type(types, "rack", hints.rackFrom(), List.of("rack"), items, builder),
+                type(types, "zone", hints.zoneFrom(), ZONE_TYPES, items, builder),
                 new HashSet<>(),
                 bytesPerWeight(items.values()),
                 new CephMaxAvail(),
                 hints,
-                findings);
+                builder);
         for (final ObjectNode root : chosen) {
             tree.walk(root, new Place("", "", ""), chosen.size() > 1 ? name(root) : "", 0);
         }
-        findings.maxAvail(tree.maxAvail.byClass());
+        builder.maxAvail(tree.maxAvail.byClass());
         for (final ObjectNode item : items.values()) {
             if (isOsd(item) && !children.contains(Fields.text(item, "id"))) {
                 if (Fields.scaled(item, TIB, "crush_weight") > 0) {
-                    findings.warn("Left out with their data, because the tree does not list them", name(item));
+                    builder.warn("Left out with their data, because the tree does not list them", name(item));
                 } else {
-                    findings.note("Left out, for they are not in the CRUSH tree", name(item));
+                    builder.note("Left out, for they are not in the CRUSH tree", name(item));
                 }
             }
         }
@@ -110,7 +110,7 @@ final class CephReader implements SystemReader {
             final JsonNode document,
             final String field,
             final String what,
-            final Findings findings) {
+            final InventoryBuilder builder) {
         final long stated = Fields.scaled(document.path("summary"), KIB, "total_" + field);
         if (stated == Disk.UNKNOWN) {
             return;
@@ -123,7 +123,7 @@ final class CephReader implements SystemReader {
                 osds.putIfAbsent(Fields.text(osd, "id"), new Range(isCounted ? bytes : 0, bytes));
             });
         }
-        findings.checkTotal(
+        builder.checkTotal(
                 file,
                 what,
                 Range.around((double) stated, stated * TOLERANCE),
@@ -171,22 +171,22 @@ final class CephReader implements SystemReader {
     }
 
     private static List<ObjectNode> choose(
-            final List<ObjectNode> roots, final @Nullable String told, final Findings findings) {
+            final List<ObjectNode> roots, final @Nullable String requested, final InventoryBuilder builder) {
         final List<String> names = roots.stream().map(CephReader::name).toList();
-        if (told == null) {
+        if (requested == null) {
             if (roots.size() > 1) {
-                findings.note("The roots " + Findings.some(names)
+                builder.note("The roots " + InventoryBuilder.abbreviatedList(names)
                         + " are planned each on its own; --root NAME reads only one");
             }
             return roots;
         }
-        if (!names.contains(told)) {
-            throw new ToolException("there is no root '" + told + "'; --root takes one of " + Findings.some(names));
+        if (!names.contains(requested)) {
+            throw new ToolException("there is no root '" + requested + "'; --root takes one of " + InventoryBuilder.abbreviatedList(names));
         }
         names.stream()
-                .filter(name -> !name.equals(told))
-                .forEach(name -> findings.note("Roots left out by --root", name));
-        return List.of(roots.get(names.indexOf(told)));
+                .filter(name -> !name.equals(requested))
+                .forEach(name -> builder.note("Roots left out by --root", name));
+        return List.of(roots.get(names.indexOf(requested)));
     }
 
     /**
@@ -196,28 +196,28 @@ final class CephReader implements SystemReader {
     private static String type(
             final Set<String> types,
             final String level,
-            final @Nullable String told,
+            final @Nullable String requested,
             final List<String> usual,
             final Map<String, ObjectNode> items,
-            final Findings findings) {
-        if (told != null) {
-            final String type = Findings.key(told);
+            final InventoryBuilder builder) {
+        if (requested != null) {
+            final String type = InventoryBuilder.key(requested);
             if (!type.equals(Hints.NONE) && !types.contains(type)) {
-                throw new ToolException("the tree has no bucket of type '" + told + "'; --" + level
+                throw new ToolException("the tree has no bucket of type '" + requested + "'; --" + level
                         + "-from takes one of " + String.join(", ", types) + ", or none");
             }
             return type;
         }
-        final List<String> there = usual.stream().filter(types::contains).toList();
-        final String type = there.stream()
+        final List<String> present = usual.stream().filter(types::contains).toList();
+        final String type = present.stream()
                 .filter(each -> items.values().stream()
                                 .filter(item -> Fields.text(item, "type").equals(each))
                                 .count()
                         > 1)
                 .findFirst()
-                .orElse(there.isEmpty() ? Hints.NONE : there.getFirst());
-        if (!there.isEmpty() && !there.equals(List.of(level))) {
-            findings.note(
+                .orElse(present.isEmpty() ? Hints.NONE : present.getFirst());
+        if (!present.isEmpty() && !present.equals(List.of(level))) {
+            builder.note(
                     "Buckets of type " + type + " are taken as " + level + "s; --" + level + "-from TYPE takes others");
         }
         return type;
@@ -231,11 +231,11 @@ final class CephReader implements SystemReader {
             double bytesPerWeight,
             CephMaxAvail maxAvail,
             Hints hints,
-            Findings findings) {
+            InventoryBuilder builder) {
         void walk(final JsonNode item, final Place above, final String root, final int depth) {
             requireDepth(depth, name(item));
             if (!seen.add(Fields.text(item, "id"))) {
-                findings.note("In more than one place of the tree, and counted in the first", name(item));
+                builder.note("In more than one place of the tree, and counted in the first", name(item));
                 return;
             }
             final String type = Fields.text(item, "type");
@@ -244,7 +244,7 @@ final class CephReader implements SystemReader {
                     type.equals(rackType) ? name(item) : above.rack(),
                     type.equals(zoneType) ? name(item) : above.zone());
             if (type.equals(rackType) && KIND_OF_DISK.matcher(name(item)).matches()) {
-                findings.note(
+                builder.note(
                         "Taken as racks, though named like device classes (--rack-from none ignores them)", name(item));
             }
             if (isOsd(item)) {
@@ -253,7 +253,7 @@ final class CephReader implements SystemReader {
             for (final String id : children(item)) {
                 final JsonNode child = items.get(id);
                 if (child == null) {
-                    findings.warn(
+                    builder.warn(
                             "Left out with their data, because the tree names them but does not list them", "id " + id);
                 } else {
                     walk(child, place, root, depth + 1);
@@ -269,18 +269,18 @@ final class CephReader implements SystemReader {
             final Disk.State state = state(osd, measured, used, weight);
             final double unit = state == Disk.State.DOWN ? bytesPerWeight : TIB;
             if (isEstimated && weight > 0) {
-                findings.note(
+                builder.note(
                         "The file has no size for these OSDs, so their CRUSH weight is used instead (weight 1.0 = "
                                 + Text.bytes(Math.round(unit)) + ')',
                         name(osd));
             }
             if (state == Disk.State.OUT && weight > 0) {
-                findings.warn(
+                builder.warn(
                         "These OSDs are out, and the plan assumes that their data has been rebuilt (check 'ceph status')",
                         name(osd));
             }
             if (place.node().isEmpty()) {
-                findings.note("In no host, and each taken as a host of its own", name(osd));
+                builder.note("In no host, and each taken as a host of its own", name(osd));
             }
             final Disk disk = new Disk(
                     name(osd),
@@ -288,13 +288,13 @@ final class CephReader implements SystemReader {
                     (root + ' ' + Fields.text(osd, "device_class")).strip(),
                     isEstimated
                             ? Math.round(weight * (unit / TIB))
-                            : findings.usableBytes(
+                            : builder.usableBytes(
                                     name(osd), measured, used, Fields.scaled(osd, KIB, "kb_avail"), TOLERANCE),
                     used,
                     state,
                     isEstimated,
                     metadataBytes(osd, used));
-            findings.add(name(osd), disk);
+            builder.add(name(osd), disk);
             maxAvail.add(
                     hints.isOnePool() ? "" : disk.deviceClass(),
                     disk,

@@ -47,7 +47,7 @@ final class CephTable {
     }
 
     /** Returns the entries of all tables in a file, and warns if a table's totals do not add up. */
-    static List<ObjectNode> read(final InventoryFile file, final Findings findings) {
+    static List<ObjectNode> read(final InventoryFile file, final InventoryBuilder builder) {
         final List<CephTable> tables = new ArrayList<>();
         CephTable open = null;
         for (final InventoryFile.Line line : file.eachLine()) {
@@ -66,8 +66,8 @@ final class CephTable {
         }
         final List<ObjectNode> items = new ArrayList<>();
         for (final CephTable table : tables) {
-            table.checkTotals(file, findings);
-            items.addAll(table.items(findings));
+            table.checkTotals(file, builder);
+            items.addAll(table.items(builder));
         }
         return items;
     }
@@ -92,16 +92,16 @@ final class CephTable {
                             + CephReader.COMMAND + "' to a file with >");
         }
         table.rows.add(row);
-        file.requireFewEntries(table.rows.size());
+        file.checkEntryLimit(table.rows.size());
     }
 
-    private void checkTotals(final InventoryFile file, final Findings findings) {
+    private void checkTotals(final InventoryFile file, final InventoryBuilder builder) {
         if (!headings.contains("SIZE")) {
             return;
         }
-        findings.note("Ceph's text has rounded sizes, which are refined with WEIGHT and %USE; -f json is exact");
+        builder.note("Ceph's text has rounded sizes, which are refined with WEIGHT and %USE; -f json is exact");
         if (totals.size() < 2) {
-            findings.warn(file.name() + " has no TOTAL line, so OSDs may be missing at its end");
+            builder.warn(file.name() + " has no TOTAL line, so OSDs may be missing at its end");
             return;
         }
         // Some versions list an OSD twice, and not all count those that are out.
@@ -111,7 +111,7 @@ final class CephTable {
                 .values());
         for (int i = 0; i < 2; i++) {
             final String heading = CephRow.SIZES.get(i);
-            findings.checkTotal(
+            builder.checkTotal(
                     file,
                     i == 0 ? "total size" : "total usage",
                     totals.get(i),
@@ -144,7 +144,7 @@ final class CephTable {
         }
     }
 
-    private List<ObjectNode> items(final Findings findings) {
+    private List<ObjectNode> items(final InventoryBuilder builder) {
         final boolean isAligned = IntStream.range(1, rows.size())
                 .filter(i -> rows.get(i).id() >= 0 && rows.get(i - 1).id() < 0)
                 .allMatch(i -> rows.get(i).indent() >= rows.get(i - 1).indent() + MIN_INDENT);
@@ -171,7 +171,7 @@ final class CephTable {
         }
         buckets.stream()
                 .filter(Bucket::lacksChildren)
-                .forEach(bucket -> findings.warn(
+                .forEach(bucket -> builder.warn(
                         "These buckets weigh more than the rows below them add up to, so rows may be missing",
                         bucket.row.text(CephRow.NAME)));
         return items;

@@ -58,7 +58,7 @@ enum CsvColumn {
 
     /** Returns the column for a heading, or null if the heading is not recognised. */
     static @Nullable CsvColumn of(final String heading) {
-        final String plain = plain(heading);
+        final String plain = normalize(heading);
         return Stream.concat(
                         Stream.of(values())
                                 .filter(column -> column.headings.matcher(plain).matches()),
@@ -71,10 +71,10 @@ enum CsvColumn {
 
     /** Returns whether a heading is only a fallback, used if the table has no common heading for this column. */
     boolean isRare(final String heading) {
-        return !headings.matcher(plain(heading)).matches();
+        return !headings.matcher(normalize(heading)).matches();
     }
 
-    private static String plain(final String heading) {
+    private static String normalize(final String heading) {
         return Normalizer.normalize(unitIn(heading).replaceAll(""), Normalizer.Form.NFKD)
                 .toLowerCase(Locale.ROOT)
                 .replace("\u00DF", "ss")
@@ -96,7 +96,7 @@ enum CsvColumn {
     }
 
     /** Returns the column's name in the {@code --column} option. */
-    String word() {
+    String optionName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -30,7 +30,7 @@ final class CsvFigures {
     private final CsvHeader header;
     private final List<CsvRow> rows;
     private final Hints hints;
-    private final Findings findings;
+    private final InventoryBuilder builder;
     private final Set<String> decimalMarks;
     private final Set<CsvColumn> percentages = EnumSet.noneOf(CsvColumn.class);
 
@@ -39,12 +39,12 @@ final class CsvFigures {
             final CsvHeader header,
             final List<CsvRow> rows,
             final Hints hints,
-            final Findings findings) {
+            final InventoryBuilder builder) {
         this.file = file;
         this.header = header;
         this.rows = rows;
         this.hints = hints;
-        this.findings = findings;
+        this.builder = builder;
         decimalMarks = hints.decimal() != null
                 ? Set.of(hints.decimal() == Hints.DecimalMark.COMMA ? "," : ".")
                 : Stream.of(header.size(), CsvColumn.USED, CsvColumn.FREE)
@@ -63,7 +63,7 @@ final class CsvFigures {
     }
 
     private Matcher figure(final CsvRow row, final CsvColumn column) {
-        return FIGURE.matcher(Findings.key(header.cell(row, column)).replace('\u2019', '\''));
+        return FIGURE.matcher(InventoryBuilder.key(header.cell(row, column)).replace('\u2019', '\''));
     }
 
     /** Returns the number of disks that a row describes, or 1 if the table has no count column. */
@@ -71,7 +71,7 @@ final class CsvFigures {
         if (!header.has(CsvColumn.DISKS)) {
             return 1;
         }
-        final String count = Findings.key(header.cell(row, CsvColumn.DISKS)).replaceFirst("[.,]0{1,2}$", "");
+        final String count = InventoryBuilder.key(header.cell(row, CsvColumn.DISKS)).replaceFirst("[.,]0{1,2}$", "");
         if (!count.matches("\\d{1,6}")) {
             throw fault(row, CsvColumn.DISKS, "is not a number of disks");
         }
@@ -86,7 +86,7 @@ final class CsvFigures {
      * Returns the used or free bytes of all disks in a row, and rejects a value above their total
      * {@code capacityBytes}.
      */
-    long part(final CsvRow row, final CsvColumn column, final long capacityBytes) {
+    long boundedAmount(final CsvRow row, final CsvColumn column, final long capacityBytes) {
         final long bytes = amount(row, column, capacityBytes);
         if (bytes > capacityBytes) {
             throw fault(
@@ -114,7 +114,7 @@ final class CsvFigures {
     private long read(
             final CsvRow row,
             final CsvColumn column,
-            final @Nullable String told,
+            final @Nullable String unitOption,
             final String option,
             final long whole) {
         final Matcher figure = figure(row, column);
@@ -126,10 +126,10 @@ final class CsvFigures {
                             ? "is not " + Quantity.SIZE.form()
                             : "is not a size or a percentage; write it like 1.5 TiB or 61%");
         }
-        final String own = figure.group(2);
+        final String cellUnit = figure.group(2);
         // French units use "o" (octets) for bytes.
-        final String unit = Findings.key(
-                        !own.isEmpty() ? own : told != null ? told : CsvColumn.unit(header.heading(column)))
+        final String unit = InventoryBuilder.key(
+                        !cellUnit.isEmpty() ? cellUnit : unitOption != null ? unitOption : CsvColumn.unit(header.heading(column)))
                 .replaceFirst("^([kmgtp]i?)o$", "$1b");
         final String number = number(row, column, figure.group(1));
         if (unit.isEmpty() && number.matches("[0.,]+")) {
@@ -143,7 +143,7 @@ final class CsvFigures {
                 noteUnit(unit);
                 return Quantity.SIZE.read(number + unit);
             }
-            if (own.isEmpty() && told == null) {
+            if (cellUnit.isEmpty() && unitOption == null) {
                 requirePercentages(row, column);
             }
             final long ppm = Quantity.SHARE.read(number + '%') * (unit.equals(FRACTION) ? 100 : 1);
@@ -156,7 +156,7 @@ final class CsvFigures {
             throw fault(
                     row,
                     column,
-                    "cannot be used" + (own.isEmpty() ? " with the unit " + unit : "") + ": " + wrong.getMessage());
+                    "cannot be used" + (cellUnit.isEmpty() ? " with the unit " + unit : "") + ": " + wrong.getMessage());
         }
     }
 
@@ -174,7 +174,7 @@ final class CsvFigures {
     private void noteUnit(final String unit) {
         if (unit.matches("[kmgtp]b?")) {
             final int power = "kmgtp".indexOf(unit.charAt(0)) + 1;
-            findings.note(unit.toUpperCase(Locale.ROOT) + " is taken as "
+            builder.note(unit.toUpperCase(Locale.ROOT) + " is taken as "
                     + (unit.length() == 1 ? "2^" + 10 * power : "10^" + 3 * power) + " bytes");
         }
     }
@@ -184,11 +184,11 @@ final class CsvFigures {
      * unambiguous form. Throws if the table's decimal mark is unknown.
      */
     private String number(final CsvRow row, final CsvColumn column, final String written) {
-        final Matcher either = DECIMALS_OR_THOUSANDS.matcher(written);
-        if (!either.matches()) {
+        final Matcher ambiguous = DECIMALS_OR_THOUSANDS.matcher(written);
+        if (!ambiguous.matches()) {
             return written;
         }
-        final String mark = either.group(1);
+        final String mark = ambiguous.group(1);
         if (decimalMarks.size() != 1) {
             throw fault(
                     row, column, "may have a decimal or a thousands separator; use --decimal point or --decimal comma");

@@ -30,9 +30,9 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
      * with the most cells.
      */
     static CsvHeader find(final InventoryFile file, final Hints hints) {
-        final Map<CsvColumn, String> told = told(hints);
+        final Map<CsvColumn, String> explicitHeadings = explicitHeadings(hints);
         final Comparator<CsvHeader> better = Comparator.comparingLong((CsvHeader each) -> each.row.cells().stream()
-                        .filter(heading -> column(heading, told) != null)
+                        .filter(heading -> column(heading, explicitHeadings) != null)
                         .count())
                 .thenComparingInt(each -> each.row.cells().size());
         final CsvHeader best = SEPARATORS
@@ -45,8 +45,8 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
                 .orElseThrow(() -> file.fault(
                         "it is not an inventory of Ceph, Ozone, HDFS, LINSTOR or SeaweedFS, and not a table with commas,"
                                 + " semicolons or tabs; 'stowage plan --help' names what to save"));
-        final CsvHeader header = new CsvHeader(best.withUnits(file), best.separator, best.indexes(file, told));
-        header.check(file, told);
+        final CsvHeader header = new CsvHeader(best.withUnits(file), best.separator, best.indexes(file, explicitHeadings));
+        header.check(file, explicitHeadings);
         return header;
     }
 
@@ -64,41 +64,41 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
                 .orElse(row);
     }
 
-    private static Map<CsvColumn, String> told(final Hints hints) {
-        final Map<CsvColumn, String> told = new EnumMap<>(CsvColumn.class);
+    private static Map<CsvColumn, String> explicitHeadings(final Hints hints) {
+        final Map<CsvColumn, String> explicitHeadings = new EnumMap<>(CsvColumn.class);
         hints.columns()
-                .forEach((word, heading) -> told.put(
+                .forEach((word, heading) -> explicitHeadings.put(
                         Stream.of(CsvColumn.values())
-                                .filter(column -> column.word().equalsIgnoreCase(word.strip()))
+                                .filter(column -> column.optionName().equalsIgnoreCase(word.strip()))
                                 .findFirst()
                                 .orElseThrow(() -> new ToolException("--column knows no '" + word + "'; it takes "
                                         + Stream.of(CsvColumn.values())
-                                                .map(CsvColumn::word)
+                                                .map(CsvColumn::optionName)
                                                 .collect(Collectors.joining(", ")))),
                         heading));
         if (hints.rackFrom() != null) {
-            told.put(CsvColumn.RACK, hints.rackFrom());
+            explicitHeadings.put(CsvColumn.RACK, hints.rackFrom());
         }
         if (hints.zoneFrom() != null) {
-            told.put(CsvColumn.ZONE, hints.zoneFrom());
+            explicitHeadings.put(CsvColumn.ZONE, hints.zoneFrom());
         }
-        return told;
+        return explicitHeadings;
     }
 
-    private static @Nullable CsvColumn column(final String heading, final Map<CsvColumn, String> told) {
-        for (final Map.Entry<CsvColumn, String> each : told.entrySet()) {
-            if (Findings.key(each.getValue()).equals(Findings.key(heading))) {
+    private static @Nullable CsvColumn column(final String heading, final Map<CsvColumn, String> explicitHeadings) {
+        for (final Map.Entry<CsvColumn, String> each : explicitHeadings.entrySet()) {
+            if (InventoryBuilder.key(each.getValue()).equals(InventoryBuilder.key(heading))) {
                 return each.getKey();
             }
         }
         final CsvColumn usual = CsvColumn.of(heading);
-        return usual == null || told.containsKey(usual) ? null : usual;
+        return usual == null || explicitHeadings.containsKey(usual) ? null : usual;
     }
 
-    private Map<CsvColumn, Integer> indexes(final InventoryFile file, final Map<CsvColumn, String> told) {
+    private Map<CsvColumn, Integer> indexes(final InventoryFile file, final Map<CsvColumn, String> explicitHeadings) {
         final Map<CsvColumn, List<Integer>> candidates = new EnumMap<>(CsvColumn.class);
         for (int i = 0; i < row.cells().size(); i++) {
-            final CsvColumn column = column(row.cell(i), told);
+            final CsvColumn column = column(row.cell(i), explicitHeadings);
             if (column != null) {
                 candidates.computeIfAbsent(column, first -> new ArrayList<>()).add(i);
             }
@@ -113,7 +113,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         final Integer size = chosen.get(CsvColumn.SIZE);
         if (total != null
                 && size != null
-                && !told.containsKey(CsvColumn.TOTAL_SIZE)
+                && !explicitHeadings.containsKey(CsvColumn.TOTAL_SIZE)
                 && CsvColumn.TOTAL_SIZE.isRare(row.cell(total))
                 && !CsvColumn.SIZE.isRare(row.cell(size))) {
             chosen.remove(CsvColumn.TOTAL_SIZE);
@@ -142,7 +142,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
             return Collections.min(
                     all,
                     Comparator.<Integer>comparingLong(i -> -names.getOrDefault(i, 0L))
-                            .thenComparing(i -> Findings.key(row.cell(i)).startsWith("seri"))
+                            .thenComparing(i -> InventoryBuilder.key(row.cell(i)).startsWith("seri"))
                             .thenComparing(usualFirst));
         }
         List<Integer> left = all;
@@ -159,8 +159,8 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
             final String first = row.cell(best.get(0));
             throw file.fault(
                     row.line(),
-                    "both '" + first + "' and '" + row.cell(best.get(1)) + "' may be the column for " + column.word()
-                            + "; choose by --column '" + column.word() + '=' + first + "'");
+                    "both '" + first + "' and '" + row.cell(best.get(1)) + "' may be the column for " + column.optionName()
+                            + "; choose by --column '" + column.optionName() + '=' + first + "'");
         }
         return best.getFirst();
     }
@@ -176,15 +176,15 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
                         .anyMatch(below -> SIZE_CELL.matcher(below.cell(index)).matches());
     }
 
-    private void check(final InventoryFile file, final Map<CsvColumn, String> told) {
-        final String headings = "among the headings " + Findings.some(row.cells());
-        told.forEach((column, heading) -> {
+    private void check(final InventoryFile file, final Map<CsvColumn, String> explicitHeadings) {
+        final String headings = "among the headings " + InventoryBuilder.abbreviatedList(row.cells());
+        explicitHeadings.forEach((column, heading) -> {
             if (!has(column) && !heading.equalsIgnoreCase(Hints.NONE)) {
                 throw file.fault(row.line(), "there is no '" + heading + "' " + headings);
             }
         });
         if (!has(CsvColumn.NODE) || !has(size())) {
-            final String missing = (has(CsvColumn.NODE) ? CsvColumn.DISK_SIZE : CsvColumn.NODE).word();
+            final String missing = (has(CsvColumn.NODE) ? CsvColumn.DISK_SIZE : CsvColumn.NODE).optionName();
             throw file.fault(
                     row.line(),
                     "read as a table, it has no column for " + missing + ' ' + headings + "; name it by --column '"
@@ -213,14 +213,14 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
     }
 
     /** Adds notes that list how each heading was interpreted and which were ignored. */
-    void note(final Findings findings) {
-        findings.note("Columns: "
+    void note(final InventoryBuilder builder) {
+        builder.note("Columns: "
                 + indexes.keySet().stream()
-                        .map(column -> column.word() + " = '" + heading(column) + "'")
+                        .map(column -> column.optionName() + " = '" + heading(column) + "'")
                         .collect(Collectors.joining(", ")));
         for (int i = 0; i < row.cells().size(); i++) {
             if (!indexes.containsValue(i) && !row.cell(i).isEmpty()) {
-                findings.note("Columns that are not read (--column WHAT=HEADING reads one)", row.cell(i));
+                builder.note("Columns that are not read (--column WHAT=HEADING reads one)", row.cell(i));
             }
         }
     }

@@ -19,7 +19,7 @@ final class CsvReader implements SystemReader {
     private static final Pattern UNHEALTHY =
             Pattern.compile("(?i)\\b(fail|warn|bad|crit|degrad|unhealthy|error|caution|pred)");
     private static final String LEFT_OUT = "Left out, as sums or remarks";
-    private static final Pattern NOTHING =
+    private static final Pattern EMPTY_CELL =
             Pattern.compile("(?i)[-\\p{Pd}?:=+ \\u2500-\\u257F]*|#?n/?a|null|nan|none|unknown");
     private static final Map<Disk.State, Pattern> STATES = Map.of(
             Disk.State.UP, Pattern.compile("|up|ok|in|online|active|healthy|live|inservice|aktiv"),
@@ -36,54 +36,54 @@ final class CsvReader implements SystemReader {
     }
 
     @Override
-    public boolean knows(final InventoryFile file) {
+    public boolean canRead(final InventoryFile file) {
         return file.json().isEmpty();
     }
 
     @Override
-    public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
+    public void read(final List<InventoryFile> files, final Hints hints, final InventoryBuilder builder) {
         for (final InventoryFile file : files) {
             final CsvHeader header = CsvHeader.find(file, hints);
-            header.note(findings);
+            header.note(builder);
             final List<CsvRow> all = CsvRow.split(file, header.separator(), 2 * Inventory.MAX_DISKS);
             if (all.size() == 2 * Inventory.MAX_DISKS) {
                 throw file.fault(
                         "it has more rows than the " + Text.count(Inventory.MAX_DISKS) + " disks that a plan takes");
             }
             final List<CsvRow> rows = all.stream()
-                    .filter(row -> row.line() > header.row().line() && hasFigures(file, header, row, findings))
+                    .filter(row -> row.line() > header.row().line() && hasFigures(file, header, row, builder))
                     .toList();
             final Set<CsvRow> totals = rows.stream()
                     .filter(row -> CsvSums.isLabelled(header, row))
                     .collect(Collectors.toCollection(HashSet::new));
             final List<CsvRow> others =
                     rows.stream().filter(row -> !totals.contains(row)).toList();
-            final CsvFigures figures = new CsvFigures(file, header, others, hints, findings);
+            final CsvFigures figures = new CsvFigures(file, header, others, hints, builder);
             final CsvSums sums = new CsvSums(file, header, figures);
-            totals.addAll(sums.unlabelled(others, findings));
-            final Sheet sheet = new Sheet(header, figures, sums, findings);
+            totals.addAll(sums.unlabelled(others, builder));
+            final Sheet sheet = new Sheet(header, figures, sums, builder);
             for (final CsvRow row : rows) {
                 if (totals.contains(row)) {
-                    findings.note(LEFT_OUT, "'" + filled(row).getFirst() + "'");
+                    builder.note(LEFT_OUT, "'" + filled(row).getFirst() + "'");
                     sums.addTotal(row);
                     sheet.skip(row);
                 } else {
                     sheet.read(row);
                 }
             }
-            sums.check(findings);
+            sums.check(builder);
         }
     }
 
     private static List<String> filled(final CsvRow row) {
         return row.cells().stream()
-                .filter(cell -> !NOTHING.matcher(cell).matches())
+                .filter(cell -> !EMPTY_CELL.matcher(cell).matches())
                 .toList();
     }
 
     /** Returns whether a row holds data, as opposed to a repeated header, a comment or a footnote. */
     private static boolean hasFigures(
-            final InventoryFile file, final CsvHeader header, final CsvRow row, final Findings findings) {
+            final InventoryFile file, final CsvHeader header, final CsvRow row, final InventoryBuilder builder) {
         if (row.isUnclosed()) {
             throw file.fault(row.line(), "a quote is opened and never closed");
         }
@@ -95,7 +95,7 @@ final class CsvReader implements SystemReader {
                 || filled.getFirst().startsWith("#")
                 || (header.cell(row, CsvColumn.NODE).isEmpty()
                         && header.cell(row, header.size()).isEmpty())) {
-            findings.note(LEFT_OUT, "'" + filled.getFirst() + "'");
+            builder.note(LEFT_OUT, "'" + filled.getFirst() + "'");
             return false;
         }
         if (!CsvSums.isLabelled(header, row)
@@ -113,17 +113,17 @@ final class CsvReader implements SystemReader {
         private final CsvHeader header;
         private final CsvFigures figures;
         private final CsvSums sums;
-        private final Findings findings;
+        private final InventoryBuilder builder;
         private final Map<String, Integer> disksOfNode = new HashMap<>();
         private final Map<String, Integer> disksOfKind = new HashMap<>();
         private final Set<List<String>> seen = new HashSet<>();
         private String nodeAbove = "";
 
-        Sheet(final CsvHeader header, final CsvFigures figures, final CsvSums sums, final Findings findings) {
+        Sheet(final CsvHeader header, final CsvFigures figures, final CsvSums sums, final InventoryBuilder builder) {
             this.sums = sums;
             this.header = header;
             this.figures = figures;
-            this.findings = findings;
+            this.builder = builder;
         }
 
         /**
@@ -140,16 +140,16 @@ final class CsvReader implements SystemReader {
             final Place place = new Place(node(row), text(row, CsvColumn.RACK), text(row, CsvColumn.ZONE));
             final int count = figures.diskCount(row);
             if (count == 0) {
-                findings.note("Left out, for they have no disks", place.node());
+                builder.note("Left out, for they have no disks", place.node());
                 return;
             }
             final String name = text(row, CsvColumn.DISK);
             if (name.isEmpty() && !seen.add(row.cells())) {
                 if (header.has(CsvColumn.DISKS)) {
-                    findings.note("The same row twice, counted once", place.node());
+                    builder.note("The same row twice, counted once", place.node());
                     return;
                 }
-                findings.note(
+                builder.note(
                         "Equal rows count as a disk each (a column 'disk' with names distinguishes them)",
                         place.node());
             }
@@ -162,22 +162,22 @@ final class CsvReader implements SystemReader {
             final long free = !isSized || text(row, CsvColumn.FREE).isEmpty() || (state == Disk.State.DOWN && used == 0)
                     ? Disk.UNKNOWN
                     : figures.amount(row, CsvColumn.FREE, capacity);
-            final long usable = findings.usableBytes(place.node(), capacity, used, free, ROUNDING);
+            final long usable = builder.usableBytes(place.node(), capacity, used, free, ROUNDING);
             sums.add(row, place, capacity, used);
             final String deviceClass = text(row, CsvColumn.CLASS);
             if (state != Disk.State.DOWN
                     && UNHEALTHY.matcher(text(row, CsvColumn.HEALTH)).find()) {
-                findings.warn(
+                builder.warn(
                         "Counted as running despite their '" + header.heading(CsvColumn.HEALTH) + "' (try --lose)",
                         name.isEmpty() ? place.node() : name + " on " + place.node());
             }
-            final String node = Findings.key(place.node());
+            final String node = InventoryBuilder.key(place.node());
             // Unnamed disks are identified by their index among identical disks, so that a second file does not add
             // them again.
             final String kind = node + '/' + deviceClass + '/' + size + '/';
             for (int i = 0; i < count; i++) {
                 final boolean isNamed = !name.isEmpty() && count == 1;
-                findings.add(
+                builder.add(
                         isNamed ? node + '/' + name : kind + disksOfKind.merge(kind, 1, Integer::sum),
                         new Disk(
                                 isNamed ? name : "disk " + disksOfNode.merge(node, 1, Integer::sum),
@@ -204,7 +204,7 @@ final class CsvReader implements SystemReader {
                         header.size(),
                         "belongs to no node; name the node, or write 'Total' there if the row is a sum");
             } else {
-                findings.note("A disk without a node belongs to the node above it");
+                builder.note("A disk without a node belongs to the node above it");
             }
             return nodeAbove;
         }
@@ -227,15 +227,15 @@ final class CsvReader implements SystemReader {
                 return Disk.UNKNOWN;
             }
             if (count > 1) {
-                findings.note(
+                builder.note(
                         "'" + header.heading(column) + "' is taken for all disks of a row together, and spread evenly");
             }
-            final long bytes = figures.part(row, column, capacityBytes);
+            final long bytes = figures.boundedAmount(row, column, capacityBytes);
             return column == CsvColumn.USED ? bytes : capacityBytes - bytes;
         }
 
         private Disk.State state(final CsvRow row) {
-            final String word = Findings.key(text(row, CsvColumn.STATE));
+            final String word = InventoryBuilder.key(text(row, CsvColumn.STATE));
             return Stream.of(Disk.State.values())
                     .filter(state -> Objects.requireNonNull(STATES.get(state))
                             .matcher(word)
@@ -250,7 +250,7 @@ final class CsvReader implements SystemReader {
 
         private String text(final CsvRow row, final CsvColumn column) {
             final String cell = header.cell(row, column);
-            return NOTHING.matcher(cell).matches() ? "" : cell;
+            return EMPTY_CELL.matcher(cell).matches() ? "" : cell;
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.stowage.planner.inventory;
 
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -48,7 +48,7 @@ record CsvRow(int line, List<String> cells) {
                 isBlank &= c == ' ';
             } else {
                 if (cells.size() <= MAX_CELLS) {
-                    cells.add(cell.isEmpty() ? "" : plain(cell.toString()));
+                    cells.add(cell.isEmpty() ? "" : stripMarkup(cell.toString()));
                 }
                 cell.setLength(0);
                 isBlank = true;
@@ -67,11 +67,11 @@ record CsvRow(int line, List<String> cells) {
         return rows;
     }
 
-    private static String plain(final String cell) {
+    private static String stripMarkup(final String cell) {
         final String text = MARKUP.matcher(
                         LINK.matcher(cell.replace("&nbsp;", " ")).replaceAll("$1"))
                 .replaceAll("");
-        return Typed.value(EMPHASIS.matcher(text).replaceAll("$2").strip());
+        return UserInput.value(EMPHASIS.matcher(text).replaceAll("$2").strip());
     }
 
     /** Returns whether the row has an unclosed quote, and so extends to the end of the file. */

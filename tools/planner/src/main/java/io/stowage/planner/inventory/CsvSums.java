@@ -101,14 +101,14 @@ final class CsvSums {
      * Finds total rows without a recognised label, as in a pivot table or in another language. Such a row names no
      * disk, and its size is the sum of the named disks of its node, of the node above it, or of the whole table.
      */
-    Set<CsvRow> unlabelled(final List<CsvRow> rows, final Findings findings) {
+    Set<CsvRow> unlabelled(final List<CsvRow> rows, final InventoryBuilder builder) {
         final Map<String, Sum> named = new HashMap<>();
         final Sum allNamed = new Sum();
         final Map<CsvRow, String> nodeAbove = new LinkedHashMap<>();
         String node = "";
         String above = "";
         for (final CsvRow row : rows) {
-            node = header.cell(row, CsvColumn.NODE).isEmpty() ? node : Findings.key(header.cell(row, CsvColumn.NODE));
+            node = header.cell(row, CsvColumn.NODE).isEmpty() ? node : InventoryBuilder.key(header.cell(row, CsvColumn.NODE));
             if (header.cell(row, CsvColumn.DISK).isEmpty()) {
                 nodeAbove.put(row, above);
                 above = "";
@@ -125,8 +125,8 @@ final class CsvSums {
         nodeAbove.forEach((row, last) -> {
             final String cell = header.cell(row, CsvColumn.NODE);
             final Sum own = named.getOrDefault(
-                    Findings.key(cell),
-                    named.get(Findings.key(LAST_WORD.matcher(cell).replaceFirst(""))));
+                    InventoryBuilder.key(cell),
+                    named.get(InventoryBuilder.key(LAST_WORD.matcher(cell).replaceFirst(""))));
             if (own != null) {
                 if (hasSize(row, own)) {
                     (own.rowCount > 1 ? found : besideOneDisk).add(row);
@@ -135,7 +135,7 @@ final class CsvSums {
                     && Stream.of(named.getOrDefault(last, allNamed), allNamed)
                             .anyMatch(sum -> sum.rowCount > 1 && hasSize(row, sum))) {
                 found.add(row);
-                findings.warn(
+                builder.warn(
                         "Left out, because they have the size of the disks above them (name the disk if it is one)",
                         cell);
             }
@@ -157,7 +157,7 @@ final class CsvSums {
         Stream.concat(
                         Stream.of(all, block),
                         Stream.of(place.node(), place.rack(), place.zone(), header.cell(row, CsvColumn.CLASS))
-                                .map(Findings::key)
+                                .map(InventoryBuilder::key)
                                 .filter(name -> !name.isEmpty())
                                 .distinct()
                                 .map(name -> byName.computeIfAbsent(name, first -> new Sum())))
@@ -176,7 +176,7 @@ final class CsvSums {
         }
     }
 
-    void check(final Findings findings) {
+    void check(final InventoryBuilder builder) {
         for (final CsvRow total : totals) {
             final List<Sum> scopes = scopes(total);
             check(
@@ -186,14 +186,14 @@ final class CsvSums {
                     scopes.stream()
                             .flatMap(sum -> Stream.of(sum.capacityBytes, sum.sizeCellBytes))
                             .toList(),
-                    findings);
+                    builder);
             // With a capacity of 0 a percentage evaluates to 0, and so is not checked.
             check(
                     total,
                     CsvColumn.USED,
                     read(total, row -> figures.amount(row, CsvColumn.USED, 0)),
                     scopes.stream().map(sum -> sum.usedBytes).toList(),
-                    findings);
+                    builder);
         }
     }
 
@@ -205,7 +205,7 @@ final class CsvSums {
                         .matcher(TOTAL_WORD.matcher(cell).replaceAll(""))
                         .replaceAll(""))
                 .flatMap(name -> Stream.of(name, name.substring(name.lastIndexOf(' ') + 1)))
-                .map(Findings::key)
+                .map(InventoryBuilder::key)
                 .filter(byName::containsKey)
                 .forEach(name -> scopes.add(byName.get(name)));
         if (scopes.isEmpty()) {
@@ -220,10 +220,10 @@ final class CsvSums {
             final CsvColumn column,
             final double stated,
             final List<Double> sums,
-            final Findings findings) {
+            final InventoryBuilder builder) {
         final Range range = Range.around(stated, stated * Math.max(TOLERANCE, figures.roundingError(total, column)));
         if (stated > 0 && sums.stream().noneMatch(sum -> range.overlaps(Range.around(sum, 0)))) {
-            findings.checkTotal(
+            builder.checkTotal(
                     file,
                     "total '" + header.heading(column) + "' in line " + total.line(),
                     range,

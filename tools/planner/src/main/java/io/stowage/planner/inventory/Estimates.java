@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Estimates are based on the other disks of the same class, and err towards more data.
  */
 final class Estimates {
-    private final Findings findings;
+    private final InventoryBuilder builder;
     private final Vocabulary words;
     private final @Nullable Long fillPpm;
     private final Model model;
@@ -70,9 +70,9 @@ final class Estimates {
             final Model ofAll,
             final Redundancy redundancy,
             final Hints hints,
-            final Findings findings) {
-        this.findings = findings;
-        words = findings.words();
+            final InventoryBuilder builder) {
+        this.builder = builder;
+        words = builder.words();
         fillPpm = hints.fillPpm();
         final Model ofClass = Model.of(own);
         model = ofClass == null || (ofClass.fill < 0 && ofAll.fill >= 0) ? ofAll : ofClass;
@@ -91,13 +91,13 @@ final class Estimates {
      * one disk that is not out must have a size.
      */
     static List<Disk> complete(
-            final List<Disk> disks, final Redundancy redundancy, final Hints hints, final Findings findings) {
+            final List<Disk> disks, final Redundancy redundancy, final Hints hints, final InventoryBuilder builder) {
         final Model ofAll = Objects.requireNonNull(Model.of(disks));
         final Map<String, Estimates> byClass = disks.stream()
                 .collect(Collectors.groupingBy(
                         Disk::deviceClass,
                         Collectors.collectingAndThen(
-                                Collectors.toList(), own -> new Estimates(own, ofAll, redundancy, hints, findings))));
+                                Collectors.toList(), own -> new Estimates(own, ofAll, redundancy, hints, builder))));
         return disks.stream()
                 .map(disk ->
                         Objects.requireNonNull(byClass.get(disk.deviceClass())).complete(disk))
@@ -120,22 +120,22 @@ final class Estimates {
         final boolean isSized = disk.capacityBytes() > 0;
         final String subject = disk.state() == Disk.State.DOWN ? "Down with no " : "Listed with no ";
         if (!isSized) {
-            findings.warn(
+            builder.warn(
                     subject + "size, and estimated on the safe side to be like the " + words.disk()
                             + " with the most data",
                     disk.title());
         }
         if (fillPpm != null) {
-            findings.warn("Estimated as " + Text.percent(fillPpm, 1_000_000) + " full, by --fill", disk.title());
+            builder.warn("Estimated as " + Text.percent(fillPpm, 1_000_000) + " full, by --fill", disk.title());
             return disk.estimated(capacity, Math.round(capacity * (fillPpm / 1e6)), 0);
         }
         if (model.fill < 0) {
-            findings.warn(
+            builder.warn(
                     "Assumed to be empty, because their usage is not given (set it with --fill 60%)", disk.title());
             return isSized ? disk : disk.estimated(capacity, Disk.UNKNOWN, 0);
         }
         if (isSized) {
-            findings.warn(
+            builder.warn(
                     subject + "usage, and estimated on the safe side from the fullest " + words.node() + ", at "
                             + Text.percent(Math.round(model.fill * 1e6), 1_000_000) + " (change this with --fill)",
                     disk.title());

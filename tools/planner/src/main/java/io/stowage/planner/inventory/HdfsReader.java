@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** Reads {@code hdfs dfsadmin -report}: sections by state, and in them a block of lines for each datanode. */
 final class HdfsReader implements SystemReader {
-    private static final Pattern SIGN = Pattern.compile("(?im)^[ \\t]*+(DFS Used|Configured Capacity) ?: ");
+    private static final Pattern SIGNATURE = Pattern.compile("(?im)^[ \\t]*+(DFS Used|Configured Capacity) ?: ");
     private static final Pattern SECTION = Pattern.compile("([a-z ]{1,40}) datanodes(?: ?\\((\\d{1,9})\\))?:");
 
     /**
@@ -40,29 +40,29 @@ final class HdfsReader implements SystemReader {
     }
 
     @Override
-    public boolean knows(final InventoryFile file) {
-        return SIGN.matcher(file.text()).find();
+    public boolean canRead(final InventoryFile file) {
+        return SIGNATURE.matcher(file.text()).find();
     }
 
     @Override
-    public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
-        findings.note("HDFS lists no single disks: each datanode counts as one, of its DFS Used plus DFS Remaining");
+    public void read(final List<InventoryFile> files, final Hints hints, final InventoryBuilder builder) {
+        builder.note("HDFS lists no single disks: each datanode counts as one, of its DFS Used plus DFS Remaining");
         for (final InventoryFile file : files) {
             final Map<String, String> totals = new HashMap<>();
             final Map<String, Datanode> datanodes = new LinkedHashMap<>();
-            for (final Datanode datanode : datanodes(file, totals, findings)) {
-                findings.add(datanode.address(), datanode.disk());
+            for (final Datanode datanode : datanodes(file, totals, builder)) {
+                builder.add(datanode.address(), datanode.disk());
                 if (!datanode.has("DFS Remaining")) {
-                    findings.warn("Listed with no DFS Remaining, so they may have less free space", datanode.address());
+                    builder.warn("Listed with no DFS Remaining, so they may have less free space", datanode.address());
                 }
                 datanodes.putIfAbsent(datanode.address(), datanode);
             }
             for (final String label : List.of("Configured Capacity", "DFS Used", "DFS Remaining")) {
-                checkTotal(file, label, totals, datanodes.values(), findings);
+                checkTotal(file, label, totals, datanodes.values(), builder);
             }
             if ("0".equals(totals.get("underreplicatedblocks"))
                     && datanodes.values().stream().anyMatch(datanode -> datanode.state() == Disk.State.DOWN)) {
-                findings.note("No block is under-replicated, so HDFS may have rebuilt the data of the dead datanodes"
+                builder.note("No block is under-replicated, so HDFS may have rebuilt the data of the dead datanodes"
                         + " already; the plan still counts it as lost");
             }
         }
@@ -70,7 +70,7 @@ final class HdfsReader implements SystemReader {
 
     /** Parses the datanode blocks of a report, and puts the fields above the first datanode into {@code totals}. */
     private static List<Datanode> datanodes(
-            final InventoryFile file, final Map<String, String> totals, final Findings findings) {
+            final InventoryFile file, final Map<String, String> totals, final InventoryBuilder builder) {
         final List<Datanode> datanodes = new ArrayList<>();
         long announced = 0;
         long firstDead = Long.MAX_VALUE;
@@ -80,7 +80,7 @@ final class HdfsReader implements SystemReader {
             final Matcher section = SECTION.matcher(lower);
             final Matcher available = AVAILABLE.matcher(lower);
             final int colon = text.indexOf(':');
-            final String label = Findings.key(text.substring(0, Math.max(0, colon)));
+            final String label = InventoryBuilder.key(text.substring(0, Math.max(0, colon)));
             if (section.matches()) {
                 firstDead = section.group(1).equals("dead") ? datanodes.size() : Long.MAX_VALUE;
                 announced += section.group(2) == null ? 0 : Integer.parseInt(section.group(2));
@@ -89,9 +89,9 @@ final class HdfsReader implements SystemReader {
                 announced += Integer.parseInt(available.group(2));
             } else if (label.equals("name")) {
                 datanodes.add(new Datanode(file, line.number(), datanodes.size() >= firstDead, new HashMap<>()));
-                file.requireFewEntries(datanodes.size());
+                file.checkEntryLimit(datanodes.size());
             } else {
-                warnOfBlocks(lower, findings);
+                warnOfBlocks(lower, builder);
             }
             if (colon > 0) {
                 (datanodes.isEmpty() ? totals : datanodes.getLast().fields())
@@ -105,16 +105,16 @@ final class HdfsReader implements SystemReader {
         return datanodes;
     }
 
-    private static void warnOfBlocks(final String line, final Findings findings) {
+    private static void warnOfBlocks(final String line, final InventoryBuilder builder) {
         final Matcher missing = MISSING.matcher(line);
         final Matcher degraded = DEGRADED.matcher(line);
         if (missing.matches()) {
-            findings.missingData();
-            findings.warn("HDFS reports data that cannot be read today", counted(missing));
+            builder.missingData();
+            builder.warn("HDFS reports data that cannot be read today", counted(missing));
         } else if (degraded.matches()) {
-            findings.warn("HDFS reports data that lacks copies today, so a loss may cost more", counted(degraded));
+            builder.warn("HDFS reports data that lacks copies today, so a loss may cost more", counted(degraded));
         } else if (line.startsWith("safe mode is on")) {
-            findings.warn("HDFS is in safe mode, so its figures may be incomplete");
+            builder.warn("HDFS is in safe mode, so its figures may be incomplete");
         }
     }
 
@@ -131,11 +131,11 @@ final class HdfsReader implements SystemReader {
             final String label,
             final Map<String, String> totals,
             final Collection<Datanode> datanodes,
-            final Findings findings) {
-        final Matcher total = BYTES.matcher(totals.getOrDefault(Findings.key(label), ""));
+            final InventoryBuilder builder) {
+        final Matcher total = BYTES.matcher(totals.getOrDefault(InventoryBuilder.key(label), ""));
         if (total.matches() && datanodes.stream().allMatch(one -> one.has(label))) {
             final long stated = Long.parseLong(total.group(1));
-            findings.checkTotal(
+            builder.checkTotal(
                     file,
                     label,
                     Range.around((double) stated, stated * TOLERANCE),
@@ -161,7 +161,7 @@ final class HdfsReader implements SystemReader {
         }
 
         private Disk.State state() {
-            final String status = Findings.key(field("Decommission Status"));
+            final String status = InventoryBuilder.key(field("Decommission Status"));
             if (status.equals("decommissioned")) {
                 return Disk.State.OUT;
             }
@@ -180,7 +180,7 @@ final class HdfsReader implements SystemReader {
         }
 
         private String field(final String label) {
-            return fields.getOrDefault(Findings.key(label), "");
+            return fields.getOrDefault(InventoryBuilder.key(label), "");
         }
 
         private long bytes(final String label) {

@@ -33,14 +33,14 @@ public final class Inventories {
                         + file.name() + " as " + other.system() + "; name the files of one system");
             }
         }
-        final Findings findings = new Findings(hints, Vocabulary.of(reader.system()));
-        reader.read(files, hints, findings);
-        return findings.inventory(reader.system());
+        final InventoryBuilder builder = new InventoryBuilder(hints, Vocabulary.of(reader.system()));
+        reader.read(files, hints, builder);
+        return builder.build(reader.system());
     }
 
     private static SystemReader readerOf(final InventoryFile file) {
         return READERS.stream()
-                .filter(reader -> reader.knows(file))
+                .filter(reader -> reader.canRead(file))
                 .findFirst()
                 .orElseThrow(() -> file.fault("it is JSON, but lists no disks as '" + CephReader.COMMAND + "', '"
                         + OzoneReader.COMMAND + "' or '" + LinstorReader.COMMAND + "' do"));

@@ -221,7 +221,7 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
     }
 
     /** Throws if {@code count} exceeds the entry limit, so that a reader stops early on oversized input. */
-    void requireFewEntries(final int count) {
+    void checkEntryLimit(final int count) {
         if (count > MAX_ENTRIES) {
             throw fault("it has more rows than the " + Text.count(Inventory.MAX_DISKS) + " disks that a plan takes");
         }
@@ -229,12 +229,12 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
 
     /** Returns the top-level JSON objects, unwrapped from any enclosing arrays. */
     List<JsonNode> objects() {
-        return json.stream().flatMap(InventoryFile::unlisted).toList();
+        return json.stream().flatMap(InventoryFile::flatten).toList();
     }
 
-    private static Stream<JsonNode> unlisted(final JsonNode value) {
+    private static Stream<JsonNode> flatten(final JsonNode value) {
         return value.isArray()
-                ? value.valueStream().flatMap(InventoryFile::unlisted)
+                ? value.valueStream().flatMap(InventoryFile::flatten)
                 : Stream.of(value).filter(JsonNode::isObject);
     }
 

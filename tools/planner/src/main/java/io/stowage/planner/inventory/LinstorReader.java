@@ -32,7 +32,7 @@ final class LinstorReader implements SystemReader {
     }
 
     @Override
-    public boolean knows(final InventoryFile file) {
+    public boolean canRead(final InventoryFile file) {
         return entries(file).anyMatch(entry -> isPool(entry) || isNode(entry)) || LinstorTable.isIn(file);
     }
 
@@ -55,9 +55,9 @@ final class LinstorReader implements SystemReader {
     }
 
     @Override
-    public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
+    public void read(final List<InventoryFile> files, final Hints hints, final InventoryBuilder builder) {
         final List<JsonNode> entries = files.stream()
-                .flatMap(file -> Stream.concat(entries(file), LinstorTable.read(file, findings).stream()))
+                .flatMap(file -> Stream.concat(entries(file), LinstorTable.read(file, builder).stream()))
                 .toList();
         if (entries.stream().noneMatch(LinstorReader::isPool)) {
             throw files.getFirst().fault("it has no sizes; add the output of '" + COMMAND + "'");
@@ -65,19 +65,19 @@ final class LinstorReader implements SystemReader {
         final Map<String, JsonNode> nodes = new HashMap<>();
         entries.stream()
                 .filter(LinstorReader::isNode)
-                .forEach(node -> nodes.put(Findings.key(Fields.text(node, "name")), node));
+                .forEach(node -> nodes.put(InventoryBuilder.key(Fields.text(node, "name")), node));
         final Set<String> keys = new TreeSet<>();
         nodes.values().forEach(node -> keys.addAll(properties(node).keySet()));
-        findings.note(
+        builder.note(
                 "LINSTOR lists no single disks: each storage pool of a node counts as one, and its name as the class");
         if (nodes.isEmpty()) {
-            findings.note("Racks and zones are properties of nodes: add the output of 'linstor -m node list'");
+            builder.note("Racks and zones are properties of nodes: add the output of 'linstor -m node list'");
         }
-        final String rackKey = key(keys, "rack", hints.rackFrom(), RACK, findings);
-        final String zoneKey = key(keys, "zone", hints.zoneFrom(), ZONE, findings);
+        final String rackKey = key(keys, "rack", hints.rackFrom(), RACK, builder);
+        final String zoneKey = key(keys, "zone", hints.zoneFrom(), ZONE, builder);
         final Set<String> disconnected = files.stream()
                 .flatMap(file -> DISCONNECTED.matcher(file.text()).results())
-                .map(warning -> Findings.key(warning.group(1)))
+                .map(warning -> InventoryBuilder.key(warning.group(1)))
                 .collect(Collectors.toSet());
         final Map<String, String> nodeOfSpace = new HashMap<>();
         for (final JsonNode pool : entries) {
@@ -89,21 +89,21 @@ final class LinstorReader implements SystemReader {
             final String space = Fields.text(pool, "shared_space", "free_space_mgr_name");
             if (!space.isEmpty()
                     && !nodeOfSpace.computeIfAbsent(space, first -> host).equals(host)) {
-                findings.note("Shared by several nodes, and counted on the first", space);
+                builder.note("Shared by several nodes, and counted on the first", space);
                 continue;
             }
-            final JsonNode node = nodes.getOrDefault(Findings.key(host), MissingNode.getInstance());
+            final JsonNode node = nodes.getOrDefault(InventoryBuilder.key(host), MissingNode.getInstance());
             final Map<String, String> properties = properties(node);
             final JsonNode sizes = pool.has("free_space") ? pool.get("free_space") : pool;
             final long total = Fields.scaled(sizes, KIB, "total_capacity");
             final long free = Fields.scaled(sizes, KIB, "free_capacity");
-            final boolean isDown = total <= 0 || hasError(pool) || disconnected.contains(Findings.key(host));
+            final boolean isDown = total <= 0 || hasError(pool) || disconnected.contains(InventoryBuilder.key(host));
             if (!isDown
                     && (Fields.text(pool, "state").equals("WARNING")
                             || !pool.path("reports").isEmpty())) {
-                findings.warn("LINSTOR warns about these storage pools, which count as running", name + " on " + host);
+                builder.warn("LINSTOR warns about these storage pools, which count as running", name + " on " + host);
             }
-            findings.add(
+            builder.add(
                     host + '/' + name,
                     new Disk(
                             name,
@@ -117,7 +117,7 @@ final class LinstorReader implements SystemReader {
     }
 
     static boolean isDiskless(final JsonNode pool) {
-        return Findings.key(Fields.text(pool, "provider_kind", "driver")).contains("diskless");
+        return InventoryBuilder.key(Fields.text(pool, "provider_kind", "driver")).contains("diskless");
     }
 
     /** Returns whether a storage pool reports an error. LINSTOR's error codes have the two highest bits set. */
@@ -159,21 +159,21 @@ final class LinstorReader implements SystemReader {
     private static String key(
             final Set<String> keys,
             final String level,
-            final @Nullable String told,
+            final @Nullable String requested,
             final Pattern usual,
-            final Findings findings) {
+            final InventoryBuilder builder) {
         final String option = "--" + level + "-from";
-        if (Hints.NONE.equalsIgnoreCase(told)) {
+        if (Hints.NONE.equalsIgnoreCase(requested)) {
             return "";
         }
-        if (told != null) {
+        if (requested != null) {
             return keys.stream()
-                    .filter(key -> key.equalsIgnoreCase(told) || key.equalsIgnoreCase(AUX + told))
+                    .filter(key -> key.equalsIgnoreCase(requested) || key.equalsIgnoreCase(AUX + requested))
                     .findFirst()
-                    .orElseThrow(() -> new ToolException("no node has the property '" + told + "'; "
+                    .orElseThrow(() -> new ToolException("no node has the property '" + requested + "'; "
                             + (keys.isEmpty()
                                     ? "add the output of 'linstor -m node list'"
-                                    : option + " takes one of " + Findings.some(keys))));
+                                    : option + " takes one of " + InventoryBuilder.abbreviatedList(keys))));
         }
         final List<String> likely =
                 keys.stream().filter(usual.asMatchPredicate()).toList();
@@ -182,10 +182,10 @@ final class LinstorReader implements SystemReader {
                     + option + ' ' + likely.getFirst());
         }
         if (!keys.isEmpty()) {
-            findings.note(
+            builder.note(
                     likely.isEmpty()
                             ? "No property is named like a " + level + "; " + option + " takes one of "
-                                    + Findings.some(keys)
+                                    + InventoryBuilder.abbreviatedList(keys)
                             : "The property " + likely.getFirst() + " is taken as the " + level + "; " + option
                                     + " takes another");
         }

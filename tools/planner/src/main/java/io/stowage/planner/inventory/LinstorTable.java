@@ -24,14 +24,14 @@ final class LinstorTable {
         return file.lines()
                 .filter(line -> line.text().contains("Node"))
                 .map(line -> cells(line.text()))
-                .anyMatch(cells -> isOfPools(cells) || isOfNodes(cells));
+                .anyMatch(cells -> isPoolTable(cells) || isNodeTable(cells));
     }
 
-    private static boolean isOfPools(final List<String> headings) {
+    private static boolean isPoolTable(final List<String> headings) {
         return headings.containsAll(List.of("StoragePool", "Node", "Driver"));
     }
 
-    private static boolean isOfNodes(final List<String> headings) {
+    private static boolean isNodeTable(final List<String> headings) {
         return headings.containsAll(List.of("Node", "NodeType", "State"));
     }
 
@@ -42,13 +42,13 @@ final class LinstorTable {
         return parts.size() < 2 || !parts.getFirst().isEmpty() ? List.of() : parts.subList(1, parts.size() - 1);
     }
 
-    static List<JsonNode> read(final InventoryFile file, final Findings findings) {
+    static List<JsonNode> read(final InventoryFile file, final InventoryBuilder builder) {
         final List<ObjectNode> entries = new ArrayList<>();
         List<String> headings = List.of();
         boolean isOpen = false;
         for (final InventoryFile.Line line : file.eachLine()) {
             final List<String> cells = cells(line.text());
-            if (isOfPools(cells) || isOfNodes(cells)) {
+            if (isPoolTable(cells) || isNodeTable(cells)) {
                 headings = cells;
                 isOpen = true;
             } else if (TOP_OR_BOTTOM.matcher(line.text()).matches()) {
@@ -60,11 +60,11 @@ final class LinstorTable {
                     && BAR.matcher(line.text().strip()).lookingAt()
                     && !RULE.matcher(line.text()).matches()) {
                 add(entries, row(headings, cells, file, line), file, line);
-                file.requireFewEntries(entries.size());
+                file.checkEntryLimit(entries.size());
             }
         }
         if (isOpen) {
-            findings.warn(file.name() + " ends before the bottom line of its table, so rows may be missing");
+            builder.warn(file.name() + " ends before the bottom line of its table, so rows may be missing");
         }
         return List.copyOf(entries);
     }

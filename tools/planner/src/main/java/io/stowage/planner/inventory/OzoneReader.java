@@ -20,7 +20,7 @@ final class OzoneReader implements SystemReader {
     }
 
     @Override
-    public boolean knows(final InventoryFile file) {
+    public boolean canRead(final InventoryFile file) {
         return file.objects().stream().anyMatch(OzoneReader::isDatanode) || OzoneText.isIn(file);
     }
 
@@ -29,18 +29,18 @@ final class OzoneReader implements SystemReader {
     }
 
     @Override
-    public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
+    public void read(final List<InventoryFile> files, final Hints hints, final InventoryBuilder builder) {
         final Map<String, ObjectNode> datanodes = new LinkedHashMap<>();
         boolean hasPlainList = false;
         for (final InventoryFile file : files) {
             final List<ObjectNode> listed = Stream.concat(
                             file.objects().stream()
                                     .filter(OzoneReader::isDatanode)
-                                    .map(OzoneReader::flat),
+                                    .map(OzoneReader::flatten),
                             OzoneText.read(file).stream())
                     .toList();
             hasPlainList |= listed.stream().anyMatch(datanode -> capacity(datanode) == Disk.UNKNOWN);
-            noteCut(file, listed, findings);
+            warnIfTruncated(file, listed, builder);
             for (final ObjectNode datanode : listed) {
                 datanodes.merge(
                         Fields.text(datanode, "uuidString", "uuid", "id", "hostName"), datanode, (known, again) -> {
@@ -55,19 +55,19 @@ final class OzoneReader implements SystemReader {
         if (datanodes.values().stream().allMatch(datanode -> capacity(datanode) == Disk.UNKNOWN)) {
             throw files.getFirst().fault("it has no sizes; add the output of '" + COMMAND + "'");
         }
-        findings.note("Ozone lists no single disks: each datanode counts as one");
+        builder.note("Ozone lists no single disks: each datanode counts as one");
         if (!hasPlainList) {
-            findings.warn("Ozone reports sizes only for datanodes that are healthy and in service; add the output of"
+            builder.warn("Ozone reports sizes only for datanodes that are healthy and in service; add the output of"
                     + " 'ozone admin datanode list --all' to count the others");
         }
-        datanodes.forEach((id, datanode) -> add(id, datanode, findings));
+        datanodes.forEach((id, datanode) -> add(id, datanode, builder));
     }
 
     /**
      * Returns a datanode with the fields of {@code datanodeDetails} copied to the top level. Up to version 2.0, Ozone
      * nests the name and location there.
      */
-    private static ObjectNode flat(final JsonNode datanode) {
+    private static ObjectNode flatten(final JsonNode datanode) {
         final ObjectNode flat = ((ObjectNode) datanode).deepCopy();
         datanode.path("datanodeDetails")
                 .properties()
@@ -75,15 +75,15 @@ final class OzoneReader implements SystemReader {
         return flat;
     }
 
-    private static void noteCut(final InventoryFile file, final List<ObjectNode> listed, final Findings findings) {
+    private static void warnIfTruncated(final InventoryFile file, final List<ObjectNode> listed, final InventoryBuilder builder) {
         final boolean isUsage = listed.stream().allMatch(datanode -> datanode.has("ozoneUsed"));
         if (listed.size() == (isUsage ? USAGES_WITHOUT_COUNT : LISTED_WITHOUT_ALL)) {
-            findings.warn(file.name() + " has " + listed.size() + " datanodes, which is where Ozone stops without "
+            builder.warn(file.name() + " has " + listed.size() + " datanodes, which is where Ozone stops without "
                     + (isUsage ? "-c 100000" : "--all") + ": some may be missing");
         }
     }
 
-    private static void add(final String id, final JsonNode datanode, final Findings findings) {
+    private static void add(final String id, final JsonNode datanode, final InventoryBuilder builder) {
         final String host = Fields.text(datanode, "hostName", "ipAddress", "id");
         final long used = Fields.scaled(datanode, 1, "ozoneUsed", "used");
         final long free = Stream.of("remaining", "ozoneAvailable", "filesystemAvailable")
@@ -92,16 +92,16 @@ final class OzoneReader implements SystemReader {
                 .min()
                 .orElse(Disk.UNKNOWN);
         if (free == Disk.UNKNOWN && capacity(datanode) > 0) {
-            findings.warn("Ozone's list has no free space, so other files on the disks count as free; add the output of"
+            builder.warn("Ozone's list has no free space, so other files on the disks count as free; add the output of"
                     + " 'ozone admin datanode usageinfo -m -c 100000'");
         }
         final long healthyVolumes = Fields.scaled(datanode, 1, "healthyVolumeCount");
         if (healthyVolumes != Disk.UNKNOWN && healthyVolumes < Fields.scaled(datanode, 1, "totalVolumeCount")) {
-            findings.warn("These datanodes have failed volumes, whose data the plan does not count", host);
+            builder.warn("These datanodes have failed volumes, whose data the plan does not count", host);
         }
         final Place place = Place.ofLocation(host, Fields.text(datanode, "networkLocation"));
-        final long size = findings.usableBytes(host, capacity(datanode), used, free, 0);
-        findings.add(id, new Disk(Disk.ALL_VOLUMES, place, "", size, used, state(datanode), false));
+        final long size = builder.usableBytes(host, capacity(datanode), used, free, 0);
+        builder.add(id, new Disk(Disk.ALL_VOLUMES, place, "", size, used, state(datanode), false));
     }
 
     /**

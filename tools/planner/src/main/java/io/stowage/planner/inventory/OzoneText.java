@@ -16,7 +16,7 @@ final class OzoneText {
             Pattern.compile("Datanode: +(\\S+) +\\((.*)/([^/]*)/([^/]*)/\\d+ pipelines?\\)");
     private static final Pattern FIRST = Pattern.compile(
             "(?i)(?:Usage info for datanode with UUID|(?:Datanode ?)?(?:UU)?ID\\s*+:)\\s*+([\\w-]++):?");
-    private static final Pattern SIGN = Pattern.compile("(?i)(Ozone Used|SCM ?Used)\\s*+:.*");
+    private static final Pattern SIGNATURE = Pattern.compile("(?i)(Ozone Used|SCM ?Used)\\s*+:.*");
     private static final Pattern BYTES = Pattern.compile("(-?)(\\d{1,18})\\s*+B?\\s*+(\\(.*)?");
 
     /** Maps the labels of the text output to JSON field names. */
@@ -45,7 +45,7 @@ final class OzoneText {
                 .map(line -> line.text().strip())
                 .anyMatch(line -> TITLE.matcher(line).matches()
                         || LISTED.matcher(line).matches()
-                        || SIGN.matcher(line).matches());
+                        || SIGNATURE.matcher(line).matches());
     }
 
     static List<ObjectNode> read(final InventoryFile file) {
@@ -68,7 +68,7 @@ final class OzoneText {
             } else if (!datanodes.isEmpty() && text.contains(":")) {
                 put(datanodes.getLast(), file, line);
             }
-            file.requireFewEntries(datanodes.size());
+            file.checkEntryLimit(datanodes.size());
         }
         final long complete = datanodes.stream().filter(OzoneText::hasUsage).count();
         final long expected = Math.max(
@@ -92,7 +92,7 @@ final class OzoneText {
 
     private static void put(final ObjectNode datanode, final InventoryFile file, final InventoryFile.Line line) {
         final String[] parts = line.text().split(":", 2);
-        final String label = Findings.key(parts[0]);
+        final String label = InventoryBuilder.key(parts[0]);
         final String value = parts[1].strip();
         final String text = TEXTS.get(label);
         final String number = NUMBERS.get(label);

@@ -1,7 +1,7 @@
 package io.stowage.planner.inventory;
 
 import io.stowage.common.text.Text;
-import io.stowage.common.text.Typed;
+import io.stowage.common.text.UserInput;
 import io.stowage.engine.Limits;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
  */
 public record Redundancy(int dataSegments, int segments) {
     /** Three replicas, the default of most systems. */
-    public static final Redundancy USUAL = new Redundancy(1, 3);
+    public static final Redundancy DEFAULT = new Redundancy(1, 3);
 
-    private static final Pattern WRITTEN =
+    private static final Pattern SYNTAX =
             Pattern.compile("(\\d{1,2})(?:\\s*\\+\\s*(\\d{1,2})|\\s*[xX]|\\s*replicas?)?");
 
     /**
@@ -24,13 +24,13 @@ public record Redundancy(int dataSegments, int segments) {
      *
      * @throws IllegalArgumentException if the text is neither; the message explains the syntax.
      */
-    public static Redundancy read(final String text) {
-        final Matcher written = WRITTEN.matcher(Typed.value(text));
-        if (written.matches()) {
-            final int first = Integer.parseInt(written.group(1));
-            final Redundancy read = written.group(2) == null
+    public static Redundancy parse(final String text) {
+        final Matcher matcher = SYNTAX.matcher(UserInput.value(text));
+        if (matcher.matches()) {
+            final int first = Integer.parseInt(matcher.group(1));
+            final Redundancy read = matcher.group(2) == null
                     ? new Redundancy(1, first)
-                    : new Redundancy(first, first + Integer.parseInt(written.group(2)));
+                    : new Redundancy(first, first + Integer.parseInt(matcher.group(2)));
             if (first > 0 && read.segments <= Limits.MAX_SEGMENTS_PER_EXTENT) {
                 return read;
             }

@@ -50,12 +50,12 @@ final class SeaweedCopies {
         return id.find() ? Long.parseLong(id.group(1)) : 0;
     }
 
-    void report(final Hints hints, final Findings findings) {
+    void report(final Hints hints, final InventoryBuilder builder) {
         wanted.values().stream().max(Integer::compare).ifPresent(copies -> {
             final Redundancy most = new Redundancy(1, copies);
-            findings.redundancy(most);
+            builder.redundancy(most);
             if (hints.redundancy() == null && wanted.values().stream().anyMatch(other -> other < copies)) {
-                findings.warn("Volumes differ in their replication: the plan uses the highest, " + most
+                builder.warn("Volumes differ in their replication: the plan uses the highest, " + most
                         + ", so the others survive less; change this with --redundancy");
             }
         });
@@ -63,15 +63,15 @@ final class SeaweedCopies {
                 "These volumes lack replicas or shards, so a server may be down and a loss may cost more";
         wanted.forEach((id, copies) -> {
             if (servers.getOrDefault(id, Set.of()).size() < copies) {
-                findings.warn(degraded, id.toString());
+                builder.warn(degraded, id.toString());
             }
         });
         shards.forEach((id, present) -> {
             if (present.cardinality() < DATA_SHARDS && !wanted.containsKey(id)) {
-                findings.missingData();
-                findings.warn("These volumes have too few shards to be read", id.toString());
+                builder.missingData();
+                builder.warn("These volumes have too few shards to be read", id.toString());
             } else if (present.cardinality() < SHARDS) {
-                findings.warn(degraded, id.toString());
+                builder.warn(degraded, id.toString());
             }
         });
     }

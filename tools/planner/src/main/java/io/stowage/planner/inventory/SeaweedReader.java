@@ -35,13 +35,13 @@ final class SeaweedReader implements SystemReader {
     }
 
     @Override
-    public boolean knows(final InventoryFile file) {
+    public boolean canRead(final InventoryFile file) {
         return LIMIT.matcher(file.text()).find();
     }
 
     @Override
-    public void read(final List<InventoryFile> files, final Hints hints, final Findings findings) {
-        final Listing listing = new Listing(findings);
+    public void read(final List<InventoryFile> files, final Hints hints, final InventoryBuilder builder) {
+        final Listing listing = new Listing(builder);
         files.forEach(listing::read);
         // Volume servers that differ only in their port fail together.
         final Map<String, Set<String>> serversOfHost = listing.disks.stream()
@@ -52,13 +52,13 @@ final class SeaweedReader implements SystemReader {
             final String host = host(place.node());
             final boolean isShared = serversOfHost.getOrDefault(host, Set.of()).size() > 1;
             if (isShared) {
-                findings.note("Volume servers of one host count as one node", host);
+                builder.note("Volume servers of one host count as one node", host);
             }
-            findings.add(
+            builder.add(
                     place.node() + '/' + disk.name(),
                     isShared ? disk.at(new Place(host, place.rack(), place.zone()), disk.deviceClass()) : disk);
         }
-        listing.copies.report(hints, findings);
+        listing.copies.report(hints, builder);
     }
 
     private static String host(final String server) {
@@ -121,7 +121,7 @@ final class SeaweedReader implements SystemReader {
 
     /** The parser's state: its position in the topology tree, and the disks found so far. */
     private static final class Listing {
-        private final Findings findings;
+        private final InventoryBuilder builder;
         private final List<Disk> disks = new ArrayList<>();
         private final SeaweedCopies copies = new SeaweedCopies();
         private final Map<String, String> names = new HashMap<>();
@@ -132,14 +132,14 @@ final class SeaweedReader implements SystemReader {
         private double listedBytes;
         private @Nullable OpenDisk open;
 
-        Listing(final Findings findings) {
-            this.findings = findings;
+        Listing(final InventoryBuilder builder) {
+            this.builder = builder;
         }
 
         void read(final InventoryFile file) {
             for (final InventoryFile.Line line : file.eachLine()) {
                 read(file, line.text().strip().replaceAll("\\s+", " "));
-                file.requireFewEntries(disks.size());
+                file.checkEntryLimit(disks.size());
             }
             if (open != null) {
                 throw file.fault("it ends within " + open.name + " on " + open.place.node()
@@ -150,7 +150,7 @@ final class SeaweedReader implements SystemReader {
 
         private void checkSlots(final InventoryFile file) {
             if (statedSlots > 0) {
-                findings.checkTotal(
+                builder.checkTotal(
                         file,
                         "the space for volumes",
                         Range.around(statedSlots * slotBytes, 0),
@@ -178,11 +178,11 @@ final class SeaweedReader implements SystemReader {
                         .results()
                         .mapToDouble(slots -> Long.parseLong(slots.group(2)))
                         .sum();
-                findings.warn("SeaweedFS reports no disk sizes: they are estimated from its volume slots of "
+                builder.warn("SeaweedFS reports no disk sizes: they are estimated from its volume slots of "
                         + Text.bytes(Math.round(slotBytes)) + ", and the disks may be smaller");
             } else if (total.matches()) {
                 final long stated = Long.parseLong(total.group(1));
-                findings.checkTotal(
+                builder.checkTotal(
                         file, "total size", Range.around((double) stated, stated / 1e6), Range.around(listedBytes, 0));
             } else if (sum.matches()) {
                 final boolean isOwn = sum.group(1).equals("Disk") || !hasDiskLines;
@@ -230,10 +230,10 @@ final class SeaweedReader implements SystemReader {
                 return;
             }
             if (open.shardSlots() > 0) {
-                findings.warn("Erasure-coded shards are estimated on the safe side, as filling their volume slots");
+                builder.warn("Erasure-coded shards are estimated on the safe side, as filling their volume slots");
             }
             if (volumeBytes == Disk.UNKNOWN) {
-                findings.warn(
+                builder.warn(
                         "Listed without a total size, so their volumes are estimated to be full", open.place.node());
             }
             disks.add(open.close(volumeBytes, slotBytes));

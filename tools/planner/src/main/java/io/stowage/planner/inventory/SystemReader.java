@@ -8,11 +8,11 @@ interface SystemReader {
     String system();
 
     /** Returns whether a file's content is in one of this system's formats. */
-    boolean knows(InventoryFile file);
+    boolean canRead(InventoryFile file);
 
     /**
-     * Parses recognised files and adds their merged disks and notes to {@code findings}. Throws a {@code ToolException}
+     * Parses recognised files and adds their merged disks and notes to {@code builder}. Throws a {@code ToolException}
      * that names the cause and the remedy.
      */
-    void read(List<InventoryFile> files, Hints hints, Findings findings);
+    void read(List<InventoryFile> files, Hints hints, InventoryBuilder builder);
 }

@@ -40,10 +40,10 @@ public record Vocabulary(String node, String disk, String pool) {
      * Returns the display name of a pool's tier. For Ceph, a Stowage pool corresponds to the OSDs of one device class,
      * not to a Ceph pool.
      */
-    public String title(final HeadroomRow room) {
-        if (equals(CEPH) && room.name().equals(DEFAULT_POOL)) {
+    public String title(final HeadroomRow headroom) {
+        if (equals(CEPH) && headroom.name().equals(DEFAULT_POOL)) {
             return "all OSDs";
         }
-        return pool + ' ' + room.name() + (room.tier() == Tier.CAPACITY ? "" : ", performance tier");
+        return pool + ' ' + headroom.name() + (headroom.tier() == Tier.CAPACITY ? "" : ", performance tier");
     }
 }

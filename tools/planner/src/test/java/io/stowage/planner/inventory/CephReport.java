@@ -1,6 +1,6 @@
 package io.stowage.planner.inventory;
 
-import static io.stowage.planner.inventory.Report.format;
+import static io.stowage.planner.inventory.SampleFormat.format;
 
 import io.stowage.planner.inventory.Cluster.Drive;
 import java.util.ArrayList;
@@ -34,11 +34,11 @@ final class CephReport {
     private static List<Item> items(final Cluster cluster) {
         final List<Item> items = new ArrayList<>();
         final Item root = add(items, new ArrayList<>(), 0, "root", "default", cluster);
-        cluster.by(Drive::rack).forEach((rack, inRack) -> {
-            final Item above = add(items, root.children, 1, "rack", rack, inRack);
-            inRack.by(Drive::node).forEach((node, own) -> {
-                final Item host = add(items, above.children, 2, "host", node, own);
-                own.by(drive -> "osd." + drive.id())
+        cluster.groupBy(Drive::rack).forEach((rack, inRack) -> {
+            final Item rackItem = add(items, root.children, 1, "rack", rack, inRack);
+            inRack.groupBy(Drive::node).forEach((node, onNode) -> {
+                final Item host = add(items, rackItem.children, 2, "host", node, onNode);
+                onNode.groupBy(drive -> "osd." + drive.id())
                         .forEach((osd, one) -> add(items, host.children, 3, "osd", osd, one));
             });
         });
@@ -149,13 +149,13 @@ final class CephReport {
                 whole == 0 ? "-nan" : format("%.2f", 100.0 * used / whole));
     }
 
-    private static String rounded(final long bytes, final String gap, final int least) {
+    private static String rounded(final long bytes, final String gap, final int wholeNumberThreshold) {
         if (bytes == 0) {
             return "0" + gap + "B";
         }
         final boolean isTib = bytes >= 1L << 40;
         final double value = (double) bytes / (isTib ? 1L << 40 : 1L << 30);
-        return format(value >= least ? "%.0f" : value * 10 >= least ? "%.1f" : "%.2f", value)
+        return format(value >= wholeNumberThreshold ? "%.0f" : value * 10 >= wholeNumberThreshold ? "%.1f" : "%.2f", value)
                 + gap
                 + (isTib ? "TiB" : "GiB");
     }

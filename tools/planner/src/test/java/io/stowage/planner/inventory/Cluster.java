@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** The true state of a test cluster. A {@link Report} formats it as a storage system would report it. */
+/** The true state of a test cluster. A {@link SampleFormat} formats it as a storage system would report it. */
 public record Cluster(List<Drive> drives) {
     public static final long GIB = 1L << 30;
 
@@ -33,12 +33,12 @@ public record Cluster(List<Drive> drives) {
     }
 
     /** Creates a random cluster of 4 to 13 nodes. Its first drive is always up. */
-    static Cluster random(final RandomGenerator random, final int mostPerNode, final boolean hasDown) {
+    static Cluster random(final RandomGenerator random, final int maxDrivesPerNode, final boolean hasDown) {
         final List<Drive> drives = new ArrayList<>();
         final int nodes = random.nextInt(4, 14);
         final int perRack = random.nextInt(1, 6);
         for (int node = 0; node < nodes; node++) {
-            for (int left = random.nextInt(mostPerNode); left >= 0; left--) {
+            for (int left = random.nextInt(maxDrivesPerNode); left >= 0; left--) {
                 final long size = random.nextLong(400, 20_000);
                 final long used = random.nextLong(1, size);
                 final boolean isDown = hasDown && !drives.isEmpty() && random.nextInt(6) == 0;
@@ -55,7 +55,7 @@ public record Cluster(List<Drive> drives) {
                 .toList());
     }
 
-    Map<String, Cluster> by(final Function<Drive, String> name) {
+    Map<String, Cluster> groupBy(final Function<Drive, String> name) {
         return drives.stream()
                 .collect(Collectors.groupingBy(
                         name, LinkedHashMap::new, Collectors.collectingAndThen(Collectors.toList(), Cluster::new)));
@@ -65,7 +65,7 @@ public record Cluster(List<Drive> drives) {
         return drives.stream().mapToLong(drive -> drive.reported(gib)).sum();
     }
 
-    String each(final Function<Drive, String> text) {
+    String formatEach(final Function<Drive, String> text) {
         return drives.stream().map(text).collect(Collectors.joining());
     }
 }

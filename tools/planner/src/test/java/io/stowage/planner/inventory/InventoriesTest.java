@@ -40,16 +40,16 @@ class InventoriesTest {
         "servers.csv, CSV",
         "weed-volume-list.txt, SeaweedFS"
     })
-    void shouldReadAnExampleAsItsAnswerSaysHoweverItIsSaved(final String name, final String system) throws IOException {
-        final JsonNode answer = new JsonMapper().readTree(example(name.replaceFirst("\\.\\w+$", ".answer.json")));
+    void shouldParseEachExampleDespiteEncodingAndShellNoise(final String name, final String system) throws IOException {
+        final JsonNode expected = new JsonMapper().readTree(example(name.replaceFirst("\\.\\w+$", ".answer.json")));
         final Inventory inventory = Inventories.read(List.of(EXAMPLES.resolve(name)), Reader.nullReader(), new Hints());
 
         assertThat(inventory.system()).isEqualTo(system);
-        assertThat(inventory.nodes()).hasSize(answer.get("nodeCount").intValue());
-        assertThat(inventory.disks()).hasSize(answer.get("diskCount").intValue());
-        assertThat(inventory.capacityBytes()).isEqualTo(answer.get("bytes").longValue());
-        assertThat(inventory.usedBytes()).isEqualTo(answer.get("usedBytes").longValue());
-        for (final JsonNode node : answer.get("nodes")) {
+        assertThat(inventory.nodes()).hasSize(expected.get("nodeCount").intValue());
+        assertThat(inventory.disks()).hasSize(expected.get("diskCount").intValue());
+        assertThat(inventory.capacityBytes()).isEqualTo(expected.get("bytes").longValue());
+        assertThat(inventory.usedBytes()).isEqualTo(expected.get("usedBytes").longValue());
+        for (final JsonNode node : expected.get("nodes")) {
             final Place place =
                     new Place(Fields.text(node, "name"), Fields.text(node, "rack"), Fields.text(node, "zone"));
             assertThat(inventory.disks().stream()
@@ -89,7 +89,7 @@ class InventoriesTest {
     }
 
     @Test
-    void shouldCountADatanodeOnceThatHdfsListsAgain() throws IOException {
+    void shouldCountARepeatedHdfsDatanodeOnce() throws IOException {
         final String block = """
                 Name: 192.0.2.1:9866 (a)
                 Hostname: a
@@ -108,7 +108,7 @@ class InventoriesTest {
     }
 
     @Test
-    void shouldReadSeaweedsNewerSpelling() throws IOException {
+    void shouldReadTheNewerSeaweedFormat() throws IOException {
         final String list = """
                 Topology volumeSizeLimit:1 MB hdd(volume:1/6 active:1 free:-1 remote:0)
                   DataCenter dc hdd(volume:1/6 active:1 free:5 remote:0)
@@ -142,7 +142,7 @@ class InventoriesTest {
                 "node,disks,disk size,used \uFF08%\uFF09\n,,GB,\na,2,1920,50",
                 "node;disks;disk size;used\na;2;1.920 GB;1,92 TB\na;2;1.920 GB;1,92 TB"
             })
-    void shouldReadATableAsPeopleKeepIt(final String table) throws IOException {
+    void shouldReadCommonTableLayouts(final String table) throws IOException {
         assertHalfFull(read(table));
     }
 

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the layouts and defects of pasted inventories that {@link RandomInventoryTest} does not generate. */
 class PastedTextTest {
-    private static final Cluster FOUR = Cluster.of(1, 1_000, 400, 400, 400, 400);
+    private static final Cluster FOUR_NODES = Cluster.of(1, 1_000, 400, 400, 400, 400);
 
     @Test
     void shouldRefineCephsRoundedSizesAndKeepItsStates() {
-        final Inventory inventory = Pasted.read("""
+        final Inventory inventory = PastedInventory.read("""
                 HEALTH_WARN 1 osds down
                 ID CLASS WEIGHT   REWEIGHT SIZE    RAW USE DATA    OMAP  META   AVAIL   %USE  VAR  PGS STATUS TYPE NAME
                 -1       39.19992        -  15 TiB 6.1 TiB 6.1 TiB 1 GiB 20 GiB 8.6 TiB 41.37 1.00   -        root default
@@ -54,8 +54,8 @@ class PastedTextTest {
     }
 
     @Test
-    void shouldReadTheOldestTreeOfCeph() {
-        assertThat(Pasted.read("""
+    void shouldReadTheOldestCephTreeFormat() {
+        assertThat(PastedInventory.read("""
                         # id\tweight\ttype name\tup/down\treweight
                         -1\t3\troot default
                         -3\t2\t\track a
@@ -71,42 +71,42 @@ class PastedTextTest {
     }
 
     @Test
-    void shouldScaleAnOsdThatIsDownByWeightsThatWereSetByHand() {
+    void shouldEstimateADownOsdFromManualWeights() {
         final String json =
-                Report.CEPH_JSON.of(Cluster.of(1, 100, 40, 40, 40, -1)).replace("0.09766", "1");
+                SampleFormat.CEPH_JSON.of(Cluster.of(1, 100, 40, 40, 40, -1)).replace("0.09766", "1");
 
-        assertThat(Pasted.read(json).disks().getLast().usedBytes()).isCloseTo(40 * GIB, withinPercentage(0.1));
+        assertThat(PastedInventory.read(json).disks().getLast().usedBytes()).isCloseTo(40 * GIB, withinPercentage(0.1));
     }
 
     @Test
-    void shouldNameWhatIsWrongWithAPaste() {
-        final String ceph = Report.CEPH_DF_TREE.of(FOUR);
-        final String linstor = Report.LINSTOR_TABLE.of(FOUR);
-        final String ozone = Report.OZONE_TEXT.of(FOUR);
+    void shouldExplainTruncatedOrWrappedInput() {
+        final String ceph = SampleFormat.CEPH_DF_TREE.of(FOUR_NODES);
+        final String linstor = SampleFormat.LINSTOR_TABLE.of(FOUR_NODES);
+        final String ozone = SampleFormat.OZONE_TEXT.of(FOUR_NODES);
 
         assertRefused(ceph.replaceAll("(?m)^(.{80})", "$1\n"), "cut off or wrapped");
         assertRefused(ceph.substring(ceph.indexOf('\n')), "include the line that starts with ID");
-        assertRefused(Report.CEPH_DF_AND_TREE.of(FOUR).split("\\$", 2)[0], "add the output of 'ceph osd tree'");
+        assertRefused(SampleFormat.CEPH_DF_AND_TREE.of(FOUR_NODES).split("\\$", 2)[0], "add the output of 'ceph osd tree'");
         assertRefused(linstor.replace("tank", "\ntank"), "line 8: the row does not match LINSTOR's headings");
         assertRefused(ozone.substring(0, ozone.lastIndexOf("Ozone Available")), "usage of 3 of its 4 datanodes");
-        assertThat(Pasted.read(ceph.substring(0, ceph.lastIndexOf("\n  3 "))).warnings())
+        assertThat(PastedInventory.read(ceph.substring(0, ceph.lastIndexOf("\n  3 "))).warnings())
                 .anyMatch(warning -> warning.contains("no TOTAL line"))
                 .anyMatch(warning -> warning.contains("rows may be missing: n3"));
-        assertThat(Pasted.read(linstor.substring(0, linstor.indexOf("\u250A p \u250A n3")))
+        assertThat(PastedInventory.read(linstor.substring(0, linstor.indexOf("\u250A p \u250A n3")))
                         .warnings())
                 .anyMatch(warning -> warning.contains("ends before the bottom line"));
     }
 
     @Test
-    void shouldTakeALinstorPoolAsDownForAnErrorOrADisconnectedNode() {
-        final String text = Report.LINSTOR_ASCII_TABLE
-                        .of(FOUR)
+    void shouldTreatALinstorPoolAsDownOnAnErrorOrADisconnectedNode() {
+        final String text = SampleFormat.LINSTOR_ASCII_TABLE
+                        .of(FOUR_NODES)
                         .replace("Ok | n0", "Error | n0")
                         .replace("Ok | n1", "Warning | n1")
                         .replace("Ok | n2", "Warning | n2")
                 + "WARNING:\nDescription:\n    No active connection to satellite 'n1'\n";
 
-        final Inventory inventory = Pasted.read(text);
+        final Inventory inventory = PastedInventory.read(text);
 
         assertThat(inventory.disks())
                 .map(Disk::state)
@@ -115,27 +115,27 @@ class PastedTextTest {
     }
 
     @Test
-    void shouldTakeADeadDatanodeAsDownUnlessItIsInMaintenance() {
-        final String ozone = Report.OZONE_TEXT.of(Cluster.of(1, 1_000, 400, -1));
-        final String hdfs = Report.HDFS.of(Cluster.of(1, 1_000, 400, -1));
+    void shouldTreatADeadDatanodeAsDownUnlessInMaintenance() {
+        final String ozone = SampleFormat.OZONE_TEXT.of(Cluster.of(1, 1_000, 400, -1));
+        final String hdfs = SampleFormat.HDFS.of(Cluster.of(1, 1_000, 400, -1));
 
         assertThat(List.of(
                         ozone.replace("IN_SERVICE", "DECOMMISSIONING"),
                         ozone.replace("IN_SERVICE", "IN_MAINTENANCE"),
                         hdfs.replace("Normal", "Entering maintenance"),
                         hdfs.replace("Normal", "In maintenance")))
-                .map(text -> Pasted.read(text).disks().getLast().state())
+                .map(text -> PastedInventory.read(text).disks().getLast().state())
                 .containsExactly(Disk.State.DOWN, Disk.State.MAINTENANCE, Disk.State.DOWN, Disk.State.MAINTENANCE);
     }
 
     @Test
     void shouldRefuseTooMuchInputWithoutReadingItAll(@TempDir final Path scratch) throws IOException {
-        final AtomicLong given = new AtomicLong();
+        final AtomicLong charsRead = new AtomicLong();
         final Reader endless = new Reader() {
             @Override
             public int read(final char[] target, final int offset, final int length) {
                 Arrays.fill(target, offset, offset + length, 'x');
-                given.addAndGet(length);
+                charsRead.addAndGet(length);
                 return length;
             }
 
@@ -144,7 +144,7 @@ class PastedTextTest {
         };
         assertThatThrownBy(() -> Inventories.read(List.of(Path.of("-")), endless, new Hints()))
                 .hasMessageStartingWith("standard input: it is larger than 32 MiB");
-        assertThat(given.get()).isLessThan(33L << 20);
+        assertThat(charsRead.get()).isLessThan(33L << 20);
 
         // The first byte is invalid UTF-8, so reading the file before checking its size would give a different error.
         final Path huge = Files.write(scratch.resolve("huge"), new byte[] {(byte) 0xC0});
@@ -157,7 +157,7 @@ class PastedTextTest {
     }
 
     private static void assertRefused(final String text, final String cause) {
-        assertThatThrownBy(() -> Pasted.read(text))
+        assertThatThrownBy(() -> PastedInventory.read(text))
                 .isInstanceOf(ToolException.class)
                 .hasMessageContaining(cause);
     }

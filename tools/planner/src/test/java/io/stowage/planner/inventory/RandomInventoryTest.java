@@ -40,7 +40,7 @@ class RandomInventoryTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldReadBackTheCluster(final Report report) throws IOException {
+    void shouldReadBackTheCluster(final SampleFormat report) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             final Random random = new Random(seed * 1_000_003L + report.name().hashCode());
             final Cluster cluster = Cluster.random(random, report.listsDisks() ? 5 : 1, report.listsDown());
@@ -55,28 +55,28 @@ class RandomInventoryTest {
 
             final Inventory read = Inventories.read(List.of(file), Reader.nullReader(), new Hints());
 
-            final String what = "seed " + seed + ":\n" + text;
-            assertThat(read.warnings()).as(what).noneMatch(warning -> warning.contains("rows may be missing"));
-            assertThat(read.disks()).as(what).hasSameSizeAs(cluster.drives());
+            final String description = "seed " + seed + ":\n" + text;
+            assertThat(read.warnings()).as(description).noneMatch(warning -> warning.contains("rows may be missing"));
+            assertThat(read.disks()).as(description).hasSameSizeAs(cluster.drives());
             for (final Drive drive : cluster.drives()) {
-                assertSame(cluster, drive, read.disks().get(drive.id()), report, what);
+                assertSame(cluster, drive, read.disks().get(drive.id()), report, description);
             }
         }
     }
 
     private static void assertSame(
-            final Cluster cluster, final Drive drive, final Disk disk, final Report report, final String what) {
+            final Cluster cluster, final Drive drive, final Disk disk, final SampleFormat report, final String description) {
         // Allow for rounding: Ceph's text has %USE with two decimals, and weights with five.
         final long size = drive.size() * Cluster.GIB;
-        final long error = report.name().startsWith("CEPH") ? size / 2_000 : 0;
-        assertThat(disk.place().node()).as(what).isEqualTo(drive.node());
-        assertThat(disk.place().rack().replace("/", "")).as(what).isEqualTo(drive.rack());
-        assertThat(disk.state()).as(what).isEqualTo(drive.isDown() ? Disk.State.DOWN : Disk.State.UP);
+        final long tolerance = report.name().startsWith("CEPH") ? size / 2_000 : 0;
+        assertThat(disk.place().node()).as(description).isEqualTo(drive.node());
+        assertThat(disk.place().rack().replace("/", "")).as(description).isEqualTo(drive.rack());
+        assertThat(disk.state()).as(description).isEqualTo(drive.isDown() ? Disk.State.DOWN : Disk.State.UP);
         if (!drive.isDown() || report.listsDisks()) {
-            assertThat(disk.capacityBytes()).as(what).isCloseTo(size, within(error));
+            assertThat(disk.capacityBytes()).as(description).isCloseTo(size, within(tolerance));
         }
         if (!drive.isDown()) {
-            assertThat(disk.usedBytes()).as(what).isCloseTo(drive.used() * Cluster.GIB, within(error));
+            assertThat(disk.usedBytes()).as(description).isCloseTo(drive.used() * Cluster.GIB, within(tolerance));
             return;
         }
         // The estimate for a down drive is at least the running drives' mean: of their utilisation if its size is
@@ -84,10 +84,10 @@ class RandomInventoryTest {
         final long others = report.listsDisks()
                 ? cluster.reported(Drive::size)
                 : size * cluster.drives().stream().filter(one -> !one.isDown()).count();
-        assertThat(disk.isEstimated()).as(what).isTrue();
+        assertThat(disk.isEstimated()).as(description).isTrue();
         assertThat(disk.usedBytes())
-                .as(what)
-                .isGreaterThanOrEqualTo((long) ((double) cluster.reported(Drive::used) / others * size) - error - 1);
+                .as(description)
+                .isGreaterThanOrEqualTo((long) ((double) cluster.reported(Drive::used) / others * size) - tolerance - 1);
     }
 
     /** The excluded formats have no totals. */
@@ -95,7 +95,7 @@ class RandomInventoryTest {
     @EnumSource(
             mode = EnumSource.Mode.MATCH_NONE,
             names = {"LINSTOR.*", "OZONE_JSON"})
-    void shouldNoticeThatADiskIsMissingFromTheTotals(final Report report) {
+    void shouldNoticeThatADiskIsMissingFromTheTotals(final SampleFormat report) {
         final String text =
                 report.of(Cluster.of(report.listsDisks() ? 2 : 1, 4_000, 1_000, 1_100, 1_200, 1_300, 1_400, 1_500));
         final String cut = text.replaceFirst("(?m)^( +3 .*\n|\\{\"id\":3,.*\n|.*sd3.*\n)", "")
@@ -103,13 +103,13 @@ class RandomInventoryTest {
                 .replace("(6):", "(5):");
         assertThat(cut).isNotEqualTo(text);
 
-        String complaint;
+        String message;
         try {
-            complaint = String.join(" ", Pasted.read(cut).warnings());
+            message = String.join(" ", PastedInventory.read(cut).warnings());
         } catch (final ToolException refused) {
-            complaint = String.valueOf(refused.getMessage());
+            message = String.valueOf(refused.getMessage());
         }
 
-        assertThat(complaint).containsAnyOf("but the rows add up to", "save the whole output");
+        assertThat(message).containsAnyOf("but the rows add up to", "save the whole output");
     }
 }

@@ -30,7 +30,7 @@ class SpreadsheetTest {
                 "|**Node**|Disks|Disk size|Used|/|:-|-:|-|-|/|**a**|2|`4 TB`|*25%*|/|[_b_](b.md)|2|**4** TB|25%|/|**Total**|4|**16 TB**||",
                 "\u250C\u2500\u2510/\u2502node\u2502disks\u2502disk size\u2502used\u2502/\u2502a\u25022\u25024TB\u250225%\u2502/\u2502b\u25022\u25024TB\u250225%\u2502/\u2514\u2500\u2518"
             })
-    void shouldReadATableAsPeopleKeepIt(final String table) {
+    void shouldReadCommonTableLayouts(final String table) {
         final Inventory inventory = read(table);
 
         assertThat(inventory.disks()).map(disk -> disk.place().node()).containsExactly("a", "a", "b", "b");
@@ -81,6 +81,6 @@ class SpreadsheetTest {
     }
 
     private static Inventory read(final String table) {
-        return Pasted.read(table.replace('/', '\n'));
+        return PastedInventory.read(table.replace('/', '\n'));
     }
 }

@@ -3,7 +3,7 @@ package io.stowage.tools.journal.diff;
 import io.stowage.common.journal.CommandSchema;
 import io.stowage.common.journal.JournalEntry;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Text;
 import io.stowage.tools.journal.source.EntryPrinter;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record ComparisonPage(boolean differs, Map<String, @Nullable Object> json, String text)
         implements JournalComparison.Outcome {
     @Override
-    public String text(final Look look) {
+    public String text(final OutputStyle style) {
         return text;
     }
 
@@ -138,7 +138,7 @@ record ComparisonPage(boolean differs, Map<String, @Nullable Object> json, Strin
                     "flags", entry.flags(),
                     "command", schema.name(entry.frame(), 0, entry.frame().capacity()),
                     "fields",
-                            EntryPrinter.words(
+                            EntryPrinter.formatFields(
                                     schema, entry.frame(), 0, entry.frame().capacity()));
         }
 

@@ -99,7 +99,7 @@ public final class DiffJournal implements Callable<Integer> {
 
     private void show(final Page page) {
         final Terminal terminal = source.terminal();
-        terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
+        terminal.line(json ? Json.page(page.json()) : page.text(terminal.style()));
         terminal.flush();
     }
 
@@ -115,8 +115,8 @@ public final class DiffJournal implements Callable<Integer> {
                         + Text.count(engine.position()) + "; name the earlier one first");
             }
             final StateDifference.Point before = StateDifference.Point.of(engine);
-            final var rowsBefore = StateChanges.take(listing, engine);
-            state.goOn(
+            final var rowsBefore = StateChanges.capture(listing, engine);
+            state.replayTo(
                     directory,
                     to,
                     source.terminal(),
@@ -126,7 +126,7 @@ public final class DiffJournal implements Callable<Integer> {
                     before,
                     StateDifference.Point.of(engine),
                     mostFrequentFirst(counts),
-                    StateChanges.between(rowsBefore, StateChanges.take(listing, engine)),
+                    StateChanges.between(rowsBefore, StateChanges.capture(listing, engine)),
                     limit);
         }
     }

@@ -75,14 +75,14 @@ final class JournalComparison {
             final long position = mine.position();
             page.equalUpTo(position, ++compared);
             if (compared % PROGRESS_INTERVAL == 0) {
-                progress.sayIfDue(() -> "compared up to position " + Text.count(position));
+                progress.printIfDue(() -> "compared up to position " + Text.count(position));
             }
         } while (true);
         progress.clear();
         states.compare();
-        final JournalEntry parted = states.parted();
-        if (parted != null) {
-            return page.statesDiffer(parted);
+        final JournalEntry divergingEntry = states.divergingEntry();
+        if (divergingEntry != null) {
+            return page.statesDiffer(divergingEntry);
         }
         if (mine != null && theirs != null) {
             return page.entriesDiffer(mine, theirs);

@@ -12,7 +12,7 @@ import java.util.Set;
 /** Computes which rows were added, removed or changed between two engine states. */
 final class StateChanges {
     /** The last-contact timestamps. They are ignored, because they change with every keepalive or heartbeat. */
-    private static final Set<String> HEARD = Set.of("lastKeepAlive", "lastSeen");
+    private static final Set<String> LAST_CONTACT_FIELDS = Set.of("lastKeepAlive", "lastSeen");
 
     private StateChanges() {}
 
@@ -40,7 +40,7 @@ final class StateChanges {
     record Row(StateListing.Kind kind, String key, Change change, Map<String, Values> fields) {}
 
     /** Returns the engine's current rows as field maps, by kind and key. */
-    static Map<StateListing.Kind, Map<String, Map<String, String>>> take(
+    static Map<StateListing.Kind, Map<String, Map<String, String>>> capture(
             final StateListing listing, final Engine engine) {
         final Map<StateListing.Kind, Map<String, Map<String, String>>> state = new EnumMap<>(StateListing.Kind.class);
         for (final StateListing.Kind kind : StateListing.Kind.values()) {
@@ -80,7 +80,7 @@ final class StateChanges {
         all.putAll(after);
         for (final String name : all.keySet()) {
             final Values values = new Values(before.getOrDefault(name, ""), after.getOrDefault(name, ""));
-            if (!values.before().equals(values.after()) && !HEARD.contains(name)) {
+            if (!values.before().equals(values.after()) && !LAST_CONTACT_FIELDS.contains(name)) {
                 fields.put(name, values);
             }
         }

@@ -2,7 +2,7 @@ package io.stowage.tools.journal.diff;
 
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.engine.Engine;
@@ -100,7 +100,7 @@ final class StateDifference implements Page {
     }
 
     @Override
-    public String text(final Look look) {
+    public String text(final OutputStyle style) {
         final StringBuilder text = new StringBuilder();
         text.append("from     ").append(from.text());
         text.append("\nto       ").append(to.text());
@@ -115,14 +115,14 @@ final class StateDifference implements Page {
                             List.of(
                                     Column.word("COMMAND", Map.Entry::getKey),
                                     Column.figure("COUNT", entry -> Text.count(entry.getValue()))),
-                            look.hasColour()));
+                            style.hasColour()));
         }
         if (changes.isEmpty()) {
             text.append("\n\nnothing changed except the last contact times of chunks and extent managers");
         }
         for (final StateListing.Kind kind : StateListing.Kind.values()) {
             if (!of(kind).isEmpty()) {
-                text.append("\n\n").append(section(kind, of(kind), look.hasColour()));
+                text.append("\n\n").append(section(kind, of(kind), style.hasColour()));
             }
         }
         return text.toString();
@@ -153,7 +153,7 @@ final class StateDifference implements Page {
 
     private static String what(final StateChanges.Row row) {
         return row.fields().entrySet().stream()
-                .filter(field -> isTold(row, field.getKey(), field.getValue()))
+                .filter(field -> isShown(row, field.getKey(), field.getValue()))
                 .map(field -> field.getKey() + ' ' + change(row, field.getKey(), field.getValue()))
                 .collect(Collectors.joining(", "));
     }
@@ -162,7 +162,7 @@ final class StateDifference implements Page {
      * Returns whether a field appears in the text output. Omitted are fields that repeat the key, a setting's range,
      * and the empty or zero fields of added and removed rows.
      */
-    private static boolean isTold(final StateChanges.Row row, final String field, final StateChanges.Values values) {
+    private static boolean isShown(final StateChanges.Row row, final String field, final StateChanges.Values values) {
         final String value = values.before() + values.after();
         return !field.equals(row.kind().name().toLowerCase(Locale.ROOT))
                 && !field.equals("key")

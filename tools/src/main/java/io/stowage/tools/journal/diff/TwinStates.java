@@ -22,10 +22,10 @@ final class TwinStates {
     private final Engine other;
     private final Limits oneLimits;
     private final Limits otherLimits;
-    private final List<JournalEntry> since = new ArrayList<>();
-    private UnsafeBuffer oneEqual;
-    private UnsafeBuffer otherEqual;
-    private @Nullable JournalEntry parted;
+    private final List<JournalEntry> uncheckedEntries = new ArrayList<>();
+    private UnsafeBuffer oneCheckpoint;
+    private UnsafeBuffer otherCheckpoint;
+    private @Nullable JournalEntry divergingEntry;
 
     /** Starts from two engines at the same position. The caller remains responsible for closing them. */
     TwinStates(final Engine one, final Limits oneLimits, final Engine other, final Limits otherLimits) {
@@ -33,8 +33,8 @@ final class TwinStates {
         this.oneLimits = oneLimits;
         this.other = other;
         this.otherLimits = otherLimits;
-        oneEqual = copy(one);
-        otherEqual = copy(other);
+        oneCheckpoint = copy(one);
+        otherCheckpoint = copy(other);
     }
 
     /** Returns whether the two state hashes are currently equal. */
@@ -46,46 +46,46 @@ final class TwinStates {
     boolean apply(final JournalEntry entry) {
         entry.applyTo(one, ReplySink.NONE);
         entry.applyTo(other, ReplySink.NONE);
-        since.add(entry);
-        return since.size() < INTERVAL || compare();
+        uncheckedEntries.add(entry);
+        return uncheckedEntries.size() < INTERVAL || compare();
     }
 
     /** Compares the states now. If they differ, finds the responsible entry and returns false. */
     boolean compare() {
-        if (parted == null && isEqual()) {
-            oneEqual = copy(one);
-            otherEqual = copy(other);
-            since.clear();
-        } else if (parted == null) {
-            parted = search();
+        if (divergingEntry == null && isEqual()) {
+            oneCheckpoint = copy(one);
+            otherCheckpoint = copy(other);
+            uncheckedEntries.clear();
+        } else if (divergingEntry == null) {
+            divergingEntry = search();
         }
-        return parted == null;
+        return divergingEntry == null;
     }
 
     /** Returns the first entry after which the states differ, or null if no difference has been found. */
     @Nullable
-    JournalEntry parted() {
-        return parted;
+    JournalEntry divergingEntry() {
+        return divergingEntry;
     }
 
     private JournalEntry search() {
         int equal = 0;
-        int different = since.size();
+        int different = uncheckedEntries.size();
         while (different - equal > 1) {
             final int middle = (equal + different) >>> 1;
-            if (hash(oneEqual, oneLimits, middle) == hash(otherEqual, otherLimits, middle)) {
+            if (hash(oneCheckpoint, oneLimits, middle) == hash(otherCheckpoint, otherLimits, middle)) {
                 equal = middle;
             } else {
                 different = middle;
             }
         }
-        return since.get(different - 1);
+        return uncheckedEntries.get(different - 1);
     }
 
     private long hash(final UnsafeBuffer start, final Limits limits, final int entries) {
         try (Engine engine = new Engine(limits)) {
             engine.load(start, 0, start.capacity());
-            for (final JournalEntry entry : since.subList(0, entries)) {
+            for (final JournalEntry entry : uncheckedEntries.subList(0, entries)) {
                 entry.applyTo(engine, ReplySink.NONE);
             }
             return engine.stateHash();

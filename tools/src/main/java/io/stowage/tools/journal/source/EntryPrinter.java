@@ -12,14 +12,14 @@ import org.agrona.DirectBuffer;
 /** Prints journal entries, one per line, as JSON or as text. */
 public final class EntryPrinter implements JournalEntryHandler {
     private final CommandSchema schema;
-    private final boolean isForPeople;
+    private final boolean isText;
     private final Consumer<String> lines;
     private final StringBuilder json = new StringBuilder();
 
     /** Creates a printer that passes each line to {@code lines}. */
-    public EntryPrinter(final CommandSchema schema, final boolean isForPeople, final Consumer<String> lines) {
+    public EntryPrinter(final CommandSchema schema, final boolean isText, final Consumer<String> lines) {
         this.schema = schema;
-        this.isForPeople = isForPeople;
+        this.isText = isText;
         this.lines = lines;
     }
 
@@ -36,17 +36,17 @@ public final class EntryPrinter implements JournalEntryHandler {
     }
 
     /** Formats a frame's fields as {@code name=value} pairs, or returns the reason why it cannot be decoded. */
-    public static String words(
+    public static String formatFields(
             final CommandSchema schema, final DirectBuffer buffer, final int offset, final int length) {
         final Reason fault = schema.fault(buffer, offset, length);
         return fault == Reason.NONE
-                ? new EntryWords().of(schema, buffer, offset, length)
+                ? new EntryFormatter().of(schema, buffer, offset, length)
                 : "cannot be decoded (" + fault + ", " + length + " bytes)";
     }
 
     /** Formats the fields of an engine's reply as {@code name=value} pairs. */
-    public static String answer(final CommandSchema schema, final DirectBuffer frame) {
-        return new EntryWords().of(schema, frame, 0, frame.capacity());
+    public static String formatReply(final CommandSchema schema, final DirectBuffer frame) {
+        return new EntryFormatter().of(schema, frame, 0, frame.capacity());
     }
 
     @Override
@@ -59,14 +59,14 @@ public final class EntryPrinter implements JournalEntryHandler {
             final int offset,
             final int length) {
         final String name = schema.name(buffer, offset, length);
-        if (isForPeople) {
+        if (isText) {
             lines.accept(String.format(
                             Locale.ROOT,
                             "%,15d  %-24s  %-22s  %s",
                             position,
                             Instant.ofEpochMilli(timestampMs),
                             name,
-                            words(schema, buffer, offset, length))
+                            formatFields(schema, buffer, offset, length))
                     .stripTrailing());
             return;
         }

@@ -25,7 +25,7 @@ public final class ReplayOptions {
 
     public void show(final JournalSource source, final Page page) {
         final Terminal terminal = source.terminal();
-        terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
+        terminal.line(json ? Json.page(page.json()) : page.text(terminal.style()));
         terminal.flush();
     }
 }

@@ -29,7 +29,7 @@ public record ReplayedState(Engine engine, long from, long replayed) implements 
             final boolean usesSnapshots,
             final Terminal terminal) {
         final Engine engine = start(directory, limits, point, usesSnapshots, terminal);
-        boolean isWhole = false;
+        boolean isComplete = false;
         try {
             final long from = engine.position();
             final long replayed = replay(
@@ -38,10 +38,10 @@ public record ReplayedState(Engine engine, long from, long replayed) implements 
                     point,
                     new Progress(terminal),
                     (position, timestampMs, sessionId, flags, buffer, offset, length) -> {});
-            isWhole = true;
+            isComplete = true;
             return new ReplayedState(engine, from, replayed);
         } finally {
-            if (!isWhole) {
+            if (!isComplete) {
                 engine.close();
             }
         }
@@ -67,7 +67,7 @@ public record ReplayedState(Engine engine, long from, long replayed) implements 
      *
      * @param watcher receives each entry before it is applied.
      */
-    public long goOn(
+    public long replayTo(
             final Path directory, final PointInLog to, final Terminal terminal, final JournalEntryHandler watcher) {
         return replay(directory, engine, to, new Progress(terminal), watcher);
     }
@@ -79,22 +79,22 @@ public record ReplayedState(Engine engine, long from, long replayed) implements 
             final Progress progress,
             final JournalEntryHandler watcher) {
         final long[] replayed = {0};
-        final boolean[] isOver = {false};
+        final boolean[] isDone = {false};
         try (JournalReader reader = JournalReader.open(directory, engine.position())) {
             int delivered;
             do {
                 delivered = reader.poll((position, timestampMs, sessionId, flags, buffer, offset, length) -> {
-                    isOver[0] |= !point.covers(position, timestampMs);
-                    if (!isOver[0]) {
+                    isDone[0] |= !point.covers(position, timestampMs);
+                    if (!isDone[0]) {
                         watcher.onEntry(position, timestampMs, sessionId, flags, buffer, offset, length);
                         engine.onEntry(position, timestampMs, sessionId, buffer, offset, length, ReplySink.NONE);
                         if (++replayed[0] % PROGRESS_INTERVAL == 0) {
-                            progress.sayIfDue(() -> "replayed " + Text.count(replayed[0]) + " commands, position "
+                            progress.printIfDue(() -> "replayed " + Text.count(replayed[0]) + " commands, position "
                                     + Text.count(position));
                         }
                     }
                 });
-            } while (delivered > 0 && !isOver[0]);
+            } while (delivered > 0 && !isDone[0]);
         }
         progress.clear();
         return replayed[0];

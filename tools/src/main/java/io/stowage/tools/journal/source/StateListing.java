@@ -90,7 +90,7 @@ public final class StateListing {
         }
         long after = 0;
         do {
-            final JsonNode reply = ask(engine, encode(engine, kind, after));
+            final JsonNode reply = runQuery(engine, encode(engine, kind, after));
             if (kind == Kind.LICENCE) {
                 rows.put("licence", fields(reply));
             } else {
@@ -119,7 +119,7 @@ public final class StateListing {
         return fields;
     }
 
-    private JsonNode ask(final Engine engine, final int length) {
+    private JsonNode runQuery(final Engine engine, final int length) {
         final List<String> replies = new ArrayList<>();
         engine.onQuery(0, query, 0, length, new ReplySink() {
             @Override

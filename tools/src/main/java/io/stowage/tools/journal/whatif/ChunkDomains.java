@@ -13,7 +13,7 @@ import java.util.Set;
 final class ChunkDomains {
     private final StateListing listing;
     private final Map<Integer, Place> byChunk = new HashMap<>();
-    private boolean isKnown;
+    private boolean isValid;
 
     ChunkDomains(final StateListing listing) {
         this.listing = listing;
@@ -37,13 +37,13 @@ final class ChunkDomains {
     }
 
     /** Invalidates the cache after a possible topology change. */
-    void forget() {
-        isKnown = false;
+    void invalidate() {
+        isValid = false;
     }
 
     /** Reloads the chunks' locations from the engine if the cache is invalid. */
-    void learn(final Engine engine) {
-        if (isKnown) {
+    void refresh(final Engine engine) {
+        if (isValid) {
             return;
         }
         byChunk.clear();
@@ -54,7 +54,7 @@ final class ChunkDomains {
             final String zone = place.getOrDefault("zone", "");
             byChunk.put(Integer.valueOf(chunk), new Place(node, zone + '/' + place.getOrDefault("rack", ""), zone));
         });
-        isKnown = true;
+        isValid = true;
     }
 
     /** Returns the levels at which at least two of the chunks share a failure domain. */

@@ -14,7 +14,7 @@ import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.SpaceClasses;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.command.Frame;
-import io.stowage.tools.journal.whatif.Holdings.Cell;
+import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import io.stowage.tools.journal.whatif.ReportRows.Row;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -45,14 +45,14 @@ final class Frames {
         final int spaceClass = SpaceClasses.of(from.tier(), from.provision(), from.priority());
         free.wrap(scratch, isRx, from.version(), spaceClass, from.segmentBytes());
         chunks.forEach(free::chunk);
-        return signed(original, free.encodedLength());
+        return withOriginalHeader(original, free.encodedLength());
     }
 
     /** Encodes a full space report: the begin frame, the row frames and the end frame. */
     List<DirectBuffer> report(final DirectBuffer original, final long version, final ReportRows rows) {
         final List<DirectBuffer> frames = new ArrayList<>();
         clear();
-        frames.add(signed(
+        frames.add(withOriginalHeader(
                 original,
                 Blank.message(new ReportSpaceBeginEncoder(), scratch, header)
                         .version(version)
@@ -65,10 +65,10 @@ final class Frames {
             for (final Map.Entry<Cell, Row> each : part) {
                 checksum += write(each.getKey(), each.getValue());
             }
-            frames.add(signed(original, rowsOfSpace.encodedLength()));
+            frames.add(withOriginalHeader(original, rowsOfSpace.encodedLength()));
         }
         clear();
-        frames.add(signed(
+        frames.add(withOriginalHeader(
                 original,
                 Blank.message(new ReportSpaceEndEncoder(), scratch, header)
                         .version(version)
@@ -86,7 +86,7 @@ final class Frames {
             final List<Map.Entry<Cell, Row>> part = all.subList(first, Math.min(all.size(), first + ROWS_PER_FRAME));
             rowsOfSpace.wrap(scratch, true, version);
             part.forEach(each -> write(each.getKey(), each.getValue()));
-            frames.add(signed(original, rowsOfSpace.encodedLength()));
+            frames.add(withOriginalHeader(original, rowsOfSpace.encodedLength()));
         }
         return frames;
     }
@@ -146,7 +146,7 @@ final class Frames {
     }
 
     /** Returns the encoded frame with the original's command header: cluster, sender and correlation ID. */
-    private UnsafeBuffer signed(final DirectBuffer original, final int encodedLength) {
+    private UnsafeBuffer withOriginalHeader(final DirectBuffer original, final int encodedLength) {
         scratch.putBytes(HEADER_LENGTH, original, HEADER_LENGTH, SENDER_LENGTH);
         return copy(scratch, HEADER_LENGTH + encodedLength);
     }

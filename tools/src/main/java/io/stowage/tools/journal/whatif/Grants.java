@@ -24,7 +24,7 @@ final class Grants {
      * @param perExtent the segments per extent; 1 for a reposition.
      * @param replace the chunk that a reposition moves a segment from; otherwise 0.
      */
-    record Asked(int spaceClass, int perExtent, int replace) {}
+    record Requested(int spaceClass, int perExtent, int replace) {}
 
     /**
      * The result of one requested item.
@@ -34,8 +34,8 @@ final class Grants {
      */
     record Granted(ResultCode result, long bytes, List<Integer> chunks) {}
 
-    static List<Asked> asked(final DirectBuffer frame) {
-        final List<Asked> items = new ArrayList<>();
+    static List<Requested> requested(final DirectBuffer frame) {
+        final List<Requested> items = new ArrayList<>();
         if (templateId(frame) == ReserveForAllocationDecoder.TEMPLATE_ID) {
             final ReserveForAllocationDecoder request =
                     new ReserveForAllocationDecoder().wrapAndApplyHeader(frame, 0, HEADER);
@@ -43,7 +43,7 @@ final class Grants {
                 final int spaceClass = item.tierRaw() << 2 | item.provisionRaw() << 1 | item.priorityRaw();
                 final int perExtent = item.replicas() + item.ecData() + item.ecParity();
                 item.sbeSkip();
-                items.add(new Asked(spaceClass, perExtent, 0));
+                items.add(new Requested(spaceClass, perExtent, 0));
             }
         } else {
             final ReserveForRepositionDecoder request =
@@ -52,7 +52,7 @@ final class Grants {
                 final int spaceClass = item.tierRaw() << 2 | item.provisionRaw() << 1 | item.priorityRaw();
                 final int replace = (int) item.replace();
                 item.sbeSkip();
-                items.add(new Asked(spaceClass, 1, replace));
+                items.add(new Requested(spaceClass, 1, replace));
             }
         }
         return items;

@@ -4,14 +4,14 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ResultCode;
 import io.stowage.common.journal.CommandSchema;
 import io.stowage.common.text.Json;
-import io.stowage.common.text.Look;
+import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.engine.Engine;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Table;
 import io.stowage.tools.journal.source.EntryPrinter;
-import io.stowage.tools.journal.whatif.TwoHistories.Parting;
+import io.stowage.tools.journal.whatif.TwoHistories.Divergence;
 import io.stowage.tools.journal.whatif.TwoHistories.Sample;
 import io.stowage.tools.settings.ClusterSetting;
 import java.time.Instant;
@@ -28,18 +28,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The output of {@code journal what-if}: the recorded and what-if runs side by side, as text or JSON. */
 final class HistoriesPage implements Page {
-    private static final int LONGEST_LINE = 400;
+    private static final int MAX_LINE_LENGTH = 400;
 
     private final TwoHistories both;
-    private final OtherSettings changes;
+    private final WhatIfSettings changes;
     private final CommandSchema schema;
     private final long first;
-    private final Partners partners;
+    private final UnpairedSegments unpaired;
     private final boolean keepsExtra;
 
     HistoriesPage(
             final TwoHistories both,
-            final OtherSettings changes,
+            final WhatIfSettings changes,
             final CommandSchema schema,
             final long first,
             final boolean keepsExtra) {
@@ -47,7 +47,7 @@ final class HistoriesPage implements Page {
         this.changes = changes;
         this.schema = schema;
         this.first = first;
-        this.partners = Partners.of(both.translator().held());
+        this.unpaired = UnpairedSegments.of(both.translator().segmentPairs());
         this.keepsExtra = keepsExtra;
     }
 
@@ -56,28 +56,28 @@ final class HistoriesPage implements Page {
 
     @Override
     public Object json() {
-        final Parting parting = both.parting();
+        final Divergence divergence = both.divergence();
         return Json.object(
                 "set", settings(),
                 "from", first,
                 "to", both.engine().position(),
                 "commands", both.entries(),
-                "partAt", parting == null ? null : parting.entry().position(),
-                "parting", parting == null ? null : json(parting),
+                "partAt", divergence == null ? null : divergence.entry().position(),
+                "parting", divergence == null ? null : json(divergence),
                 "asItWas", json(both.engine(), both.tally(), Sample::was),
                 "whatIf", json(both.other(), both.otherTally(), Sample::whatIf),
-                "onlyAsItWas", partners.missing().json(),
-                "onlyWhatIf", partners.extra().json(),
-                "settingsLeftOut", both.undone(),
-                "commandsLeftOut", both.translator().leftOut());
+                "onlyAsItWas", unpaired.missing().json(),
+                "onlyWhatIf", unpaired.extra().json(),
+                "settingsLeftOut", both.skippedSettings(),
+                "commandsLeftOut", both.translator().skippedCount());
     }
 
-    private Map<String, @Nullable Object> json(final Parting parting) {
+    private Map<String, @Nullable Object> json(final Divergence divergence) {
         return Json.object(
-                "time", parting.entry().timestampMs(),
-                "command", command(parting),
-                "asItWas", answers(parting.was()),
-                "whatIf", answers(parting.whatIf()));
+                "time", divergence.entry().timestampMs(),
+                "command", command(divergence),
+                "asItWas", answers(divergence.was()),
+                "whatIf", answers(divergence.whatIf()));
     }
 
     private Map<String, @Nullable Object> json(
@@ -123,7 +123,7 @@ final class HistoriesPage implements Page {
     }
 
     @Override
-    public String text(final Look look) {
+    public String text(final OutputStyle style) {
         final StringBuilder text = new StringBuilder("what if   ");
         final List<String> set = new ArrayList<>();
         settings().forEach((name, value) -> set.add(name + " = " + value));
@@ -135,7 +135,7 @@ final class HistoriesPage implements Page {
                 .append(Text.count(both.engine().position()))
                 .append(", ")
                 .append(Instant.ofEpochMilli(both.engine().timestampMs()));
-        text.append("\n").append(parting());
+        text.append("\n").append(describeDivergence());
         text.append("\n\n")
                 .append(Table.of(
                         figures(),
@@ -143,44 +143,44 @@ final class HistoriesPage implements Page {
                                 Column.word("", Line::name),
                                 Column.figure("AS IT WAS", Line::was),
                                 Column.figure("WHAT IF", Line::whatIf)),
-                        look.hasColour()));
+                        style.hasColour()));
         for (final String tier : tiers()) {
-            text.append("\n\n").append(overTime(tier, look.hasColour()));
+            text.append("\n\n").append(overTime(tier, style.hasColour()));
         }
         notes().forEach(note -> text.append("\n\n").append(note));
         return text.toString();
     }
 
-    private String parting() {
-        final Parting parting = both.parting();
-        if (parting == null) {
+    private String describeDivergence() {
+        final Divergence divergence = both.divergence();
+        if (divergence == null) {
             return "diverges  nowhere: every command got the same reply"
                     + (both.engine().stateHash() == both.other().stateHash() ? ", and the states are the same" : "");
         }
-        return "diverges  at position " + Text.count(parting.entry().position()) + ", "
-                + Instant.ofEpochMilli(parting.entry().timestampMs()) + ", with command "
-                + Text.count(parting.number())
-                + "\n          " + cut(command(parting))
-                + "\n as it was " + cut(answers(parting.was()))
-                + "\n what if   " + cut(answers(parting.whatIf()));
+        return "diverges  at position " + Text.count(divergence.entry().position()) + ", "
+                + Instant.ofEpochMilli(divergence.entry().timestampMs()) + ", with command "
+                + Text.count(divergence.number())
+                + "\n          " + cut(command(divergence))
+                + "\n as it was " + cut(answers(divergence.was()))
+                + "\n what if   " + cut(answers(divergence.whatIf()));
     }
 
-    private String command(final Parting parting) {
-        final var frame = parting.entry().frame();
-        return schema.name(frame, 0, frame.capacity()) + " " + EntryPrinter.words(schema, frame, 0, frame.capacity());
+    private String command(final Divergence divergence) {
+        final var frame = divergence.entry().frame();
+        return schema.name(frame, 0, frame.capacity()) + " " + EntryPrinter.formatFields(schema, frame, 0, frame.capacity());
     }
 
     private String answers(final List<EntryAnswers.Answer> answers) {
         final List<String> words = new ArrayList<>();
         for (final EntryAnswers.Answer answer : answers) {
             words.add(schema.name(answer.frame(), 0, answer.frame().capacity()) + " "
-                    + EntryPrinter.answer(schema, answer.frame()));
+                    + EntryPrinter.formatReply(schema, answer.frame()));
         }
         return words.isEmpty() ? "nothing was said" : String.join("; ", words);
     }
 
     private static String cut(final String line) {
-        return line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + " ... (--json shows all)";
+        return line.length() <= MAX_LINE_LENGTH ? line : line.substring(0, MAX_LINE_LENGTH) + " ... (--json shows all)";
     }
 
     private List<Line> figures() {
@@ -279,24 +279,24 @@ final class HistoriesPage implements Page {
 
     private List<String> notes() {
         final List<String> notes = new ArrayList<>();
-        if (both.undone() > 0) {
-            notes.add(Text.count(both.undone(), "'config set'")
+        if (both.skippedSettings() > 0) {
+            notes.add(Text.count(both.skippedSettings(), "'config set'")
                     + " of the same settings in the history skipped: --set applies to the end");
         }
-        if (partners.missing().segments() > 0) {
-            notes.add(partners.missing().text() + " exist only in the recorded history: the what-if run refused them");
+        if (unpaired.missing().segments() > 0) {
+            notes.add(unpaired.missing().text() + " exist only in the recorded history: the what-if run refused them");
         }
-        if (partners.extra().segments() > 0) {
+        if (unpaired.extra().segments() > 0) {
             notes.add(
-                    partners.extra().text() + " exist only in the what-if run, where they were granted and the history"
+                    unpaired.extra().text() + " exist only in the what-if run, where they were granted and the history"
                             + " was refused"
                             + (keepsExtra
                                     ? "; they are kept to the end, and counted each time that a client asked again."
                                             + " --drop-extra shows the other bound"
                                     : ""));
         }
-        if (both.translator().leftOut() > 0) {
-            notes.add(Text.count(both.translator().leftOut(), "command")
+        if (both.translator().skippedCount() > 0) {
+            notes.add(Text.count(both.translator().skippedCount(), "command")
                     + " about segments (reports, deltas, releases) skipped: the recorded history refused them too");
         }
         return notes;

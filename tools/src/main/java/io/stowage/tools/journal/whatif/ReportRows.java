@@ -5,7 +5,7 @@ import io.stowage.codecs.RemoveExtentsDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.SpaceDeltaDecoder;
 import io.stowage.codecs.UpdateProvisionDecoder;
-import io.stowage.tools.journal.whatif.Holdings.Cell;
+import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;

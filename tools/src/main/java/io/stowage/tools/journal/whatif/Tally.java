@@ -3,7 +3,7 @@ package io.stowage.tools.journal.whatif;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Engine;
-import io.stowage.tools.journal.whatif.Grants.Asked;
+import io.stowage.tools.journal.whatif.Grants.Requested;
 import io.stowage.tools.journal.whatif.Grants.Granted;
 import java.util.List;
 import java.util.Map;
@@ -22,24 +22,24 @@ final class Tally {
 
     /** Counts the results of a reservation's items. */
     void reservation(
-            final DirectBuffer frame, final List<Asked> asked, final List<Granted> granted, final ChunkDomains places) {
+            final DirectBuffer frame, final List<Requested> requested, final List<Granted> granted, final ChunkDomains domains) {
         final boolean isAllocation =
                 Engine.templateId(frame, 0, frame.capacity()) == ReserveForAllocationDecoder.TEMPLATE_ID;
-        for (int i = 0; i < asked.size(); i++) {
+        for (int i = 0; i < requested.size(); i++) {
             final Granted item = granted.get(i);
             (isAllocation ? allocations : repositions).merge(item.result(), 1L, Long::sum);
             if (isAllocation) {
                 segments += item.chunks().size();
                 bytes += item.bytes() * item.chunks().size();
-                spread(item.chunks(), asked.get(i).perExtent(), places);
+                spread(item.chunks(), requested.get(i).perExtent(), domains);
             }
         }
     }
 
-    private void spread(final List<Integer> chunks, final int perExtent, final ChunkDomains places) {
+    private void spread(final List<Integer> chunks, final int perExtent, final ChunkDomains domains) {
         for (int first = 0; perExtent > 0 && first + perExtent <= chunks.size(); first += perExtent) {
             extents++;
-            places.shared(chunks.subList(first, first + perExtent))
+            domains.shared(chunks.subList(first, first + perExtent))
                     .forEach(level -> shared.merge(level, 1L, Long::sum));
         }
     }

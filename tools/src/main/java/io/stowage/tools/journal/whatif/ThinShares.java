@@ -1,6 +1,6 @@
 package io.stowage.tools.journal.whatif;
 
-import io.stowage.tools.journal.whatif.Holdings.Cell;
+import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,13 +58,13 @@ final class ThinShares {
      * Segments that only the what-if run has get the mean of all chunks.
      */
     private double writtenShare(final Cell cell) {
-        if (cell.chunk() != Bag.NOWHERE) {
+        if (cell.chunk() != Counterparts.NOWHERE) {
             return share(used.getOrDefault(cell, 0L), totals.getOrDefault(cell, 0L));
         }
         long written = 0;
         long size = 0;
         for (final Map.Entry<Cell, Long> each : totals.entrySet()) {
-            if (each.getKey().spaceClass() == cell.spaceClass() && each.getKey().chunk() != Bag.NOWHERE) {
+            if (each.getKey().spaceClass() == cell.spaceClass() && each.getKey().chunk() != Counterparts.NOWHERE) {
                 written += Math.min(used.getOrDefault(each.getKey(), 0L), each.getValue());
                 size += each.getValue();
             }

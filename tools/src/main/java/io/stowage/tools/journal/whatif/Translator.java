@@ -20,10 +20,10 @@ import io.stowage.codecs.UpdateProvisionDecoder;
 import io.stowage.common.journal.JournalEntry;
 import io.stowage.engine.Engine;
 import io.stowage.engine.command.CommandShape;
-import io.stowage.tools.journal.whatif.Bag.Spot;
-import io.stowage.tools.journal.whatif.Grants.Asked;
+import io.stowage.tools.journal.whatif.Counterparts.SegmentLocation;
+import io.stowage.tools.journal.whatif.Grants.Requested;
 import io.stowage.tools.journal.whatif.Grants.Granted;
-import io.stowage.tools.journal.whatif.Holdings.Cell;
+import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,13 +39,13 @@ final class Translator {
     private static final MessageHeaderDecoder HEADER = new MessageHeaderDecoder();
     private static final CommandHeaderDecoder SENDER = new CommandHeaderDecoder();
 
-    private final Map<Integer, Holdings> held = new HashMap<>();
+    private final Map<Integer, SegmentPairs> segmentPairs = new HashMap<>();
     private final Map<Integer, ReportRows> reports = new HashMap<>();
     private final ThinShares shares = new ThinShares();
     private final Frames frames = new Frames();
     private final boolean keepsExtra;
     private final long thinBlockBytes;
-    private long leftOut;
+    private long skippedCount;
 
     /**
      * Creates a translator. With {@code keepsExtra}, segments that only the what-if run grants are kept to the end;
@@ -57,24 +57,24 @@ final class Translator {
     }
 
     /** Returns the number of reports, deltas and releases that were skipped because the recorded run refused them. */
-    long leftOut() {
-        return leftOut;
+    long skippedCount() {
+        return skippedCount;
     }
 
     /** Returns the segment pairs of all extent managers. */
-    Iterable<Holdings> held() {
-        return held.values();
+    Iterable<SegmentPairs> segmentPairs() {
+        return segmentPairs.values();
     }
 
     /** Returns the frames to apply to the what-if engine for an entry that the recorded engine has already answered. */
-    List<DirectBuffer> translate(final JournalEntry entry, final EntryAnswers answers, final boolean haveParted) {
+    List<DirectBuffer> translate(final JournalEntry entry, final EntryAnswers answers, final boolean haveDiverged) {
         final DirectBuffer frame = entry.frame();
         final boolean isWellFormed = CommandShape.check(frame, 0, frame.capacity()) == Reason.NONE;
         final int templateId = isWellFormed ? Engine.templateId(frame, 0, frame.capacity()) : -1;
-        if (haveParted && templateId == ReportSpreadDecoder.TEMPLATE_ID && answers.result() == ResultCode.OK) {
+        if (haveDiverged && templateId == ReportSpreadDecoder.TEMPLATE_ID && answers.result() == ResultCode.OK) {
             return List.of(Frames.outdatedSpreadReport(frame));
         }
-        final boolean tells = switch (templateId) {
+        final boolean describesSegments = switch (templateId) {
             case FreeForAllocationDecoder.TEMPLATE_ID,
                     FreeForRepositionDecoder.TEMPLATE_ID,
                     ReportSpaceBeginDecoder.TEMPLATE_ID,
@@ -87,21 +87,21 @@ final class Translator {
                     RemoveEmDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
-        if (!tells) {
+        if (!describesSegments) {
             return List.of(frame);
         }
         if (answers.result() != ResultCode.OK) {
-            final boolean isPut = !haveParted
+            final boolean isForwarded = !haveDiverged
                     || templateId == KeepAliveDecoder.TEMPLATE_ID
                     || templateId == RemoveEmDecoder.TEMPLATE_ID;
-            leftOut += isPut ? 0 : 1;
-            return isPut ? List.of(frame) : List.of();
+            skippedCount += isForwarded ? 0 : 1;
+            return isForwarded ? List.of(frame) : List.of();
         }
-        final List<DirectBuffer> other = tell(frame, templateId);
-        return haveParted ? other : List.of(frame);
+        final List<DirectBuffer> other = rewrite(frame, templateId);
+        return haveDiverged ? other : List.of(frame);
     }
 
-    private List<DirectBuffer> tell(final DirectBuffer frame, final int templateId) {
+    private List<DirectBuffer> rewrite(final DirectBuffer frame, final int templateId) {
         final int em = sender(frame);
         return switch (templateId) {
             case FreeForAllocationDecoder.TEMPLATE_ID -> freeForAllocation(frame, em);
@@ -119,27 +119,27 @@ final class Translator {
                 final long version = new ReportSpaceEndDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
-                final ReportRows told = reports.remove(em);
-                final ReportRows rows = ledger(em).report(version, told == null ? new ReportRows() : told, keepsExtra);
+                final ReportRows recorded = reports.remove(em);
+                final ReportRows rows = mapper(em).report(version, recorded == null ? new ReportRows() : recorded, keepsExtra);
                 yield frames.report(frame, version, rows);
             }
             case SpaceDeltaDecoder.TEMPLATE_ID -> {
                 final long version = new SpaceDeltaDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
-                yield frames.delta(frame, version, ledger(em).change(ReportRows.ofDelta(frame)));
+                yield frames.delta(frame, version, mapper(em).change(ReportRows.ofDelta(frame)));
             }
             case UpdateProvisionDecoder.TEMPLATE_ID -> {
                 final long version = new UpdateProvisionDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
-                yield frames.delta(frame, version, ledger(em).change(ReportRows.ofProvisionChange(frame)));
+                yield frames.delta(frame, version, mapper(em).change(ReportRows.ofProvisionChange(frame)));
             }
             case RemoveExtentsDecoder.TEMPLATE_ID -> {
                 final long version = new RemoveExtentsDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
-                yield frames.delta(frame, version, ledger(em).change(ReportRows.ofRemoval(frame)));
+                yield frames.delta(frame, version, mapper(em).change(ReportRows.ofRemoval(frame)));
             }
             case KeepAliveDecoder.TEMPLATE_ID -> {
                 final int chunk = (int) new KeepAliveDecoder()
@@ -154,8 +154,8 @@ final class Translator {
                 final int removed = (int) new RemoveEmDecoder()
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .em();
-                holdings(removed).clear();
-                held.remove(removed);
+                pairsOf(removed).clear();
+                segmentPairs.remove(removed);
                 reports.remove(removed);
                 yield List.of(frame);
             }
@@ -170,7 +170,7 @@ final class Translator {
         final int spaceClass = free.tierRaw() << 2 | free.provisionRaw() << 1 | free.priorityRaw();
         final List<Integer> chunks = new ArrayList<>();
         for (final FreeForAllocationDecoder.ChunksDecoder each : free.chunks()) {
-            chunks.add(holdings(em).freed(version, false, new Cell((int) each.chunk(), spaceClass), bytes));
+            chunks.add(pairsOf(em).freed(version, false, new Cell((int) each.chunk(), spaceClass), bytes));
         }
         return freed(frame, false, chunks);
     }
@@ -183,73 +183,73 @@ final class Translator {
         final List<Integer> chunks = new ArrayList<>();
         for (final FreeForRepositionDecoder.ChunksDecoder each : free.chunks()) {
             final int chunk = (int) each.chunk();
-            holdings(em).stays(chunk, spaceClass);
-            chunks.add(holdings(em).freed(version, true, new Cell(chunk, spaceClass), bytes));
+            pairsOf(em).cancelDeparture(chunk, spaceClass);
+            chunks.add(pairsOf(em).freed(version, true, new Cell(chunk, spaceClass), bytes));
         }
         return freed(frame, true, chunks);
     }
 
     private List<DirectBuffer> freed(final DirectBuffer frame, final boolean isRx, final List<Integer> chunks) {
-        chunks.removeIf(chunk -> chunk == Bag.NOWHERE);
+        chunks.removeIf(chunk -> chunk == Counterparts.NOWHERE);
         return chunks.isEmpty() ? List.of() : List.of(frames.free(frame, isRx, chunks));
     }
 
     /** Pairs the segments that the two runs granted for one reservation. */
-    void couple(
+    void pair(
             final DirectBuffer frame,
-            final List<Asked> asked,
+            final List<Requested> requested,
             final List<Granted> granted,
             final List<Granted> otherGranted) {
-        final Holdings holdings = holdings(sender(frame));
+        final SegmentPairs pairs = pairsOf(sender(frame));
         if (Engine.templateId(frame, 0, frame.capacity()) == ReserveForAllocationDecoder.TEMPLATE_ID) {
             final long version = new ReserveForAllocationDecoder()
                     .wrapAndApplyHeader(frame, 0, HEADER)
                     .version();
-            for (int i = 0; i < asked.size(); i++) {
-                couple(holdings, version, asked.get(i), granted.get(i), otherGranted.get(i));
+            for (int i = 0; i < requested.size(); i++) {
+                pair(pairs, version, requested.get(i), granted.get(i), otherGranted.get(i));
             }
             return;
         }
         final long version = new ReserveForRepositionDecoder()
                 .wrapAndApplyHeader(frame, 0, HEADER)
                 .version();
-        for (int i = 0; i < asked.size(); i++) {
+        for (int i = 0; i < requested.size(); i++) {
             // Ignore a reposition that only the what-if run granted; the next report frees its reservation.
             if (!granted.get(i).chunks().isEmpty()) {
-                final int spaceClass = asked.get(i).spaceClass();
+                final int spaceClass = requested.get(i).spaceClass();
                 final int destination = granted.get(i).chunks().getFirst();
                 final boolean isInBoth = !otherGranted.get(i).chunks().isEmpty();
-                final int other = isInBoth ? otherGranted.get(i).chunks().getFirst() : Bag.NOWHERE;
-                holdings.granted(
+                final int other = isInBoth ? otherGranted.get(i).chunks().getFirst() : Counterparts.NOWHERE;
+                pairs.granted(
                         version,
                         true,
                         new Cell(destination, spaceClass),
-                        new Spot(other, granted.get(i).bytes()));
-                holdings.departs(new Cell(asked.get(i).replace(), spaceClass), destination, isInBoth);
+                        new SegmentLocation(other, granted.get(i).bytes()));
+                pairs.addDeparture(new Cell(requested.get(i).replace(), spaceClass), destination, isInBoth);
             }
         }
     }
 
-    private static void couple(
-            final Holdings holdings, final long version, final Asked asked, final Granted mine, final Granted other) {
-        for (int i = 0; i < Math.max(mine.chunks().size(), other.chunks().size()); i++) {
-            final boolean isMine = i < mine.chunks().size();
-            final int chunk = isMine ? mine.chunks().get(i) : Bag.NOWHERE;
-            final int otherChunk = i < other.chunks().size() ? other.chunks().get(i) : Bag.NOWHERE;
-            holdings.granted(
+    private static void pair(
+            final SegmentPairs pairs, final long version, final Requested requested, final Granted recorded, final Granted other) {
+        for (int i = 0; i < Math.max(recorded.chunks().size(), other.chunks().size()); i++) {
+            final boolean isRecorded = i < recorded.chunks().size();
+            final int chunk = isRecorded ? recorded.chunks().get(i) : Counterparts.NOWHERE;
+            final int otherChunk = i < other.chunks().size() ? other.chunks().get(i) : Counterparts.NOWHERE;
+            pairs.granted(
                     version,
                     false,
-                    new Cell(chunk, asked.spaceClass()),
-                    new Spot(otherChunk, isMine ? mine.bytes() : other.bytes()));
+                    new Cell(chunk, requested.spaceClass()),
+                    new SegmentLocation(otherChunk, isRecorded ? recorded.bytes() : other.bytes()));
         }
     }
 
-    private Ledger ledger(final int em) {
-        return new Ledger(holdings(em));
+    private ReportMapper mapper(final int em) {
+        return new ReportMapper(pairsOf(em));
     }
 
-    private Holdings holdings(final int em) {
-        return held.computeIfAbsent(em, key -> new Holdings(shares));
+    private SegmentPairs pairsOf(final int em) {
+        return segmentPairs.computeIfAbsent(em, key -> new SegmentPairs(shares));
     }
 
     private static int sender(final DirectBuffer frame) {

@@ -20,7 +20,7 @@ import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.Setting;
 import io.stowage.tools.journal.source.StateListing;
 import io.stowage.tools.journal.whatif.EntryAnswers.Answer;
-import io.stowage.tools.journal.whatif.Grants.Asked;
+import io.stowage.tools.journal.whatif.Grants.Requested;
 import io.stowage.tools.journal.whatif.Grants.Granted;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +37,10 @@ final class TwoHistories {
 
     private final Engine engine;
     private final Engine other;
-    private final OtherSettings changes;
+    private final WhatIfSettings changes;
     private final CommandSchema schema;
     private final StateListing listing;
-    private final ChunkDomains places;
+    private final ChunkDomains domains;
     private final EntryAnswers answers = new EntryAnswers();
     private final EntryAnswers otherAnswers = new EntryAnswers();
     private final Tally tally = new Tally();
@@ -48,15 +48,15 @@ final class TwoHistories {
     private final List<Sample> samples = new ArrayList<>();
     private final Translator translator;
     private long entries;
-    private long undone;
+    private long skippedSettings;
     private boolean isChanged;
-    private @Nullable Parting parting;
+    private @Nullable Divergence divergence;
 
     /** Starts from two engines in the same state. The caller remains responsible for closing them. */
     TwoHistories(
             final Engine engine,
             final Engine other,
-            final OtherSettings changes,
+            final WhatIfSettings changes,
             final boolean keepsExtra,
             final CommandSchema schema) {
         this.engine = engine;
@@ -64,7 +64,7 @@ final class TwoHistories {
         this.changes = changes;
         this.schema = schema;
         listing = new StateListing(schema);
-        places = new ChunkDomains(listing);
+        domains = new ChunkDomains(listing);
         translator = new Translator(keepsExtra, thinBlockBytes());
     }
 
@@ -75,7 +75,7 @@ final class TwoHistories {
      * @param was the replies and events of the recorded run.
      * @param whatIf those of the what-if run.
      */
-    record Parting(JournalEntry entry, long number, List<Answer> was, List<Answer> whatIf) {}
+    record Divergence(JournalEntry entry, long number, List<Answer> was, List<Answer> whatIf) {}
 
     /**
      * The fill of both runs at one log position and time.
@@ -93,18 +93,18 @@ final class TwoHistories {
 
     /** Applies the next log entry to both engines. */
     void apply(final JournalEntry entry) {
-        change();
+        applyOverrides();
         entries++;
         answers.clear();
         otherAnswers.clear();
         entry.applyTo(engine, answers);
         if (changes.isUndoneBy(entry.frame())) {
-            undone++;
+            skippedSettings++;
             return;
         }
-        put(entry, translator.translate(entry, answers, parting != null));
-        if (parting == null && !answers.isSameAs(otherAnswers)) {
-            parting = new Parting(entry, entries, answers.all(), otherAnswers.all());
+        applyToOther(entry, translator.translate(entry, answers, divergence != null));
+        if (divergence == null && !answers.isSameAs(otherAnswers)) {
+            divergence = new Divergence(entry, entries, answers.all(), otherAnswers.all());
         }
         tally(entry);
     }
@@ -113,7 +113,7 @@ final class TwoHistories {
      * Applies the overridden settings to the what-if engine once, as soon as the cluster has started. The commands use
      * the unused positions between two log entries.
      */
-    private void change() {
+    private void applyOverrides() {
         if (isChanged || !engine.isStarted()) {
             return;
         }
@@ -137,7 +137,7 @@ final class TwoHistories {
      * Applies translated frames to the what-if engine. The last one gets the entry's position, so that fences mean the
      * same in both runs, and the others the positions just before it.
      */
-    private void put(final JournalEntry entry, final List<DirectBuffer> frames) {
+    private void applyToOther(final JournalEntry entry, final List<DirectBuffer> frames) {
         for (int i = 0; i < frames.size(); i++) {
             final DirectBuffer frame = frames.get(i);
             other.onEntry(
@@ -159,7 +159,7 @@ final class TwoHistories {
                     RegisterChunkDecoder.TEMPLATE_ID,
                     MoveNodeDecoder.TEMPLATE_ID,
                     RemoveNodeDecoder.TEMPLATE_ID -> {
-                places.forget();
+                domains.invalidate();
                 refusals(frame);
             }
             default -> refusals(frame);
@@ -171,13 +171,13 @@ final class TwoHistories {
         if (answers.result() == ResultCode.MALFORMED) {
             return;
         }
-        places.learn(engine);
-        final List<Asked> asked = Grants.asked(frame);
-        final List<Granted> granted = Grants.granted(answers, asked.size());
-        final List<Granted> otherGranted = Grants.granted(otherAnswers, asked.size());
-        tally.reservation(frame, asked, granted, places);
-        otherTally.reservation(frame, asked, otherGranted, places);
-        translator.couple(frame, asked, granted, otherGranted);
+        domains.refresh(engine);
+        final List<Requested> requested = Grants.requested(frame);
+        final List<Granted> granted = Grants.granted(answers, requested.size());
+        final List<Granted> otherGranted = Grants.granted(otherAnswers, requested.size());
+        tally.reservation(frame, requested, granted, domains);
+        otherTally.reservation(frame, requested, otherGranted, domains);
+        translator.pair(frame, requested, granted, otherGranted);
     }
 
     private void refusals(final DirectBuffer frame) {
@@ -265,13 +265,13 @@ final class TwoHistories {
     }
 
     /** Returns the number of recorded changes to overridden settings, which the what-if run skipped. */
-    long undone() {
-        return undone;
+    long skippedSettings() {
+        return skippedSettings;
     }
 
     /** Returns the first entry with different responses, or null if there is none. */
     @Nullable
-    Parting parting() {
-        return parting;
+    Divergence divergence() {
+        return divergence;
     }
 }

@@ -92,7 +92,7 @@ public final class WhatIfJournal implements Runnable {
         final Terminal terminal = Invocation.of(spec).terminal();
         final Path directory = source.directory();
         final CommandSchema schema = new CommandSchema();
-        final OtherSettings changes = changes();
+        final WhatIfSettings changes = changes();
         final PointInLog begin = begin(directory);
         try (ReplayedState start = ReplayedState.at(directory, source.limits(), begin, true, terminal);
                 Engine other = copy(start.engine(), changes.limits(source))) {
@@ -100,14 +100,14 @@ public final class WhatIfJournal implements Runnable {
             final long first = start.engine().position();
             run(directory, both, new Progress(terminal));
             final Page page = new HistoriesPage(both, changes, schema, first, !dropsExtra);
-            terminal.line(json ? Json.page(page.json()) : page.text(terminal.look()));
+            terminal.line(json ? Json.page(page.json()) : page.text(terminal.style()));
             terminal.flush();
         }
     }
 
-    private OtherSettings changes() {
+    private WhatIfSettings changes() {
         try {
-            return OtherSettings.of(texts);
+            return WhatIfSettings.of(texts);
         } catch (final IllegalArgumentException notASetting) {
             throw new ParameterException(spec.commandLine(), String.valueOf(notASetting.getMessage()), notASetting);
         }
@@ -159,7 +159,7 @@ public final class WhatIfJournal implements Runnable {
                 }
                 final long position = entry.position();
                 if (both.entries() % PROGRESS_INTERVAL == 0) {
-                    progress.sayIfDue(() -> "replayed " + Text.count(both.entries()) + " commands twice, position "
+                    progress.printIfDue(() -> "replayed " + Text.count(both.entries()) + " commands twice, position "
                             + Text.count(position) + " of " + Text.count(end));
                 }
             }

@@ -11,7 +11,7 @@
  * {@code Translator} rewrites such commands to refer to the counterparts. Until the engines first reply differently,
  * entries pass unchanged.
  *
- * <p>{@code Holdings} stores one extent manager's pairs: for each recorded chunk and space class, {@code Bag} counts
+ * <p>{@code SegmentPairs} stores one extent manager's pairs: for each recorded chunk and space class, {@code Counterparts} counts
  * where the what-if run has these segments. An example, with segments of one class and size:
  *
  * <pre>
@@ -25,14 +25,14 @@
  * </pre>
  *
  * <ul>
- *   <li>1, 2: {@code Translator.couple} pairs the granted segments in order. If one run refused a segment, its location
+ *   <li>1, 2: {@code Translator.pair} pairs the granted segments in order. If one run refused a segment, its location
  *       there is {@code NOWHERE}.
- *   <li>3: {@code Ledger.report} reconciles the pairs with the report, then sums the counterparts by what-if chunk.
- *   <li>4, 5: {@code Ledger.change} removes the pairs, and returns a delta for their counterparts.
+ *   <li>3: {@code ReportMapper.report} reconciles the pairs with the report, then sums the counterparts by what-if chunk.
+ *   <li>4, 5: {@code ReportMapper.change} removes the pairs, and returns a delta for their counterparts.
  * </ul>
  *
  * <p>Stowage tracks counts and not extents, so a delta "B -1" would not identify which of B's two segments is meant.
- * {@code Bag.fullest} chooses the location with the most segments. Measured thin bytes are distributed over the
+ * {@code Counterparts.fullest} chooses the location with the most segments. Measured thin bytes are distributed over the
  * counterparts proportionally ({@code ThinShares}).
  *
  * <p>The output shows the first entry with different replies, a {@code Tally} of each run's grants and refusals, and

@@ -6,11 +6,11 @@ import io.stowage.codecs.StopMode;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
-import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.connect.ClientCommand;
-import io.stowage.tools.connect.OptionFigures;
-import io.stowage.tools.connect.Steering;
+import io.stowage.tools.connect.OptionConverters;
+import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.drain.NodeChoice;
 import io.stowage.tools.drain.StopSet;
 import io.stowage.tools.node.stop.StopCheck.Answer;
@@ -39,7 +39,7 @@ public final class MayStop extends ClientCommand {
     @Option(
             names = "--hold",
             paramLabel = "TIME",
-            converter = OptionFigures.Minutes.class,
+            converter = OptionConverters.Minutes.class,
             description =
                     "If the answer is yes, hold the stop lock and keep the nodes in maintenance for this long, as in 30m."
                             + " 'node unlock' releases it.")
@@ -66,22 +66,22 @@ public final class MayStop extends ClientCommand {
     @Override
     protected int run(final BlockingOperator operator) {
         if (holdMs > 0) {
-            Steering.requireStopLock(operator, "--hold");
+            FeatureLevelChecks.requireStopLock(operator, "--hold");
         }
-        Steering.require(operator, "the check before a stop");
+        FeatureLevelChecks.requireLevel3(operator, "the check before a stop");
         final StopSet set = nodes.stopSet(operator);
         final int level = operator.rules().level();
         final Quorum quorum = Quorum.of(operator, connection());
-        final List<String> cautions = Stream.concat(quorum.loss(set).stream(), quorum.doubt().stream())
+        final List<String> cautions = Stream.concat(quorum.majorityLoss(set).stream(), quorum.unknownLocationWarning().stream())
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (level < RulesLevel.V0_4) {
+        if (level < FeatureLevel.V0_4) {
             return print(StopReport.inferred(operator, set).withCautions(cautions), set, "");
         }
         try (Running running = Running.until(null, spec().commandLine())) {
             if (holdMs == 0) {
                 final StopSession session = StopSession.forChecks(operator, running);
                 session.lock().map(StopSession::describe).ifPresent(cautions::add);
-                return print(ask(session, set).withCautions(cautions), set, "");
+                return print(checkWithoutLock(session, set).withCautions(cautions), set, "");
             }
             final StopSession session =
                     new StopSession(operator, running, "node may-stop --hold", holdMs, StopSession.FAILOVER_MS);
@@ -90,9 +90,9 @@ public final class MayStop extends ClientCommand {
         }
     }
 
-    private static StopReport ask(final StopSession session, final StopSet set) {
+    private static StopReport checkWithoutLock(final StopSession session, final StopSet set) {
         try {
-            return session.ask(StopMode.CHECK, set).orElseGet(() -> session.call(state -> inferred(state, set)));
+            return session.awaitAnswer(StopMode.CHECK, set).orElseGet(() -> session.call(state -> inferred(state, set)));
         } finally {
             session.release();
         }
@@ -114,12 +114,12 @@ public final class MayStop extends ClientCommand {
     }
 
     private static StopReport hold(final StopSession session, final StopSet set, final Quorum quorum) {
-        quorum.loss(set).ifPresent(loss -> {
+        quorum.majorityLoss(set).ifPresent(loss -> {
             throw new ToolException("nothing is held: " + loss + "; stop fewer nodes at a time");
         });
         boolean isKept = false;
         try {
-            final StopReport report = session.ask(StopMode.HOLD, set).orElseThrow();
+            final StopReport report = session.awaitAnswer(StopMode.HOLD, set).orElseThrow();
             isKept = report.answer() == Answer.YES;
             return report;
         } finally {
@@ -137,7 +137,7 @@ public final class MayStop extends ClientCommand {
                     + " 'stowage node unlock " + id + "'");
         }
         session.adopt(lock);
-        return session.ask(StopMode.HOLD, set).orElseThrow();
+        return session.awaitAnswer(StopMode.HOLD, set).orElseThrow();
     }
 
     /**
@@ -179,10 +179,10 @@ public final class MayStop extends ClientCommand {
                         .add("because", report.reasons())
                         .add(
                                 "ask",
-                                report.toAsk().isEmpty()
+                                report.emsToQuery().isEmpty()
                                         ? ""
                                         : "extent manager "
-                                                + Lines.some(report.toAsk().stream()
+                                                + Lines.abbreviate(report.emsToQuery().stream()
                                                         .map(Integer::toUnsignedString)
                                                         .toList()))
                         .add("remedy", "stop one node at a time while 'stowage health' finds nothing, or " + drain);

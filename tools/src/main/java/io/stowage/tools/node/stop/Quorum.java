@@ -74,7 +74,7 @@ record Quorum(List<Member> members, boolean isCluster) {
             // The host may still match a node's name.
         }
         return names.stream()
-                .flatMap(name -> FleetSearch.called(nodes, name).stream())
+                .flatMap(name -> FleetSearch.nodesNamed(nodes, name).stream())
                 .map(NodeRow::node)
                 .collect(Collectors.toSet());
     }
@@ -92,19 +92,19 @@ record Quorum(List<Member> members, boolean isCluster) {
      * Describes how stopping these nodes would cost the cluster its majority. Returns empty if it would not, as far as
      * is known.
      */
-    Optional<String> loss(final StopSet set) {
+    Optional<String> majorityLoss(final StopSet set) {
         final List<String> stopping = names(each -> isIn(each, set));
         final List<String> down = names(each -> !each.isUp() && !isIn(each, set));
         if (stopping.isEmpty() || members.size() - stopping.size() - down.size() > members.size() / 2) {
             return Optional.empty();
         }
         return Optional.of("Stowage would lose the majority of its " + Text.count(members.size(), "member")
-                + " (on these nodes: " + Lines.some(stopping)
-                + (down.isEmpty() ? "" : "; already down: " + Lines.some(down)) + ')');
+                + " (on these nodes: " + Lines.abbreviate(stopping)
+                + (down.isEmpty() ? "" : "; already down: " + Lines.abbreviate(down)) + ')');
     }
 
     /** Returns a warning if some members could not be matched to nodes. */
-    Optional<String> doubt() {
+    Optional<String> unknownLocationWarning() {
         if (isCluster && members.isEmpty()) {
             return Optional.of(
                     "the locations of Stowage's members are unknown; check yourself that a majority stays up");
@@ -112,7 +112,7 @@ record Quorum(List<Member> members, boolean isCluster) {
         final List<String> unmatched = names(each -> each.nodes().isEmpty());
         return unmatched.isEmpty()
                 ? Optional.empty()
-                : Optional.of("no node has the address or name of " + Lines.some(unmatched)
+                : Optional.of("no node has the address or name of " + Lines.abbreviate(unmatched)
                         + "; if they run on storage nodes, check yourself that a majority stays up");
     }
 

@@ -36,7 +36,7 @@ final class Roll {
     static final String STOPPED = "node roll (stopped)";
 
     private static final long FIRST_PAUSE_MS = 50;
-    private static final long LONGEST_PAUSE_MS = 2_000;
+    private static final long MAX_PAUSE_MS = 2_000;
 
     private final StopSession session;
     private final Supplier<Quorum> members;
@@ -47,7 +47,7 @@ final class Roll {
     private StopSet set = StopSet.EMPTY;
 
     private int failureStatus = ExitCode.FAILED;
-    private boolean wasHopeless;
+    private boolean wasPermanentlyBlocked;
 
     Roll(final StopSession session, final Supplier<Quorum> members, final RollOptions options, final RollLog log) {
         this.session = session;
@@ -116,7 +116,7 @@ final class Roll {
 
     private void restart(final RollGroup group, final boolean isResumed) {
         final List<String> membersUp = new ArrayList<>();
-        wasHopeless = false;
+        wasPermanentlyBlocked = false;
         await(group, () -> hold(group, isResumed, membersUp));
         // A chunk that was down before cannot be expected back, unless an earlier attempt has stopped it.
         final List<ChunkRow> before = set.chunks(session.call(Fleet::of)).stream()
@@ -124,10 +124,10 @@ final class Roll {
                 .toList();
         runCommand(group);
         final long endedMs = serverTimeMs();
-        final Map<Integer, Long> firstHeardMs = new HashMap<>();
+        final Map<Integer, Long> firstKeepAliveMs = new HashMap<>();
         await(group, () -> {
             renewHold();
-            return RollWaits.chunks(session.call(Fleet::of), before, endedMs, firstHeardMs, options.evidence())
+            return RollWaits.chunks(session.call(Fleet::of), before, endedMs, firstKeepAliveMs, options.evidence())
                     .or(() -> missingMembers(membersUp));
         });
         log.print(Event.BACK, group, Text.count(before.size(), "chunk") + " back in service");
@@ -142,21 +142,21 @@ final class Roll {
         final boolean keepsHold = isResumed && session.isHolding();
         if (!keepsHold) {
             set = session.call(group::stopSet);
-            final StopReport report = session.ask(StopMode.LOCK, set).orElseThrow();
-            requireHope(report);
+            final StopReport report = session.awaitAnswer(StopMode.LOCK, set).orElseThrow();
+            failIfPermanentlyBlocked(report);
             final Optional<String> wait = session.call(state -> RollWaits.approval(state, report));
             if (wait.isPresent()) {
                 return wait;
             }
         }
         final Quorum quorum = members.get();
-        if (quorum.loss(set).isPresent()) {
+        if (quorum.majorityLoss(set).isPresent()) {
             session.send(keepsHold ? StopMode.HOLD : StopMode.LOCK, set);
-            return quorum.loss(set).map(loss -> "members: " + loss);
+            return quorum.majorityLoss(set).map(loss -> "members: " + loss);
         }
         membersUp.clear();
         membersUp.addAll(quorum.up());
-        final StopReport report = session.ask(StopMode.HOLD, set).orElseThrow();
+        final StopReport report = session.awaitAnswer(StopMode.HOLD, set).orElseThrow();
         final boolean isUnchanged = session.call(group::stopSet).ids().equals(set.ids());
         if (report.answer() == Answer.YES && isUnchanged) {
             log.print(Event.HELD, group, "holding " + set.names() + "; running the command", "nodes", set.ids());
@@ -173,16 +173,16 @@ final class Roll {
      * Aborts the roll if waiting cannot make the stop safe. This needs two such results in a row, because a repair may
      * finish between the stop check and the state query.
      */
-    private void requireHope(final StopReport report) {
-        final boolean isHopeless = session.call(state -> RollWaits.isHopeless(state, report, set));
-        if (isHopeless && wasHopeless) {
+    private void failIfPermanentlyBlocked(final StopReport report) {
+        final boolean isPermanentlyBlocked = session.call(state -> RollWaits.isPermanentlyBlocked(state, report, set));
+        if (isPermanentlyBlocked && wasPermanentlyBlocked) {
             failureStatus = report.exitCode();
             throw new ToolException(
                     (report.answer() == Answer.NO ? "it may not stop" : "it is not known whether it may stop")
                             + ", and waiting will not change that: " + report.summary()
                             + ". Roll in smaller groups, as with --by node, or spread the data wider");
         }
-        wasHopeless = isHopeless;
+        wasPermanentlyBlocked = isPermanentlyBlocked;
     }
 
     private void runCommand(final RollGroup group) {
@@ -190,7 +190,7 @@ final class Roll {
         boolean hasWarned = false;
         renewHold();
         try (RollProcess process = new RollProcess(options.command(), group, set)) {
-            for (long pauseMs = FIRST_PAUSE_MS; process.exitStatus().isEmpty(); pauseMs = longer(pauseMs)) {
+            for (long pauseMs = FIRST_PAUSE_MS; process.exitStatus().isEmpty(); pauseMs = backOff(pauseMs)) {
                 if (elapsedMs(startNs) > options.runMs()) {
                     throw new ToolException("the command was terminated after " + Text.duration(options.runMs()));
                 }
@@ -222,12 +222,12 @@ final class Roll {
     private Optional<String> missingMembers(final List<String> expected) {
         final List<String> missing = new ArrayList<>(expected);
         missing.removeAll(members.get().up());
-        return missing.isEmpty() ? Optional.empty() : Optional.of("Stowage's members: " + Lines.some(missing));
+        return missing.isEmpty() ? Optional.empty() : Optional.of("Stowage's members: " + Lines.abbreviate(missing));
     }
 
     private void await(final RollGroup group, final Supplier<Optional<String>> obstacle) {
         final long startNs = System.nanoTime();
-        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = longer(pauseMs)) {
+        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = backOff(pauseMs)) {
             session.pause(0);
             final String what = obstacle.get().orElse(null);
             if (what == null) {
@@ -287,8 +287,8 @@ final class Roll {
         return session.call(state -> state.status().timeMs());
     }
 
-    private static long longer(final long pauseMs) {
-        return Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    private static long backOff(final long pauseMs) {
+        return Math.min(2 * pauseMs, MAX_PAUSE_MS);
     }
 
     private static long elapsedMs(final long startNs) {

@@ -9,7 +9,7 @@ import io.stowage.common.text.ToolException;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.connect.ClientCommand;
-import io.stowage.tools.connect.Steering;
+import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.drain.StopSet;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +65,7 @@ public final class RollCommand extends ClientCommand {
 
     @Override
     protected int run(final BlockingOperator operator) {
-        Steering.requireStopLock(operator, "a roll");
+        FeatureLevelChecks.requireStopLock(operator, "a roll");
         final List<RollGroup> all = RollGroup.all(operator.nodes(), DomainLevel.valueOf(by.name()));
         if (all.isEmpty()) {
             throw new ToolException("the cluster has no nodes");
@@ -73,13 +73,13 @@ public final class RollCommand extends ClientCommand {
         final List<RollGroup> groups = from == null ? all : RollGroup.from(all, from.strip());
         final Quorum quorum = Quorum.of(operator, connection());
         for (final RollGroup group : quorum.isCluster() ? groups : List.<RollGroup>of()) {
-            quorum.allUp().loss(group.stopSet(operator)).ifPresent(loss -> {
+            quorum.allUp().majorityLoss(group.stopSet(operator)).ifPresent(loss -> {
                 throw new ToolException("nothing was done: without " + group + ", " + loss
                         + "; roll in smaller groups, or move members");
             });
         }
         final RollLog log = new RollLog(terminal(), json);
-        quorum.doubt().ifPresent(doubt -> log.print(RollLog.Event.CAUTION, null, doubt));
+        quorum.unknownLocationWarning().ifPresent(warning -> log.print(RollLog.Event.CAUTION, null, warning));
         try (Running running = Running.until(null, spec().commandLine())) {
             if (isDryRun) {
                 return preview(StopSession.forChecks(operator, running), groups, quorum);
@@ -98,9 +98,9 @@ public final class RollCommand extends ClientCommand {
         try {
             for (final RollGroup group : groups) {
                 final StopSet set = session.call(group::stopSet);
-                final StopReport report = session.ask(StopMode.CHECK, set)
+                final StopReport report = session.awaitAnswer(StopMode.CHECK, set)
                         .orElseThrow(() -> new ToolException("too many stop checks are running; try again"))
-                        .withCautions(quorum.loss(set).stream().toList());
+                        .withCautions(quorum.majorityLoss(set).stream().toList());
                 terminal().line(json ? json(group, set, report) : text(group, set, report));
                 terminal().flush();
                 status = status == ExitCode.NO || report.exitCode() == ExitCode.OK ? status : report.exitCode();

@@ -55,7 +55,7 @@ record RollGroup(DomainLevel level, List<String> path, int node) {
         if (found.size() != 1) {
             final List<String> choices = (found.isEmpty() ? groups : found)
                     .stream().map(group -> group.reference(groups)).toList();
-            throw new ToolException("--from '" + name + "' must name exactly one of " + Lines.some(choices));
+            throw new ToolException("--from '" + name + "' must name exactly one of " + Lines.abbreviate(choices));
         }
         return groups.subList(groups.indexOf(found.getFirst()), groups.size());
     }

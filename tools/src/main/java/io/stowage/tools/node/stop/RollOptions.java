@@ -1,6 +1,6 @@
 package io.stowage.tools.node.stop;
 
-import io.stowage.tools.connect.OptionFigures;
+import io.stowage.tools.connect.OptionConverters;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -26,21 +26,21 @@ final class RollOptions {
     @Option(
             names = "--hold",
             paramLabel = "TIME",
-            converter = OptionFigures.Minutes.class,
+            converter = OptionConverters.Minutes.class,
             description = "How long the lock and maintenance remain after a roll fails or is killed. Default: 30m.")
     private double holdMinutes = 30;
 
     @Option(
             names = "--run-timeout",
             paramLabel = "TIME",
-            converter = OptionFigures.Minutes.class,
+            converter = OptionConverters.Minutes.class,
             description = "Terminate the command and stop if it runs longer for one group. Default: 1h.")
     private double runMinutes = 60;
 
     @Option(
             names = "--wait-timeout",
             paramLabel = "TIME",
-            converter = OptionFigures.Minutes.class,
+            converter = OptionConverters.Minutes.class,
             description = "Maximum time for each wait: for the stop check, for chunks, or for repairs. Default: 1h.")
     private double waitMinutes = 60;
 

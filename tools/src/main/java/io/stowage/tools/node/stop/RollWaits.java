@@ -43,39 +43,39 @@ final class RollWaits {
      *
      * @param before the chunks as they were before the command.
      * @param endedMs the server time when the command ended.
-     * @param firstHeardMs the time of each chunk's first keepalive after {@code endedMs}, accumulated across calls. The
+     * @param firstKeepAliveMs the time of each chunk's first keepalive after {@code endedMs}, accumulated across calls. The
      *     server timestamps a keepalive at its next tick, so only a second one was certainly sent after the command.
      */
     static Optional<String> chunks(
             final Fleet fleet,
             final List<ChunkRow> before,
             final long endedMs,
-            final Map<Integer, Long> firstHeardMs,
+            final Map<Integer, Long> firstKeepAliveMs,
             final Evidence evidence) {
         final List<String> missing = new ArrayList<>();
-        for (final ChunkRow was : before) {
-            final ChunkRow chunk = fleet.find(was.chunk());
+        for (final ChunkRow previous : before) {
+            final ChunkRow chunk = fleet.find(previous.chunk());
             if (chunk != null && chunk.lastKeepAliveMs() > endedMs) {
-                firstHeardMs.putIfAbsent(was.chunk(), chunk.lastKeepAliveMs());
+                firstKeepAliveMs.putIfAbsent(previous.chunk(), chunk.lastKeepAliveMs());
             }
-            final String lack =
-                    chunk == null ? "" : lack(was, chunk, firstHeardMs.getOrDefault(was.chunk(), endedMs), evidence);
-            if (!lack.isEmpty()) {
-                missing.add(fleet.name(was) + " (" + lack + ')');
+            final String whyNotBack =
+                    chunk == null ? "" : whyNotBack(previous, chunk, firstKeepAliveMs.getOrDefault(previous.chunk(), endedMs), evidence);
+            if (!whyNotBack.isEmpty()) {
+                missing.add(fleet.name(previous) + " (" + whyNotBack + ')');
             }
         }
-        return missing.isEmpty() ? Optional.empty() : Optional.of("chunks " + Lines.some(missing));
+        return missing.isEmpty() ? Optional.empty() : Optional.of("chunks " + Lines.abbreviate(missing));
     }
 
-    private static String lack(final ChunkRow was, final ChunkRow chunk, final long afterMs, final Evidence evidence) {
+    private static String whyNotBack(final ChunkRow previous, final ChunkRow chunk, final long afterMs, final Evidence evidence) {
         if (FleetSearch.isDead(chunk)) {
             return "down";
-        } else if (evidence == Evidence.RESTART && chunk.incarnation() == was.incarnation()) {
+        } else if (evidence == Evidence.RESTART && chunk.incarnation() == previous.incarnation()) {
             return "not restarted";
         } else if (chunk.lastKeepAliveMs() <= afterMs) {
             return "no keepalive yet";
         }
-        return chunk.health() == Health.HEALTHY || chunk.health() == was.health() ? "" : "not healthy";
+        return chunk.health() == Health.HEALTHY || chunk.health() == previous.health() ? "" : "not healthy";
     }
 
     /**
@@ -142,9 +142,9 @@ final class RollWaits {
     }
 
     /** Returns whether the stop is not approved, and no repair, report or maintenance in progress could change that. */
-    static boolean isHopeless(final BlockingQueries state, final StopReport report, final StopSet set) {
+    static boolean isPermanentlyBlocked(final BlockingQueries state, final StopReport report, final StopSet set) {
         if (report.answer() != Answer.NO) {
-            return report.answer() == Answer.NOT_KNOWN && report.hasLastingDoubt();
+            return report.answer() == Answer.NOT_KNOWN && report.isPermanentlyUnknown();
         }
         final Set<Integer> stopping = Set.copyOf(set.ids());
         return state.safety().reporters().stream().noneMatch(row -> row.state() == SpreadReportState.OUTDATED)

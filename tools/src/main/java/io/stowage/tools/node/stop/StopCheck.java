@@ -12,7 +12,7 @@ import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.common.status.FleetSearch;
-import io.stowage.common.status.Holdouts;
+import io.stowage.common.status.DrainBlockers;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Fleet;
@@ -50,10 +50,10 @@ public final class StopCheck {
     private final Fleet fleet;
     private final Set<Integer> stopping;
     private final boolean isByNode;
-    private final List<TroubleRow> troubles;
+    private final List<TroubleRow> faults;
     private final Set<String> proofs = new LinkedHashSet<>();
-    private final Set<String> doubts = new LinkedHashSet<>();
-    private final Set<Integer> toAsk = new TreeSet<>();
+    private final Set<String> uncertainties = new LinkedHashSet<>();
+    private final Set<Integer> emsToQuery = new TreeSet<>();
     private final Map<Integer, List<HolderRow>> holders = new TreeMap<>();
 
     private record PoolTier(int pool, Tier tier) {}
@@ -66,13 +66,13 @@ public final class StopCheck {
                 .map(ChunkRow::chunk)
                 .collect(Collectors.toCollection(TreeSet::new));
         isByNode = MinSpread.isNode(state.config());
-        troubles = state.troubles();
+        faults = state.troubles();
         checkCounts(state.emsThatOweReports());
-        final boolean isAllCounted = doubts.isEmpty();
+        final boolean isAllCounted = uncertainties.isEmpty();
         stopping.forEach(chunk -> holders.put(chunk, state.holders(chunk)));
         final List<LossRow> losses = state.worstLosses();
         state.space().stream()
-                .filter(row -> fleet.find(row.chunk()) != null && Holdouts.holdsAnything(row))
+                .filter(row -> fleet.find(row.chunk()) != null && DrainBlockers.holdsAnything(row))
                 .collect(Collectors.groupingBy(
                         row -> new PoolTier(fleet.poolOf(row.chunk()), row.tier()),
                         LinkedHashMap::new,
@@ -90,13 +90,13 @@ public final class StopCheck {
         if (!proofs.isEmpty()) {
             return Answer.NO;
         }
-        return doubts.isEmpty() ? Answer.YES : Answer.NOT_KNOWN;
+        return uncertainties.isEmpty() ? Answer.YES : Answer.NOT_KNOWN;
     }
 
     public List<String> reasons() {
         return switch (answer()) {
             case NO -> List.copyOf(proofs);
-            case NOT_KNOWN -> List.copyOf(doubts);
+            case NOT_KNOWN -> List.copyOf(uncertainties);
             case YES ->
                 List.of(
                         holders.values().stream().allMatch(List::isEmpty)
@@ -106,19 +106,19 @@ public final class StopCheck {
     }
 
     /** Returns the extent managers that could resolve a "not known" answer. */
-    public List<Integer> toAsk() {
-        return answer() == Answer.NOT_KNOWN ? List.copyOf(toAsk) : List.of();
+    public List<Integer> emsToQuery() {
+        return answer() == Answer.NOT_KNOWN ? List.copyOf(emsToQuery) : List.of();
     }
 
     private void checkCounts(final List<Integer> owing) {
         Stream.concat(
                         owing.stream(),
-                        troubles.stream()
+                        faults.stream()
                                 .filter(row -> UNCOUNTED.contains(row.kind()))
                                 .map(TroubleRow::subject))
-                .forEach(em -> doubt(em, "has no current space report, and may hold anything there"));
-        if (troubles.stream().anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED && row.found() > 0)) {
-            doubts.add("the state is from a backup, and not all extent managers have reported since");
+                .forEach(em -> addUncertainty(em, "has no current space report, and may hold anything there"));
+        if (faults.stream().anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED && row.found() > 0)) {
+            uncertainties.add("the state is from a backup, and not all extent managers have reported since");
         }
     }
 
@@ -154,39 +154,39 @@ public final class StopCheck {
     }
 
     private void checkSpread(final PoolTier place, final List<SpaceRow> rows) {
-        final List<ChunkRow> going = rows.stream()
+        final List<ChunkRow> stoppingChunks = rows.stream()
                 .filter(row -> stopping.contains(row.chunk()))
                 .map(this::chunk)
                 .toList();
-        final Set<Integer> nodes = going.stream().map(ChunkRow::node).collect(Collectors.toSet());
-        final List<String> away = rows.stream()
+        final Set<Integer> nodes = stoppingChunks.stream().map(ChunkRow::node).collect(Collectors.toSet());
+        final List<String> outOfService = rows.stream()
                 .map(this::chunk)
-                .filter(chunk -> !stopping.contains(chunk.chunk()) && isAway(chunk))
-                .map(chunk -> describeAway(fleet, chunk))
+                .filter(chunk -> !stopping.contains(chunk.chunk()) && isOutOfService(chunk))
+                .map(chunk -> describeOutOfService(fleet, chunk))
                 .toList();
-        final int before = doubts.size();
+        final int before = uncertainties.size();
         if (nodes.size() > 1) {
-            doubts.add(nodes.size() + " of these nodes hold data of " + where(place)
+            uncertainties.add(nodes.size() + " of these nodes hold data of " + where(place)
                     + ", and an extent may have a segment on each");
-        } else if (!isByNode && going.size() > 1) {
-            doubts.add("MIN_SPREAD is CHUNK, so several segments of an extent of " + where(place)
+        } else if (!isByNode && stoppingChunks.size() > 1) {
+            uncertainties.add("MIN_SPREAD is CHUNK, so several segments of an extent of " + where(place)
                     + " may be on this node");
         }
-        if (!going.isEmpty() && !away.isEmpty()) {
-            doubts.add(where(place) + " has data on other chunks that are not in service: " + Lines.some(away));
+        if (!stoppingChunks.isEmpty() && !outOfService.isEmpty()) {
+            uncertainties.add(where(place) + " has data on other chunks that are not in service: " + Lines.abbreviate(outOfService));
         }
-        if (doubts.size() > before) {
-            going.forEach(
-                    chunk -> holders.getOrDefault(chunk.chunk(), List.of()).forEach(row -> toAsk.add(row.em())));
+        if (uncertainties.size() > before) {
+            stoppingChunks.forEach(
+                    chunk -> holders.getOrDefault(chunk.chunk(), List.of()).forEach(row -> emsToQuery.add(row.em())));
         }
     }
 
-    static boolean isAway(final ChunkRow chunk) {
+    static boolean isOutOfService(final ChunkRow chunk) {
         return chunk.health() != Health.HEALTHY || chunk.isolation() != Isolation.NONE;
     }
 
     /** Describes a chunk that is out of service, as in {@code n3:10201 (in maintenance)}. */
-    static String describeAway(final Fleet fleet, final ChunkRow chunk) {
+    static String describeOutOfService(final Fleet fleet, final ChunkRow chunk) {
         final String health = switch (chunk.health()) {
             case HEALTHY -> "";
             case INITIALIZING -> "awaiting a first keepalive";
@@ -205,11 +205,11 @@ public final class StopCheck {
     }
 
     /** Returns the IDs of the extent managers whose heartbeats report missing or stale segments. */
-    static Set<Integer> degradedEms(final BlockingQueries state, final List<TroubleRow> troubles) {
+    static Set<Integer> degradedEms(final BlockingQueries state, final List<TroubleRow> faults) {
         final Set<Integer> degraded = new HashSet<>();
         state.recovery().stream().filter(row -> row.missing() > 0).forEach(row -> degraded.add(row.em()));
         state.obstacles().stream().filter(row -> row.unrecoverable() > 0).forEach(row -> degraded.add(row.em()));
-        troubles.stream().filter(row -> DEGRADED.contains(row.kind())).forEach(row -> degraded.add(row.subject()));
+        faults.stream().filter(row -> DEGRADED.contains(row.kind())).forEach(row -> degraded.add(row.subject()));
         return degraded;
     }
 
@@ -218,29 +218,29 @@ public final class StopCheck {
         holders.values().forEach(rows -> rows.forEach(row -> narrowest.merge(row.em(), row.narrowest(), Math::min)));
         final Map<Integer, MoverRow> movers =
                 state.moves().movers().stream().collect(Collectors.toMap(MoverRow::em, row -> row));
-        final Set<Integer> degraded = degradedEms(state, troubles);
+        final Set<Integer> degraded = degradedEms(state, faults);
         narrowest.forEach((em, width) -> {
             final MoverRow mover = movers.get(em);
             if (mover == null || mover.silentMs() > 0) {
-                doubt(em, "is unresponsive, so its missing segments are unknown");
+                addUncertainty(em, "is unresponsive, so its missing segments are unknown");
             } else if (degraded.contains(em)) {
-                doubt(em, "has missing or stale segments");
+                addUncertainty(em, "has missing or stale segments");
             } else if (width < 2) {
-                doubt(
+                addUncertainty(
                         em,
                         width == 0
                                 ? "has not reported the width of its extents"
                                 : "may have extents of a single segment");
             } else if (!mover.takesMoves()) {
                 // Support for moves is the only sign that its heartbeats report both missing and stale segments.
-                doubt(em, "does not support moves, and may be too old to report missing and stale segments");
+                addUncertainty(em, "does not support moves, and may be too old to report missing and stale segments");
             }
         });
     }
 
-    private void doubt(final int em, final String why) {
-        doubts.add("extent manager " + Integer.toUnsignedString(em) + ' ' + why);
-        toAsk.add(em);
+    private void addUncertainty(final int em, final String why) {
+        uncertainties.add("extent manager " + Integer.toUnsignedString(em) + ' ' + why);
+        emsToQuery.add(em);
     }
 
     private ChunkRow chunk(final SpaceRow row) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The answer to whether a set of nodes may stop, with readable reasons.
  *
  * @param cautions warnings that apply even if the answer is yes.
- * @param toAsk the extent managers that could resolve a "not known" answer.
+ * @param emsToQuery the extent managers that could resolve a "not known" answer.
  * @param ems the server's result for each extent manager; empty if the answer was inferred locally.
  * @param awaitsCount whether a needed extent count is likely to arrive soon, although the server did not wait for it.
  */
@@ -35,7 +35,7 @@ record StopReport(
         Answer answer,
         List<String> reasons,
         List<String> cautions,
-        List<Integer> toAsk,
+        List<Integer> emsToQuery,
         List<StopResult.Em> ems,
         boolean awaitsCount) {
 
@@ -43,7 +43,7 @@ record StopReport(
     static StopReport inferred(final BlockingQueries state, final StopSet set) {
         final Fleet fleet = Fleet.of(state);
         final StopCheck check = new StopCheck(state, fleet, set.chunks(fleet));
-        return new StopReport(check.answer(), check.reasons(), List.of(), check.toAsk(), List.of(), false);
+        return new StopReport(check.answer(), check.reasons(), List.of(), check.emsToQuery(), List.of(), false);
     }
 
     /** Builds the report from the server's answer, which must not be PENDING. */
@@ -56,7 +56,7 @@ record StopReport(
         }
         // Refused reports are no part of the replicated state, so the server's answer ignores them.
         final List<Integer> refused = state.troubles().stream()
-                .filter(trouble -> trouble.kind() == TroubleKind.REPORT_REFUSED)
+                .filter(fault -> fault.kind() == TroubleKind.REPORT_REFUSED)
                 .map(TroubleRow::subject)
                 .filter(id -> ems.stream().noneMatch(em -> em.em() == id && em.basis() == StopBasis.COUNTED))
                 .toList();
@@ -67,20 +67,20 @@ record StopReport(
         if (result.answer() != StopAnswer.YES && bySums.answer() == Answer.NO) {
             return new StopReport(Answer.NO, bySums.reasons(), List.of(), List.of(), ems, false);
         }
-        final List<String> reasons = describe(ems, StopReport::isInDoubt);
+        final List<String> reasons = describe(ems, StopReport::isUncertain);
         refused.forEach(id -> reasons.add(name(id) + " may hold anything there: its last space report was refused"));
         if (ems.stream().anyMatch(em -> em.basis() == StopBasis.OTHERS_UNAVAILABLE)) {
             reasons.addAll(othersOutOfService(state, set));
         }
-        final List<Integer> toAsk = Stream.concat(
-                        ems.stream().filter(StopReport::isInDoubt).map(StopResult.Em::em), refused.stream())
+        final List<Integer> emsToQuery = Stream.concat(
+                        ems.stream().filter(StopReport::isUncertain).map(StopResult.Em::em), refused.stream())
                 .distinct()
                 .sorted()
                 .toList();
         final boolean awaitsCount = result.answer() == StopAnswer.YES
                 && state.safety().reporters().stream()
                         .anyMatch(row -> row.state() == SpreadReportState.CURRENT && refused.contains(row.em()));
-        return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), toAsk, ems, awaitsCount);
+        return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), emsToQuery, ems, awaitsCount);
     }
 
     private static StopReport yes(final List<StopResult.Em> ems) {
@@ -97,7 +97,7 @@ record StopReport(
      * Returns whether the answer will remain unknown until the data is placed differently or an extent manager is
      * upgraded.
      */
-    boolean hasLastingDoubt() {
+    boolean isPermanentlyUnknown() {
         return ems.stream()
                 .anyMatch(em -> em.basis() == StopBasis.SEVERAL_SEGMENTS
                         || em.basis() == StopBasis.SINGLE_SEGMENTS
@@ -110,7 +110,7 @@ record StopReport(
 
     StopReport withCautions(final List<String> more) {
         return new StopReport(
-                answer, reasons, Stream.concat(cautions.stream(), more.stream()).toList(), toAsk, ems, awaitsCount);
+                answer, reasons, Stream.concat(cautions.stream(), more.stream()).toList(), emsToQuery, ems, awaitsCount);
     }
 
     int exitCode() {
@@ -132,12 +132,12 @@ record StopReport(
                 "answer", answer,
                 "nodes", set.ids(),
                 "reasons", reasons,
-                "ask", toAsk,
+                "ask", emsToQuery,
                 "cautions", cautions,
                 "extentManagers", ems);
     }
 
-    private static boolean isInDoubt(final StopResult.Em em) {
+    private static boolean isUncertain(final StopResult.Em em) {
         return em.basis() == StopBasis.COUNTED ? em.unverified() > 0 : em.basis() != StopBasis.INFERRED;
     }
 
@@ -180,10 +180,10 @@ record StopReport(
         final Fleet fleet = Fleet.of(state);
         final Set<Integer> stopping = Set.copyOf(set.ids());
         final List<String> others = fleet.chunks().stream()
-                .filter(chunk -> !stopping.contains(chunk.node()) && StopCheck.isAway(chunk))
-                .map(chunk -> StopCheck.describeAway(fleet, chunk))
+                .filter(chunk -> !stopping.contains(chunk.node()) && StopCheck.isOutOfService(chunk))
+                .map(chunk -> StopCheck.describeOutOfService(fleet, chunk))
                 .toList();
-        return others.isEmpty() ? List.of() : List.of("other chunks are out of service: " + Lines.some(others));
+        return others.isEmpty() ? List.of() : List.of("other chunks are out of service: " + Lines.abbreviate(others));
     }
 
     static String name(final int em) {

@@ -46,7 +46,7 @@ final class StopSession {
     private static final long MAX_HOLD_MS = TimeUnit.DAYS.toMillis(7);
     private static final long MIN_HOLD_MS = 10_000;
     private static final long FIRST_PAUSE_MS = 20;
-    private static final long LONGEST_PAUSE_MS = 1_000;
+    private static final long MAX_PAUSE_MS = 1_000;
 
     /** How long to wait for an extent manager's count; the same as the server's timeout. */
     private static final long COUNT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -54,7 +54,7 @@ final class StopSession {
     private final BlockingOperator operator;
     private final Running running;
     private final long durationMs;
-    private long patienceNs;
+    private long retryTimeoutNs;
     private long owner = new SecureRandom().nextLong(1, Long.MAX_VALUE);
     private String holder;
     private boolean hasLock;
@@ -68,18 +68,18 @@ final class StopSession {
     /**
      * @param command the command name that other operators see in the lock.
      * @param durationMs how long each request keeps the check or the lock.
-     * @param patienceMs how long to retry while the server is unreachable.
+     * @param retryTimeoutMs how long to retry while the server is unreachable.
      */
     StopSession(
             final BlockingOperator operator,
             final Running running,
             final String command,
             final long durationMs,
-            final long patienceMs) {
+            final long retryTimeoutMs) {
         this.operator = operator;
         this.running = running;
         this.durationMs = durationMs;
-        patienceNs = TimeUnit.MILLISECONDS.toNanos(patienceMs);
+        retryTimeoutNs = TimeUnit.MILLISECONDS.toNanos(retryTimeoutMs);
         holder = holder(command);
         formerHolder = holder;
     }
@@ -166,9 +166,9 @@ final class StopSession {
      * Repeats a stop request until the extent managers have answered. Returns empty if the server is already running
      * too many checks.
      */
-    Optional<StopReport> ask(final StopMode mode, final StopSet set) {
+    Optional<StopReport> awaitAnswer(final StopMode mode, final StopSet set) {
         final long startNs = System.nanoTime();
-        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
             final StopResult result = send(mode, set);
             if (!result.outcome().isOk()) {
                 return Optional.empty();
@@ -247,12 +247,12 @@ final class StopSession {
             } catch (final StowageException failure) {
                 if (failure.result() != ResultCode.NULL_VAL) {
                     throw failure;
-                } else if (System.nanoTime() - startNs > patienceNs) {
+                } else if (System.nanoTime() - startNs > retryTimeoutNs) {
                     // The cleanup that follows must not wait as long again.
-                    patienceNs = 0;
+                    retryTimeoutNs = 0;
                     throw failure;
                 }
-                pause(LONGEST_PAUSE_MS / 4);
+                pause(MAX_PAUSE_MS / 4);
             }
         }
     }
@@ -266,7 +266,7 @@ final class StopSession {
         final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
         do {
             // Clears the interrupt flag, which would otherwise close the connection that the cleanup needs.
-            isInterrupted |= Thread.interrupted() || !running.goesOn();
+            isInterrupted |= Thread.interrupted() || !running.shouldContinue();
             if (isInterrupted) {
                 throw new ToolException("interrupted");
             }

@@ -9,7 +9,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.tools.connect.ActionCommand;
-import io.stowage.tools.connect.Steering;
+import io.stowage.tools.connect.FeatureLevelChecks;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,18 +42,18 @@ public final class Unlock extends ActionCommand {
 
     @Override
     protected int run(final BlockingOperator operator) {
-        Steering.requireStopLock(operator, "the stop lock");
+        FeatureLevelChecks.requireStopLock(operator, "the stop lock");
         final Optional<StopLock> held = operator.safety().stopLock();
         if (held.isEmpty()) {
             final Outcome nothing = new Outcome(
                     ResultCode.OK, Reason.NONE, 0, 0, operator.status().position());
-            return tell(nothing, "the stop lock is free", "released", false, "holder", "");
+            return printOutcome(nothing, "the stop lock is free", "released", false, "holder", "");
         } else if (id == null && !isForced) {
             throw new ToolException(StopSession.describe(held.orElseThrow())
                     + "; specify its id, or break it with --force if its holder is gone");
         }
         final StopLock lock = id == null ? held.orElseThrow() : find(held, id);
-        return tell(
+        return printOutcome(
                 operator.safety().checkStop(StopRequest.release(lock.owner())).outcome(),
                 "released the stop lock of '" + lock.holder() + "'"
                         + (lock.nodes() == 0 ? "" : " and its hold on " + Text.count(lock.nodes(), "node")),

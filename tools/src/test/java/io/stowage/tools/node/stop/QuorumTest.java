@@ -18,22 +18,22 @@ class QuorumTest {
     void shouldCountStoppingAndDownMembersOnce() {
         final Quorum quorum = new Quorum(List.of(member(1, true), member(2, true), member(3, false)), true);
 
-        assertThat(quorum.loss(set(3, 4))).isEmpty();
-        assertThat(quorum.loss(set(1)).orElseThrow()).contains("on these nodes: member 1; already down: member 3");
-        assertThat(quorum.allUp().loss(set(1))).isEmpty();
-        assertThat(quorum.allUp().loss(set(1, 3))).isPresent();
-        assertThat(quorum.doubt()).isEmpty();
+        assertThat(quorum.majorityLoss(set(3, 4))).isEmpty();
+        assertThat(quorum.majorityLoss(set(1)).orElseThrow()).contains("on these nodes: member 1; already down: member 3");
+        assertThat(quorum.allUp().majorityLoss(set(1))).isEmpty();
+        assertThat(quorum.allUp().majorityLoss(set(1, 3))).isPresent();
+        assertThat(quorum.unknownLocationWarning()).isEmpty();
     }
 
     @Test
-    void shouldSayWhatItCannotKnow() {
+    void shouldWarnIfMemberLocationsAreUnknown() {
         final Quorum.Member elsewhere = new Quorum.Member("member 9", Set.of(), true);
 
-        assertThat(new Quorum(List.of(member(1, true), elsewhere), true).doubt().orElseThrow())
+        assertThat(new Quorum(List.of(member(1, true), elsewhere), true).unknownLocationWarning().orElseThrow())
                 .contains("no node has the address or name of member 9");
-        assertThat(new Quorum(List.of(), true).doubt().orElseThrow())
+        assertThat(new Quorum(List.of(), true).unknownLocationWarning().orElseThrow())
                 .contains("locations of Stowage's members are unknown");
-        assertThat(new Quorum(List.of(), false).doubt()).isEmpty();
+        assertThat(new Quorum(List.of(), false).unknownLocationWarning()).isEmpty();
     }
 
     @Test
@@ -46,7 +46,7 @@ class QuorumTest {
     }
 
     @Test
-    void shouldCutTheHolderToAPrintableName() {
+    void shouldTruncateAndSanitiseTheLockHoldersName() {
         assertThat(StopSession.holder("j\u00fcrgen\n@" + "h".repeat(80), "node roll"))
                 .hasSize(64)
                 .startsWith("j?rgen?@h")

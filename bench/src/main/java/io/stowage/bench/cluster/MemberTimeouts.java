@@ -1,0 +1,28 @@
+package io.stowage.bench.cluster;
+
+import io.stowage.server.config.Key;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The timeouts of cluster members.
+ *
+ * @param electionTimeoutNs the time without a leader heartbeat after which an election starts.
+ * @param candidateTimeoutNs the time that a candidate waits for votes.
+ * @param livenessNs the time after which unresponsive drivers, clients and sessions are disconnected.
+ */
+public record MemberTimeouts(long electionTimeoutNs, long candidateTimeoutNs, long livenessNs) {
+    /** The production defaults. */
+    public static final MemberTimeouts DEFAULT = new MemberTimeouts(
+            Key.CLUSTER_ELECTION_TIMEOUT.defaultNumber(),
+            Key.CLUSTER_CANDIDATE_TIMEOUT.defaultNumber(),
+            Key.MEDIA_LIVENESS_TIMEOUT.defaultNumber());
+
+    /** Long timeouts for members that are suspended while the other cluster is measured. */
+    static final MemberTimeouts SUSPENDABLE =
+            new MemberTimeouts(TimeUnit.SECONDS.toNanos(60), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(120));
+
+    /** Returns how long a starting member waits for the others: at least twice the election timeout. */
+    long startupCanvassTimeoutNs() {
+        return Math.max(TimeUnit.SECONDS.toNanos(20), 2 * electionTimeoutNs);
+    }
+}

@@ -1,0 +1,77 @@
+package io.stowage.bench.load;
+
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.output.Numbers;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** One system in the {@link DurableBenchmark}, with its results per round. */
+final class MeasuredSystem implements AutoCloseable {
+    private final String name;
+    private final boolean isDurable;
+    private final Allocator allocator;
+    private final Map<Demand, List<Turn>> turns = new HashMap<>();
+
+    /** If {@code isDurable} is set, every turn is checked for enough log records and syncs. */
+    MeasuredSystem(final String name, final boolean isDurable, final Allocator allocator) {
+        this.name = name;
+        this.isDurable = isDurable;
+        this.allocator = allocator;
+    }
+
+    String name() {
+        return name;
+    }
+
+    void takeTurn(final Demand demand, final long sliceNs) {
+        final Turn turn = allocator.measure(demand, sliceNs);
+        if (isDurable && !allocator.isDurable(turn, demand)) {
+            throw new BenchException(name + " answered for " + turn.extents() + " extents (" + demand.text() + ") with "
+                    + turn.records() + " records and " + turn.syncs() + " syncs of its log, which is not durable");
+        }
+        turns(demand).add(turn);
+    }
+
+    /** Discards the warm-up results. */
+    void reset() {
+        turns.clear();
+    }
+
+    /** Summarises the rounds. Ratios to Stowage are computed within each round, because noise varies between rounds. */
+    DurableReport.Figures figures(final Demand demand, final MeasuredSystem ours, final @Nullable MeasuredSystem prefetching) {
+        final List<Turn> all = turns(demand);
+        final double[] rates = all.stream().mapToDouble(Turn::extentsPerSecond).toArray();
+        return new DurableReport.Figures(
+                name,
+                isDurable,
+                demand,
+                Numbers.median(rates),
+                Arrays.stream(rates).min().orElseThrow(),
+                Arrays.stream(rates).max().orElseThrow(),
+                ours.medianRatio(demand, rates),
+                prefetching == null ? null : prefetching.medianRatio(demand, rates),
+                all.stream().mapToLong(Turn::extents).sum(),
+                all.stream().mapToLong(Turn::records).sum(),
+                all.stream().mapToLong(Turn::syncs).sum());
+    }
+
+    private double medianRatio(final Demand demand, final double[] otherRates) {
+        return Numbers.median(IntStream.range(0, otherRates.length)
+                .mapToDouble(round -> turns(demand).get(round).extentsPerSecond() / otherRates[round])
+                .toArray());
+    }
+
+    private List<Turn> turns(final Demand demand) {
+        return turns.computeIfAbsent(demand, _ -> new ArrayList<>());
+    }
+
+    @Override
+    public void close() {
+        allocator.close();
+    }
+}

@@ -1,0 +1,51 @@
+package io.stowage.bench.placement.own;
+
+/**
+ * The shape of a reservation request.
+ *
+ * @param name the row's name in the report.
+ * @param replicas the number of replicas, or 0 for erasure coding.
+ * @param data the number of data shards, or 0 for replicas.
+ * @param parity the number of parity shards.
+ * @param segmentBytes the nominal segment size, or 0 to derive it from the extent size and coding.
+ */
+public record RequestShape(String name, int replicas, int data, int parity, long segmentBytes, int extentsPerRequest) {
+    /** The row for three replicas with 64 extents per request. */
+    public static final String BATCHED = "stowage";
+
+    /** The row for three replicas with one extent per request. */
+    public static final String SINGLE = "stowage-single";
+
+    /** The row for EC 8+3 with 64 extents per request. */
+    public static final String CODED = "stowage-ec-8-3";
+
+    private static final int BATCH = 64;
+    private static final int REPLICAS = 3;
+    private static final int DATA = 8;
+    private static final int PARITY = 3;
+    private static final long EXTENT_BYTES = 256L << 20;
+
+    /** Returns the request shape for a row name. */
+    public static RequestShape named(final String name) {
+        return switch (name) {
+            case BATCHED -> replicas(name, REPLICAS, EXTENT_BYTES, BATCH);
+            case SINGLE -> replicas(name, REPLICAS, EXTENT_BYTES, 1);
+            case CODED -> coded(name, DATA, PARITY, EXTENT_BYTES / DATA, BATCH);
+            default -> throw new IllegalArgumentException("unknown Stowage policy: " + name);
+        };
+    }
+
+    static RequestShape replicas(final String name, final int replicas, final long segmentBytes, final int extentsPerRequest) {
+        return new RequestShape(name, replicas, 0, 0, segmentBytes, extentsPerRequest);
+    }
+
+    static RequestShape coded(
+            final String name, final int data, final int parity, final long segmentBytes, final int extentsPerRequest) {
+        return new RequestShape(name, 0, data, parity, segmentBytes, extentsPerRequest);
+    }
+
+    /** Returns the number of segments per extent. */
+    public int segments() {
+        return replicas + data + parity;
+    }
+}

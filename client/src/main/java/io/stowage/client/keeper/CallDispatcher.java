@@ -1,0 +1,144 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.keeper.CallFailures.Call;
+import io.stowage.codecs.ApplicationCall;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.ErrorHandler;
+
+/**
+ * Makes the calls to the application's {@link Disks}, listeners and error handler. Futures complete on any thread;
+ * their results are handled on the polling thread.
+ */
+final class CallDispatcher {
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int THROTTLED_PER_SECOND = 16;
+    private static final int RETRIES_PER_POLL = 64;
+
+    private final Queue<Runnable> completions = new ConcurrentLinkedQueue<>();
+    private final Queue<StowageException> unreported = new ArrayDeque<>();
+    private final CallFailures failures = new CallFailures();
+    private final Map<Call, Runnable> undelivered = new HashMap<>();
+    private final DeadlineQueue<Call> redeliveries = new DeadlineQueue<>();
+    private final ErrorHandler errors;
+    private int throttled;
+    private long nowNs;
+
+    CallDispatcher(final ErrorHandler errors) {
+        this.errors = errors;
+    }
+
+    CallFailures failures() {
+        return failures;
+    }
+
+    /**
+     * Starts an asynchronous call. When it ends, a poll runs exactly one of the two callbacks. A failure also goes to
+     * the error handler, as "cannot {@code action}".
+     */
+    <T> void start(
+            final ApplicationCall kind,
+            final long subject,
+            final String action,
+            final Supplier<? extends CompletableFuture<T>> call,
+            final Consumer<T> onDone,
+            final Runnable onFailure) {
+        final CallFailures.Pending pending = failures.onStart(kind, subject);
+        final CompletableFuture<?> _ = CompletableFuture.completedFuture(call)
+                .thenCompose(Supplier::get)
+                .thenApply(result -> Objects.requireNonNull(result, "the future completed with null"))
+                .whenComplete((result, failure) -> completions.add(() -> {
+                    failures.onEnd(pending);
+                    if (failure == null) {
+                        failures.onSuccess(kind, subject);
+                        onDone.accept(result);
+                    } else {
+                        failures.onFailure(kind, subject);
+                        onFailure.run();
+                        reportError(action, failure);
+                    }
+                }));
+    }
+
+    /** Runs the application's code in the keeper's poll rather than the protocol's, because it may call the keeper. */
+    void defer(final Runnable call) {
+        completions.add(call);
+    }
+
+    /**
+     * Calls a listener. If it throws, the event is retried every second until it is delivered or replaced by a newer
+     * one of the same kind and subject.
+     */
+    void deliver(final ApplicationCall kind, final long subject, final Runnable event) {
+        final Call call = new Call(kind, subject);
+        try {
+            event.run();
+            undelivered.remove(call);
+            redeliveries.remove(call);
+            failures.onSuccess(kind, subject);
+        } catch (final Exception failure) {
+            undelivered.put(call, event);
+            redeliveries.add(call, nowNs + SECOND_NS);
+            failures.onFailure(kind, subject);
+            reportThrottled("notify a listener", failure);
+        }
+    }
+
+    /**
+     * Queues a failure for the error handler, or drops it if the rate limit is reached. Used for calls that may fail
+     * for every extent or chunk at once.
+     */
+    void reportThrottled(final String action, final Throwable failure) {
+        if (throttled < THROTTLED_PER_SECOND) {
+            throttled++;
+            reportError(action, failure);
+        }
+    }
+
+    void reportError(final String action, final Throwable failure) {
+        final Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        final StowageException error = new StowageException("cannot " + action + ": " + cause);
+        error.initCause(cause);
+        reportError(error);
+    }
+
+    void reportError(final StowageException problem) {
+        unreported.add(problem);
+    }
+
+    /**
+     * Passes the queued errors to the error handler. This is the last step of a poll, so a handler that throws
+     * interrupts no other work.
+     */
+    void reportErrors() {
+        for (int i = unreported.size(); i > 0 && !unreported.isEmpty(); i--) {
+            errors.onError(unreported.remove());
+        }
+    }
+
+    int poll(final long timeNs) {
+        throttled = timeNs / SECOND_NS == nowNs / SECOND_NS ? throttled : 0;
+        nowNs = timeNs;
+        failures.advance(nowNs);
+        int work = 0;
+        for (Call call; work < RETRIES_PER_POLL && (call = redeliveries.pollDue(nowNs)) != null; work++) {
+            deliver(call.kind(), call.subject(), Objects.requireNonNull(undelivered.get(call)));
+        }
+        for (Runnable next = completions.poll(); next != null; next = completions.poll()) {
+            next.run();
+            work++;
+        }
+        return work;
+    }
+}

@@ -1,0 +1,309 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ExtentIndex;
+import io.stowage.client.space.ExtentLedger;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.Reposition;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the application's extent table, the space ledger and the keeper's indexes consistent. The table is written
+ * first: a change that it cannot save is not applied, and a restart rebuilds everything else from it.
+ */
+final class ExtentAccounting {
+    private static final int LEDGER_ROWS = 4_096;
+
+    private final TableAccess table;
+    private final ExtentLedger ledger = new ExtentLedger(LEDGER_ROWS);
+
+    /**
+     * For each space version that no report covers yet, the extents that got a segment under it. Segments are released
+     * under their extent's newest version, which may free an older segment's space late, but never early.
+     */
+    private final NavigableMap<Long, IdSet> unreported = new TreeMap<>();
+
+    private @Nullable IdSet cachedIds;
+    private long cachedVersion;
+
+    private final ExtentIndex extentIndex = new ExtentIndex();
+    private final ExtentsByChunk byChunk = new ExtentsByChunk();
+    private final long[] extentsByWidth = new long[Long.SIZE];
+    private final Map<Integer, Long> staleByChunk = new HashMap<>();
+    private LongConsumer listener = _ -> {};
+    private Consumer<Extent> undoInsert = _ -> {};
+
+    ExtentAccounting(final Collection<Extent> extents, final TableAccess table) {
+        this.table = table;
+        for (final Extent extent : extents) {
+            count(extent, 1);
+            // Set the zone before the first spread count, which would otherwise rate an extent in its preferred zone as
+            // poorly spread.
+            extentIndex.attach(extent.id(), 0, table.policyOrNone(extent).preferredZone(), false);
+            for (final Segment segment : extent.segments()) {
+                ledger.preload(
+                        segment.chunk(),
+                        extent.kind().spaceClass(),
+                        1,
+                        extent.kind().segmentBytes(),
+                        0,
+                        0);
+            }
+        }
+    }
+
+    /** Sets the listener that receives the id of each added, changed or removed extent. */
+    void setChangeListener(final LongConsumer changes) {
+        listener = changes;
+    }
+
+    void attach(final ExtentProtocol protocol) {
+        undoInsert = extent -> forget(protocol, extent);
+    }
+
+    TableAccess table() {
+        return table;
+    }
+
+    ExtentIndex index() {
+        return extentIndex;
+    }
+
+    ExtentsByChunk.Walk extentsOn(final int chunk) {
+        return byChunk.walk(chunk);
+    }
+
+    Iterator<long[]> pagesForBalance(final int chunk) {
+        return byChunk.walkFromVaryingPage(chunk);
+    }
+
+    ExtentLedger ledger() {
+        return ledger;
+    }
+
+    @Nullable
+    Extent extent(final long id) {
+        return table.extent(id);
+    }
+
+    /** Returns a mask in which bit n is set if some extent has n segments. */
+    long widths() {
+        long widths = 0;
+        for (int width = 1; width < extentsByWidth.length; width++) {
+            widths |= extentsByWidth[width] > 0 ? 1L << width : 0;
+        }
+        return widths;
+    }
+
+    /** Returns the number of stale segments by chunk id. */
+    Map<Integer, Long> stale() {
+        return staleByChunk;
+    }
+
+    /**
+     * Saves and indexes a new extent. Its space enters the ledger separately, when the caller accepts the server's
+     * grant.
+     */
+    void add(final Extent extent, final long version) throws IOException {
+        table.insert(extent, undoInsert);
+        recordVersion(extent.id(), version);
+        count(extent, 1);
+    }
+
+    /**
+     * Saves a new extent that uses a prefetched placement, and moves its space from prefetched to used in the ledger.
+     */
+    void addPrefetched(final Extent extent) throws IOException {
+        add(extent, ledger.version());
+        for (final Segment segment : extent.segments()) {
+            ledger.usePrefetched(
+                    segment.chunk(), extent.kind().spaceClass(), extent.kind().segmentBytes());
+        }
+    }
+
+    /**
+     * Marks an extent's segment on a chunk as stale. The segment keeps its space, because it is refreshed in place if
+     * possible.
+     */
+    void markStale(final Extent extent, final int chunk) throws IOException {
+        change(extent, extent.with(extent.indexOf(chunk), new Segment(chunk, true)), _ -> {});
+    }
+
+    /**
+     * Saves an extent with one segment replaced by its finished copy. Once that is stored, releases the old segment's
+     * space and ends the reposition.
+     */
+    void replace(
+            final ExtentProtocol protocol,
+            final Extent extent,
+            final int index,
+            final long generation,
+            final Reposition reposition,
+            final TableAccess.Outcome outcome)
+            throws IOException {
+        final Extent after =
+                extent.with(index, new Segment(reposition.destination(), false)).withGeneration(generation);
+        change(extent, after, isStored -> {
+            if (isStored) {
+                drop(protocol, extent, extent.segments().get(index));
+                protocol.endReposition(reposition, true);
+                recordVersion(extent.id(), reposition.version());
+            }
+            outcome.onKnown(isStored);
+        });
+    }
+
+    /**
+     * Saves a converted extent and, once that is stored, releases the space of its old layout.
+     *
+     * @param version the space version under which the ledger counts the new segments; 0 if the old ones have only
+     *     become thin.
+     */
+    void convert(
+            final ExtentProtocol protocol,
+            final Extent before,
+            final Extent after,
+            final long version,
+            final TableAccess.Outcome outcome)
+            throws IOException {
+        change(before, after, isStored -> {
+            if (isStored) {
+                releaseLayout(protocol, before, version);
+            }
+            outcome.onKnown(isStored);
+        });
+    }
+
+    private void releaseLayout(final ExtentProtocol protocol, final Extent before, final long version) {
+        final ExtentKind kind = before.kind();
+        for (final Segment segment : before.segments()) {
+            if (version == 0) {
+                protocol.makeThin(version(before.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+            } else {
+                drop(protocol, before, segment);
+            }
+        }
+        if (version != 0) {
+            recordVersion(before.id(), version);
+        }
+    }
+
+    /** Returns whether a space report is known to cover all segments of an extent. */
+    boolean isReported(final long id) {
+        return version(id) == 0;
+    }
+
+    void remove(final ExtentProtocol protocol, final Extent extent, final Runnable onRemoved) throws IOException {
+        table.write(extent.id(), null, isStored -> {
+            if (isStored) {
+                forget(protocol, extent);
+                onRemoved.run();
+            }
+        });
+    }
+
+    private void forget(final ExtentProtocol protocol, final Extent extent) {
+        count(extent, -1);
+        extentIndex.remove(extent.id());
+        extent.segments().forEach(segment -> drop(protocol, extent, segment));
+    }
+
+    void onReported(final long version) {
+        unreported.headMap(version).clear();
+        cachedIds = null;
+    }
+
+    private void change(final Extent before, final Extent after, final TableAccess.Outcome outcome) throws IOException {
+        try {
+            table.write(after.id(), after, isStored -> {
+                if (isStored) {
+                    count(before, -1);
+                    count(after, 1);
+                } else {
+                    addToIndex(before);
+                }
+                outcome.onKnown(isStored);
+            });
+        } catch (final IOException failure) {
+            if (table.isInDoubt(after.id()) && before.kind().equals(after.kind())) {
+                indexCommonSegments(before, after);
+            }
+            throw failure;
+        }
+    }
+
+    /**
+     * Indexes as current only the segments that are current both before and after a save in doubt, so that spread
+     * reports and stop checks hold for either outcome. Does nothing if those segments are too few to read the extent.
+     */
+    private void indexCommonSegments(final Extent before, final Extent after) {
+        final Extent common = new Extent(
+                before.id(),
+                before.kind(),
+                before.generation(),
+                before.segments().stream()
+                        .map(each -> new Segment(each.chunk(), each.isStale() || !after.isCurrentOn(each.chunk())))
+                        .toList());
+        if (common.currentChunks().size() >= common.kind().needed()) {
+            addToIndex(common);
+        }
+    }
+
+    private void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
+        final ExtentKind kind = extent.kind();
+        protocol.removeSegments(version(extent.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+    }
+
+    private void recordVersion(final long id, final long version) {
+        if (cachedIds == null || version != cachedVersion) {
+            cachedIds = unreported.computeIfAbsent(version, _ -> new IdSet());
+            cachedVersion = version;
+        }
+        cachedIds.add(id);
+    }
+
+    private long version(final long id) {
+        for (final Map.Entry<Long, IdSet> each : unreported.descendingMap().entrySet()) {
+            if (each.getValue().contains(id)) {
+                return each.getKey();
+            }
+        }
+        return 0;
+    }
+
+    private void count(final Extent extent, final long sign) {
+        extentsByWidth[extent.kind().segments()] += sign;
+        if (sign > 0) {
+            addToIndex(extent);
+        }
+        listener.accept(extent.id());
+        for (final Segment segment : extent.segments()) {
+            if (sign > 0) {
+                byChunk.add(segment.chunk(), extent.id());
+            } else {
+                byChunk.remove(segment.chunk(), extent.id());
+            }
+            if (segment.isStale()) {
+                staleByChunk.merge(segment.chunk(), sign, (total, delta) -> total + delta == 0 ? null : total + delta);
+            }
+        }
+    }
+
+    private void addToIndex(final Extent extent) {
+        final int[] chunks = new int[extent.segments().size()];
+        long stale = 0;
+        for (int i = 0; i < chunks.length; i++) {
+            chunks[i] = extent.segments().get(i).chunk();
+            stale |= extent.segments().get(i).isStale() ? 1L << i : 0;
+        }
+        extentIndex.put(extent.id(), extent.kind().tier(), extent.kind().needed(), chunks, stale);
+    }
+}

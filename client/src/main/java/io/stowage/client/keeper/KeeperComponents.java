@@ -1,0 +1,52 @@
+package io.stowage.client.keeper;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.agrona.ErrorHandler;
+
+/**
+ * The components and state that the classes of one keeper share.
+ *
+ * @param copying the ids of the extents with a running copy or conversion; each has at most one.
+ */
+record KeeperComponents(
+        KeeperSettings settings,
+        ExtentAccounting accounting,
+        ChunkMap chunks,
+        DiskAccess disks,
+        CallDispatcher calls,
+        OrphanCollector orphans,
+        ReportRequests reports,
+        Set<Long> copying) {
+
+    static KeeperComponents of(
+            final ExtentTable table, final Disks daemons, final KeeperSettings settings, final ErrorHandler errors) {
+        final CallDispatcher calls = new CallDispatcher(errors);
+        final ExtentAccounting accounting = new ExtentAccounting(table.extents(), new TableAccess(table, calls));
+        final ChunkMap chunks = new ChunkMap();
+        final DiskAccess disks = new DiskAccess(daemons);
+
+        return new KeeperComponents(
+                settings,
+                accounting,
+                chunks,
+                disks,
+                calls,
+                new OrphanCollector(accounting, chunks, disks, calls),
+                new ReportRequests(),
+                new HashSet<>());
+    }
+
+    /** Returns an extent's policy, without any node or zone that the server might not know. */
+    ExtentPolicy policy(final Extent extent) {
+        return chunks.withKnownLocations(accounting.table().policy(extent));
+    }
+
+    /**
+     * Like {@link #policy}, but returns the empty policy if the table throws, because a preference must not block a
+     * repair.
+     */
+    ExtentPolicy policyOrNone(final Extent extent) {
+        return chunks.withKnownLocations(accounting.table().policyOrNone(extent));
+    }
+}

@@ -1,0 +1,68 @@
+package io.stowage.scenario;
+
+import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.codecs.KeepAliveReplyDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Role;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.ReplySink;
+import io.stowage.engine.state.FeatureLevel;
+import io.stowage.scenario.log.LogEntry;
+import java.util.HashMap;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+
+/**
+ * Replays a log to track the fence in each chunk's latest keepalive reply, which a scenario writes as {@code "last"}.
+ */
+final class FenceTracker implements ReplySink, AutoCloseable {
+    private final Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
+    private final Map<Long, Long> fences = new HashMap<>();
+    private long chunk;
+    private boolean isBroken;
+
+    /** Returns the fence in the chunk's latest keepalive reply, or {@code NO_FENCE}. */
+    long fence(final long id) {
+        return fences.getOrDefault(id, ScenarioState.NO_FENCE);
+    }
+
+    void apply(final LogEntry entry) {
+        if (isBroken) {
+            return;
+        }
+        if (entry.templateId() == KeepAliveDecoder.TEMPLATE_ID) {
+            chunk = new KeepAliveDecoder()
+                    .wrapAndApplyHeader(entry.frame(), 0, new MessageHeaderDecoder())
+                    .chunk();
+        }
+        try {
+            entry.applyTo(engine, this);
+        } catch (final RuntimeException failure) {
+            // A log that reproduces a failure may end with an entry that makes the engine throw. No replies follow it.
+            isBroken = true;
+        }
+    }
+
+    @Override
+    public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        if (header.templateId() == KeepAliveReplyDecoder.TEMPLATE_ID) {
+            fences.put(
+                    chunk,
+                    new KeepAliveReplyDecoder()
+                            .wrapAndApplyHeader(buffer, offset, header)
+                            .fence());
+        }
+    }
+
+    @Override
+    public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
+        // Only replies carry fences.
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+    }
+}

@@ -1,0 +1,111 @@
+package io.stowage.engine.chunk;
+
+import io.stowage.codecs.Health;
+import io.stowage.codecs.SilenceHold;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ClusterTable.Count;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+
+/**
+ * Decides whether maintenance or a mass failure postpones declaring an unresponsive chunk LOST, and until when. It uses
+ * active time, which is log time without Stowage's own pauses.
+ */
+public final class LossDelay {
+    private static final long MILLION = 1_000_000;
+
+    private final ClusterTable cluster;
+    private final ConfigTable config;
+    private final ChunkTable chunks;
+    private final NodeTable nodes;
+
+    /** The number of DISCONNECTED chunks in maintenance. They do not count towards a mass failure. */
+    private int inMaintenance;
+
+    private boolean areSeveralNodesDown;
+
+    public LossDelay(final Tables tables) {
+        cluster = tables.cluster;
+        config = tables.config;
+        chunks = tables.chunks;
+        nodes = tables.nodes;
+    }
+
+    /** Counts the chunks that are unresponsive now. Call it once before a series of calls to {@link #hold}. */
+    public void scan() {
+        inMaintenance = 0;
+        areSeveralNodesDown = false;
+        if (cluster.level() < FeatureLevel.V0_2 || cluster.count(Count.DISCONNECTED) == 0) {
+            return;
+        }
+        int unresponsiveNode = RowTable.NONE;
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            if (chunks.health(chunk) != Health.DISCONNECTED.value()) {
+                continue;
+            }
+            if (isInMaintenance(chunk)) {
+                inMaintenance++;
+            } else {
+                areSeveralNodesDown |= unresponsiveNode != RowTable.NONE && unresponsiveNode != chunks.node(chunk);
+                unresponsiveNode = chunks.node(chunk);
+            }
+        }
+    }
+
+    /**
+     * Returns why an unresponsive chunk may not become LOST yet, or {@link SilenceHold#NONE} if its recovery delay is
+     * running.
+     */
+    public SilenceHold hold(final int chunk, final long activeMs) {
+        final boolean hasTimedHolds = cluster.level() >= FeatureLevel.V0_2;
+        if (hasTimedHolds && isInMaintenance(chunk)) {
+            return SilenceHold.MAINTENANCE;
+        }
+        final boolean isWaitedFor =
+                !hasTimedHolds || activeMs - chunks.aliveAtMs(chunk) <= config.value(Setting.MASS_FAILURE_HOLD_MS);
+        return isWaitedFor && isMassFailure(chunks.node(chunk)) ? SilenceHold.MASS_FAILURE : SilenceHold.NONE;
+    }
+
+    /**
+     * Returns the log time at which an unresponsive chunk becomes LOST if nothing changes, or 0 if there is no
+     * deadline.
+     *
+     * @param pausedMs log time minus active time.
+     */
+    public long lostAtMs(final int chunk, final SilenceHold hold, final long pausedMs) {
+        final long delayMs = config.value(Setting.RECOVER_DELAY_MS);
+        return switch (hold) {
+            case MAINTENANCE -> {
+                final long untilMs = nodes.maintenanceUntilMs(chunks.node(chunk));
+                yield untilMs == 0 ? 0 : untilMs + delayMs;
+            }
+            case MASS_FAILURE ->
+                cluster.level() >= FeatureLevel.V0_2
+                        ? chunks.aliveAtMs(chunk) + config.value(Setting.MASS_FAILURE_HOLD_MS) + delayMs + pausedMs
+                        : 0;
+            default -> Math.max(chunks.aliveAtMs(chunk), chunks.lossPostponedAtMs(chunk)) + delayMs + pausedMs;
+        };
+    }
+
+    private boolean isInMaintenance(final int chunk) {
+        return (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) != 0;
+    }
+
+    /**
+     * Returns whether so many chunks are unresponsive that a network or power outage is likely. A single node never
+     * qualifies, however large; below feature level 3, a single chunk never does.
+     */
+    private boolean isMassFailure(final int node) {
+        final long unresponsive = (long) cluster.count(Count.DISCONNECTED) - inMaintenance;
+        final boolean isBeyondShare =
+                unresponsive > 1 && unresponsive * MILLION > config.value(Setting.MASS_FAILURE_SHARE_PPM) * chunks.count();
+        return cluster.level() >= FeatureLevel.V0_3
+                ? isBeyondShare && areSeveralNodesDown
+                : isBeyondShare || nodes.unresponsiveChunks(node) > config.value(Setting.MASS_FAILURE_NODE_CHUNKS);
+    }
+}

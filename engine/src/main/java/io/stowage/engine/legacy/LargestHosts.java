@@ -1,0 +1,52 @@
+package io.stowage.engine.legacy;
+
+import io.stowage.engine.Limits;
+import java.util.Arrays;
+
+/**
+ * Keeps a pool's hosts with the largest values, so that the largest ones outside a given domain can be found without a
+ * full scan.
+ */
+final class LargestHosts {
+    /** The number of hosts kept: enough for the widest extent after excluding the nodes of a typical rack. */
+    static final int KEPT = 2 * Limits.MAX_SEGMENTS_PER_EXTENT;
+
+    private final long[] values = new long[KEPT];
+    private final int[] positions = new int[KEPT];
+    private int count;
+
+    void clear() {
+        count = 0;
+    }
+
+    /** Keeps a host if its value is among the largest. Ties go to the one added first. */
+    void add(final int position, final long value) {
+        if (count == KEPT && value <= values[KEPT - 1]) {
+            return;
+        }
+        int at = count == KEPT ? KEPT - 1 : count++;
+        while (at > 0 && values[at - 1] < value) {
+            values[at] = values[at - 1];
+            positions[at] = positions[at - 1];
+            at--;
+        }
+        values[at] = value;
+        positions[at] = position;
+    }
+
+    /**
+     * Copies the largest values in descending order, padded with zeros.
+     *
+     * @param from the start of the position range to skip.
+     * @param wanted the number of values; at most {@link #KEPT} minus the number of skipped hosts.
+     */
+    void copyWithout(final int from, final int to, final long[] target, final int wanted) {
+        int copied = 0;
+        for (int i = 0; i < count && copied < wanted; i++) {
+            if (positions[i] < from || positions[i] >= to) {
+                target[copied++] = values[i];
+            }
+        }
+        Arrays.fill(target, copied, Math.max(copied, wanted), 0);
+    }
+}

@@ -1,0 +1,157 @@
+package io.stowage.engine.query;
+
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.codecs.TroublesReplyEncoder;
+import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.RestoreWait;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Troubles;
+import io.stowage.engine.state.Troubles.Trouble;
+import io.stowage.engine.table.RowTable;
+import java.util.function.Consumer;
+
+/** Answers queries for the faults that are still active. */
+final class FaultQueries {
+    /**
+     * Faults that recur expire after this time. A refused client retries within seconds, so one that does not has been
+     * stopped.
+     */
+    private static final long RETRY_MS = 30_000;
+
+    private final Replies replies;
+    private final Troubles faults;
+    private final ClusterTable cluster;
+    private final NodeTable nodes;
+    private final ChunkTable chunks;
+    private final ExtentManagerTable ems;
+    private final RestoreWait restoreWait;
+    private final TroublesReplyEncoder reply = new TroublesReplyEncoder();
+    private final Troubles ofHost = new Troubles();
+    private Consumer<Troubles> host = none -> {};
+
+    FaultQueries(final Tables tables, final Replies replies) {
+        faults = tables.faults;
+        cluster = tables.cluster;
+        nodes = tables.nodes;
+        chunks = tables.chunks;
+        ems = tables.ems;
+        restoreWait = new RestoreWait(tables);
+        this.replies = replies;
+    }
+
+    void hostFaults(final Consumer<Troubles> value) {
+        host = value;
+    }
+
+    void faults(final CommandContext query) {
+        ofHost.clear();
+        host.accept(ofHost);
+        if (cluster.restoredAtMs() != 0) {
+            addRestore(ofHost, query.timestampMs());
+        }
+        int count = ofHost.count();
+        for (int i = 0; i < faults.count(); i++) {
+            count += isActive(faults.get(i), query.timestampMs()) ? 1 : 0;
+        }
+        reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
+        Replies.fill(reply.header(), query, ResultCode.OK, Reason.NONE);
+        final TroublesReplyEncoder.RowsEncoder rows = reply.rowsCount(count);
+        for (int i = 0; i < faults.count(); i++) {
+            final Trouble fault = faults.get(i);
+            if (isActive(fault, query.timestampMs())) {
+                put(fault, rows);
+            }
+        }
+        for (int i = 0; i < ofHost.count(); i++) {
+            put(ofHost.get(i), rows);
+        }
+        replies.send(query, reply.encodedLength());
+    }
+
+    /**
+     * Adds faults for clients that have not reported since a restore. They are derived from the tables, because no
+     * message arrives to renew them.
+     */
+    private void addRestore(final Troubles target, final long nowMs) {
+        int outdated = 0;
+        for (int em = 0; em < ems.highWater(); em++) {
+            if (ems.isUsed(em) && ems.isOutdated(em)) {
+                outdated++;
+                if (target.count() < Troubles.CAPACITY - 1) {
+                    target.add(TroubleKind.REPORT_OUTDATED, ems.id(em));
+                }
+            }
+        }
+        if (outdated > 0 || isAnyKeepAliveMissing()) {
+            final Trouble restore = target.add(TroubleKind.STATE_RESTORED, 0);
+            restore.expected = cluster.restoredAtMs();
+            restore.found = outdated;
+            restore.reason = restoreWait.awaited(nowMs) > 0 ? Reason.REPORTS_MISSING : Reason.NONE;
+        }
+    }
+
+    private boolean isAnyKeepAliveMissing() {
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            final long lastSeenMs = chunks.isUsed(chunk) ? chunks.lastKeepAliveMs(chunk) : 0;
+            if (lastSeenMs != 0 && lastSeenMs <= cluster.restoredAtMs() && chunks.health(chunk) != Health.LOST.value()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static void put(final Trouble fault, final TroublesReplyEncoder.RowsEncoder rows) {
+        rows.next()
+                .expected(fault.expected)
+                .found(fault.found)
+                .subject(Integer.toUnsignedLong(fault.subject))
+                .port(fault.port)
+                .reason(fault.reason)
+                .kind(fault.kind)
+                .putText(fault.text, 0)
+                .ip()
+                .high(fault.ipHigh)
+                .low(fault.ipLow);
+    }
+
+    private boolean isActive(final Trouble fault, final long nowMs) {
+        if (fault.kind == TroubleKind.SERVER_DISK_FULL) {
+            return true;
+        }
+        if (fault.kind == TroubleKind.REPORT_REFUSED
+                || fault.kind == TroubleKind.SEGMENTS_STALE
+                || fault.kind == TroubleKind.SEGMENTS_GONE
+                || fault.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || fault.kind == TroubleKind.CALLS_FAILING
+                || fault.kind == TroubleKind.POLICY_NOT_APPLIED
+                || fault.kind == TroubleKind.COPIES_FAILING) {
+            return ems.findById(fault.subject) != RowTable.NONE;
+        }
+        final boolean isRecent = Math.abs(nowMs - fault.toldAtMs) <= RETRY_MS;
+        if (fault.kind == TroubleKind.DATA_LOST) {
+            return isRecent && ems.findById(fault.subject) != RowTable.NONE;
+        }
+        if (fault.kind == TroubleKind.NODE_NEEDED) {
+            return isRecent && nodes.findById(fault.subject) != RowTable.NONE;
+        }
+        final int chunk = chunks.findById(fault.subject);
+        if (chunk == RowTable.NONE || fault.kind == TroubleKind.DISK_GONE) {
+            return chunk != RowTable.NONE;
+        }
+        if (fault.kind == TroubleKind.CAPACITY_UNLICENSED) {
+            // A later keepalive without changes is not logged, and so does not clear the fault.
+            return fault.toldAtMs >= chunks.lastKeepAliveMs(chunk);
+        }
+        final boolean hasMovedThere = nodes.findByIp(fault.ipHigh, fault.ipLow) == chunks.node(chunk)
+                && (fault.port == 0 || fault.port == chunks.port(chunk));
+        return !hasMovedThere && isRecent;
+    }
+}

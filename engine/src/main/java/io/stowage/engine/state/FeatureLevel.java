@@ -1,0 +1,143 @@
+package io.stowage.engine.state;
+
+import io.stowage.codecs.CheckStopDecoder;
+import io.stowage.codecs.DiskGoneDecoder;
+import io.stowage.codecs.LeaveOutOfBalanceDecoder;
+import io.stowage.codecs.MaintenanceDecoder;
+import io.stowage.codecs.RegisterNodeDecoder;
+import io.stowage.codecs.RemoveChunksDecoder;
+import io.stowage.codecs.ReportSpreadDecoder;
+import io.stowage.codecs.Role;
+
+/**
+ * Defines the feature levels, which version the engine's decision rules and storage formats. Replaying a log repeats
+ * its decisions, so any change to a released version's decisions, state or replies must apply only from a new level on,
+ * and keep the old behaviour below it.
+ *
+ * <p>The level is part of the state. A log entry raises it, and it is never lowered. The newest level may still change
+ * until it is released.
+ */
+public final class FeatureLevel {
+    /** Version 0.1, and the level at which every log starts. */
+    public static final int V0_1 = 1;
+
+    /**
+     * Version 0.2.
+     *
+     * <ul>
+     *   <li>Thin usage on a tier that a chunk no longer offers shrinks with its reported segments.
+     *   <li>A restarted extent manager's first report drops all its earlier reservations, whatever their version.
+     *   <li>Keepalives that change nothing get no log entry of their own.
+     *   <li>Maintenance, or a mass failure for a configured time, postpones LOST; the full delay starts afterwards.
+     *   <li>A moved shard is read from its own chunk.
+     *   <li>IP addresses that cannot identify a host are refused.
+     *   <li>Duplicate deltas and releases are applied once.
+     *   <li>Concurrent reports that do not all fit take turns.
+     *   <li>Repositions hold slots if their sender reports their end. Sinks and elevates have quotas.
+     *   <li>Nodes with a degraded network are isolated, and capabilities are enabled.
+     * </ul>
+     */
+    public static final int V0_2 = 2;
+
+    /**
+     * Version 0.3.
+     *
+     * <ul>
+     *   <li>The rebuild headroom depends on the registered disks rather than their usage or health.
+     *   <li>A chunk is identified by the ID on its disk, and a node may change its address.
+     *   <li>A chunk whose disk is gone is LOST at once, and one that never sends a keepalive times out.
+     *   <li>Capabilities reported by version 0.1 are not enabled, and so lock out no client.
+     *   <li>Rebuilding a shard requires k sources.
+     *   <li>An unresponsive extent manager's slots expire, and a lowered quota limit applies at once.
+     *   <li>A node that placement needs is not isolated.
+     *   <li>A rebuilt segment goes to its preferred chunk regardless of load.
+     *   <li>One unresponsive node is not a mass failure.
+     *   <li>Pools are balanced, and modes depend on usage.
+     *   <li>Moves yield to rebuilds, go to the emptiest chunk, and reduce spread only in an evacuation.
+     *   <li>A chunk with a degraded disk or link gets a lower weight, and a failing one is emptied.
+     * </ul>
+     */
+    public static final int V0_3 = 3;
+
+    /**
+     * Version 0.4.
+     *
+     * <ul>
+     *   <li>Extent managers send spread reports and answer stop checks.
+     *   <li>Moves can repair spread. Balance waits for them and for rebuilds.
+     *   <li>A drain waits for an unavailable chunk that would preserve the spread, and its preview counts the free
+     *       space of each rack and zone.
+     *   <li>Preferred zone and spread decide among critical hosts.
+     *   <li>A reported extent width counts even if it was never granted.
+     *   <li>A failing disk is emptied wherever the spread allows, and the health budget limits how many are emptied at
+     *       once. I/O errors lower the score, and a missing measurement does not raise it.
+     *   <li>Balance targets respect every width in use, and refusals reveal unreachable ones.
+     *   <li>Full chunks free space for a drain, whose feasibility may be unknown.
+     *   <li>A reposition of a segment larger than an extent finds any chunk with enough free space.
+     *   <li>Reports may list prefetched placements, which have their own accounting term.
+     *   <li>The service manager can register nodes and set maintenance, and is notified of maintenance and of a stable
+     *       topology.
+     * </ul>
+     */
+    public static final int V0_4 = 4;
+
+    /**
+     * Version 0.5. The modes follow the usable space. A chunk with space for only one segment frees space for a drain too.
+     * A pool name of spaces is refused, and so is placing a node while the domain table is full.
+     */
+    public static final int V0_5 = 5;
+
+    /** The highest level that this build supports. */
+    public static final int NEWEST = V0_5;
+
+    private static final int[] RELEASES = {version(0, 1), version(0, 2), version(0, 3), version(0, 4), version(0, 5)};
+
+    private FeatureLevel() {}
+
+    /**
+     * Returns the first release that supports a level, as major x 65,536 + minor.
+     *
+     * @param level from {@link #V0_1} to {@link #NEWEST}.
+     */
+    public static int release(final int level) {
+        return RELEASES[level - 1];
+    }
+
+    /**
+     * Formats a release number, for example as {@code 0.2}.
+     *
+     * @param release major x 65,536 + minor.
+     */
+    public static String releaseText(final int release) {
+        return (release >>> Short.SIZE) + "." + (release & 0xFFFF);
+    }
+
+    private static int version(final int major, final int minor) {
+        return major << Short.SIZE | minor;
+    }
+
+    /**
+     * Returns the level from which cluster members accept a command into their logs. Below it, an older member may not
+     * know the command, so all must omit it.
+     */
+    public static int ofCommand(final int templateId) {
+        return switch (templateId) {
+            case DiskGoneDecoder.TEMPLATE_ID, LeaveOutOfBalanceDecoder.TEMPLATE_ID, RemoveChunksDecoder.TEMPLATE_ID ->
+                V0_3;
+            case ReportSpreadDecoder.TEMPLATE_ID, CheckStopDecoder.TEMPLATE_ID -> V0_4;
+            default -> V0_1;
+        };
+    }
+
+    /**
+     * Returns the level from which a member accepts a command from a role. Below it, an older member would refuse the
+     * command as not authorised.
+     */
+    public static int ofPermission(final Role role, final int templateId) {
+        return role == Role.SERVICE_MANAGER
+                        && (templateId == RegisterNodeDecoder.TEMPLATE_ID
+                                || templateId == MaintenanceDecoder.TEMPLATE_ID)
+                ? V0_4
+                : V0_1;
+    }
+}

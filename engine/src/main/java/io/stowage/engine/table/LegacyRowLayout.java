@@ -1,0 +1,98 @@
+package io.stowage.engine.table;
+
+import io.stowage.engine.SnapshotSink;
+import java.nio.ByteOrder;
+import net.openhft.hashing.Access;
+import net.openhft.hashing.LongHashFunction;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Presents a table in the layout of an earlier feature level: the same header, followed by a prefix of each row. A
+ * newer build thus computes the same hash as an older one, and writes snapshots that the older one can read.
+ */
+final class LegacyRowLayout extends Access<DirectBuffer> {
+    private static final int PIECE_LENGTH = 64 << 10;
+
+    private final int headerLength;
+    private final int rowLength;
+    private final int stride;
+
+    /** Creates a view of the first {@code rowLength} bytes of rows that are {@code stride} bytes apart. */
+    LegacyRowLayout(final int headerLength, final int rowLength, final int stride) {
+        this.headerLength = headerLength;
+        this.rowLength = rowLength;
+        this.stride = stride;
+    }
+
+    long hash(final DirectBuffer table, final int offset, final int length, final long seed) {
+        return LongHashFunction.xx3(seed).hash(table, this, offset, length);
+    }
+
+    void writeTo(final DirectBuffer table, final int rows, final SnapshotSink sink) {
+        sink.onBytes(table, 0, headerLength);
+        final UnsafeBuffer piece = new UnsafeBuffer(new byte[Math.max(PIECE_LENGTH, rowLength)]);
+        int filled = 0;
+        for (int row = 0; row < rows; row++) {
+            if (filled + rowLength > piece.capacity()) {
+                sink.onBytes(piece, 0, filled);
+                filled = 0;
+            }
+            piece.putBytes(filled, table, headerLength + row * stride, rowLength);
+            filled += rowLength;
+        }
+        if (filled > 0) {
+            sink.onBytes(piece, 0, filled);
+        }
+    }
+
+    /** Expands saved short rows into a table, which must be zeroed. */
+    void copy(final DirectBuffer source, final int offset, final int rows, final UnsafeBuffer table) {
+        table.putBytes(0, source, offset, headerLength);
+        for (int row = 0; row < rows; row++) {
+            table.putBytes(headerLength + row * stride, source, offset + headerLength + row * rowLength, rowLength);
+        }
+    }
+
+    /**
+     * Maps an offset in the short layout to one in the table. No read crosses a row, because reads are aligned and all
+     * lengths are multiples of 8.
+     */
+    private int tableOffset(final long offset) {
+        if (offset < headerLength) {
+            return (int) offset;
+        }
+        final int inRows = (int) offset - headerLength;
+        return headerLength + inRows / rowLength * stride + inRows % rowLength;
+    }
+
+    @Override
+    public long getLong(final DirectBuffer table, final long offset) {
+        return table.getLong(tableOffset(offset), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    @Override
+    public int getInt(final DirectBuffer table, final long offset) {
+        return table.getInt(tableOffset(offset), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    @Override
+    public long getUnsignedInt(final DirectBuffer table, final long offset) {
+        return Integer.toUnsignedLong(getInt(table, offset));
+    }
+
+    @Override
+    public int getByte(final DirectBuffer table, final long offset) {
+        return table.getByte(tableOffset(offset));
+    }
+
+    @Override
+    public ByteOrder byteOrder(final DirectBuffer table) {
+        return ByteOrder.LITTLE_ENDIAN;
+    }
+
+    @Override
+    protected Access<DirectBuffer> reverseAccess() {
+        throw new UnsupportedOperationException("tables are little endian, as the machines that run them are");
+    }
+}

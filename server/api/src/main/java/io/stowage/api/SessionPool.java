@@ -1,0 +1,175 @@
+package io.stowage.api;
+
+import io.stowage.server.door.DoorHost;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A pool of sessions that are reused across HTTPS requests, one for each session key, whose requests use it in turn.
+ * While the pool is not empty, one thread keeps the sessions alive and closes idle ones. Thread-safe.
+ */
+final class SessionPool {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionPool.class);
+    private static final long MAINTENANCE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final DoorHost host;
+    private final HttpsLimits limits;
+    private final Executor threads;
+
+    /** The sessions, least recently used first. */
+    private final LinkedHashMap<SessionKey, PoolEntry> entries = new LinkedHashMap<>();
+
+    private boolean isMaintained;
+    private volatile boolean isStopping;
+
+    private static final class PoolEntry {
+        final PooledSession session;
+        final ReentrantLock lock = new ReentrantLock(true);
+
+        /** The number of requests that hold or await the lock. */
+        int users;
+
+        long usedNs;
+
+        PoolEntry(final PooledSession session) {
+            this.session = session;
+        }
+    }
+
+    SessionPool(final DoorHost host, final HttpsLimits limits, final Executor threads) {
+        this.host = host;
+        this.limits = limits;
+        this.threads = threads;
+    }
+
+    /**
+     * Runs {@code work} with exclusive use of the session for a key, waiting for it if necessary. {@code sentAfterNs}
+     * is passed to {@link PooledSession#beginRequest}.
+     */
+    ApiResponse with(final SessionKey sessionKey, final long sentAfterNs, final Function<PooledSession, ApiResponse> work) {
+        final List<PoolEntry> evicted = new ArrayList<>();
+        final PoolEntry pooled = acquire(sessionKey, evicted);
+        try {
+            evicted.forEach(SessionPool::end);
+            if (!pooled.lock.tryLock(limits.timeout().toNanos(), TimeUnit.NANOSECONDS)) {
+                throw Refused.busy("earlier requests of this sender are not answered yet");
+            }
+            try {
+                pooled.session.beginRequest(sentAfterNs);
+                return work.apply(pooled.session);
+            } finally {
+                pooled.lock.unlock();
+            }
+        } catch (final InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw Refused.busy("the server is stopping");
+        } finally {
+            release(pooled);
+        }
+    }
+
+    /** Begins shutdown: waiting requests give up, and all sessions are closed asynchronously. */
+    void stop() {
+        isStopping = true;
+    }
+
+    private synchronized PoolEntry acquire(final SessionKey sessionKey, final List<PoolEntry> evicted) {
+        if (isStopping) {
+            throw Refused.busy("the server is stopping");
+        }
+        if (!isMaintained) {
+            threads.execute(this::maintain);
+            isMaintained = true;
+        }
+        PoolEntry pooled = entries.get(sessionKey);
+        if (pooled == null) {
+            evictIfFull(sessionKey, evicted);
+            pooled = new PoolEntry(new PooledSession(host, sessionKey, limits.timeout(), () -> isStopping));
+        }
+        entries.putLast(sessionKey, pooled);
+        pooled.users++;
+        return pooled;
+    }
+
+    private void evictIfFull(final SessionKey sessionKey, final List<PoolEntry> evicted) {
+        final List<Map.Entry<SessionKey, PoolEntry>> ofRole = entries.entrySet().stream()
+                .filter(entry -> entry.getKey().role() == sessionKey.role())
+                .toList();
+        if (ofRole.size() >= limits.sessions()) {
+            final SessionKey oldest = ofRole.stream()
+                    .filter(entry -> entry.getValue().users == 0)
+                    .findFirst()
+                    .orElseThrow(() -> Refused.busy(
+                            ofRole.size() + " senders of this role have requests in progress, which is the limit"))
+                    .getKey();
+            evicted.add(entries.remove(oldest));
+        }
+    }
+
+    private synchronized void release(final PoolEntry pooled) {
+        pooled.users--;
+        pooled.usedNs = System.nanoTime();
+    }
+
+    private void maintain() {
+        final List<PoolEntry> idle = new ArrayList<>();
+        for (List<PoolEntry> open = removeIdle(idle); open != null; open = removeIdle(idle)) {
+            idle.forEach(SessionPool::end);
+            idle.clear();
+            open.forEach(SessionPool::poll);
+            LockSupport.parkNanos(MAINTENANCE_INTERVAL_NS);
+        }
+    }
+
+    /**
+     * Moves idle sessions from the pool to {@code idle}, and returns the rest. Returns null if the pool was already
+     * empty, which ends the maintenance thread.
+     */
+    private synchronized @Nullable List<PoolEntry> removeIdle(final List<PoolEntry> idle) {
+        if (entries.isEmpty()) {
+            isMaintained = false;
+            return null;
+        }
+        final long nowNs = System.nanoTime();
+        entries.values()
+                .removeIf(pooled -> pooled.users == 0
+                        && (isStopping || nowNs - pooled.usedNs > limits.idle().toNanos())
+                        && idle.add(pooled));
+        return List.copyOf(entries.values());
+    }
+
+    private static void poll(final PoolEntry pooled) {
+        if (pooled.lock.tryLock()) {
+            runAndUnlock(pooled, pooled.session::poll);
+        }
+    }
+
+    private static void end(final PoolEntry pooled) {
+        pooled.lock.lock();
+        runAndUnlock(pooled, pooled.session::close);
+    }
+
+    /**
+     * Runs a step and releases the session's lock. Failures are only logged, so that the other sessions are still
+     * maintained.
+     */
+    private static void runAndUnlock(final PoolEntry pooled, final Runnable step) {
+        try {
+            step.run();
+        } catch (final RuntimeException failure) {
+            LOG.warn("a session of the HTTPS listener failed: {}", failure.toString());
+        } finally {
+            pooled.lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package io.stowage.common.status;
+
+import io.stowage.client.MemberAnswer;
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.wire.MemberStatus;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Fill;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.MissingSegments;
+import io.stowage.server.health.MoveText;
+import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolFreeSpace;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.ServerDisk;
+import io.stowage.server.health.SurvivalText;
+import io.stowage.server.health.TierState;
+import io.stowage.server.health.TierText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Provides the content of {@code health}, {@code status}, {@code recover status} and {@code rebalance status} from one
+ * observation of the cluster, in parts that a page can lay out.
+ */
+public final class StatusSnapshot {
+    private final BlockingQueries state;
+    private final Observation observation;
+    private final Observation withFleet;
+
+    /**
+     * Observes the cluster. The members' responses are passed in, because the engine does not know which members are
+     * running.
+     */
+    public StatusSnapshot(final BlockingQueries state, final List<MemberAnswer> members) {
+        this.state = state;
+        observation = Observation.of(state, members);
+        withFleet = observation.withFleet(state);
+    }
+
+    /** Returns the full diagnosis, as {@code stowage health} shows it. */
+    public Diagnosis diagnosis() {
+        return Diagnosis.inFull(observation);
+    }
+
+    /** Returns the JSON of {@code stowage status}. */
+    public Object status() {
+        return StatusPage.page(state, observation).json();
+    }
+
+    public ClusterStatus counts() {
+        return observation.status();
+    }
+
+    /** Returns one status row for each of these members, whether or not it has reported. */
+    public List<Map<String, @Nullable Object>> members(final List<Integer> ids) {
+        return ids.stream().map(this::member).toList();
+    }
+
+    private Map<String, @Nullable Object> member(final int id) {
+        final MemberStatus status = observation.memberStatus().stream()
+                .filter(each -> each.member() == id)
+                .findAny()
+                .orElse(null);
+        return Json.object("member", id, "status", status == null ? null : MemberText.of(status));
+    }
+
+    /** Returns the inventory with all chunks and nodes. */
+    public Fleet fleet() {
+        return withFleet.fleet();
+    }
+
+    /**
+     * Returns a row for each tier of each pool: the space for new data, the failures that the data survives, and the
+     * losses that the free space could rebuild.
+     */
+    public List<Map<String, @Nullable Object>> pools() {
+        return observation.headroom().stream().map(this::pool).toList();
+    }
+
+    private Map<String, @Nullable Object> pool(final HeadroomRow row) {
+        final Fill fill = Fill.of(row, observation.fleet());
+        final boolean isRefusing =
+                ServerDisk.full(observation).filter(ServerDisk::refusesCommands).isPresent();
+        final Optional<PoolSafety> safety = observation.safety().pool(row.pool(), row.tier());
+        final List<String> freeSpaceLines = new ArrayList<>();
+        if (observation.isLicenceExpired()) {
+            freeSpaceLines.add(FreeSpace.afterRenewal(row));
+        } else {
+            freeSpaceLines.add(isRefusing ? StatusPage.REFUSING : PoolFreeSpace.availableText(row));
+            observation.thinSpace(row).ifPresent(thin -> freeSpaceLines.add("but " + thin.availableText() + ": " + thin.why()));
+        }
+        freeSpaceLines.add(fill.usable());
+        freeSpaceLines.add(fill.raw());
+        return Json.object(
+                "name",
+                row.name(),
+                "tier",
+                row.tier(),
+                "userData",
+                isRefusing ? FreeSpace.NONE : FreeSpace.of(row, observation),
+                "fill",
+                fill.json(),
+                "room",
+                freeSpaceLines,
+                "holdsData",
+                row.allocatedBytes() > 0,
+                "losable",
+                HeadroomText.losableDomains(row),
+                "loss",
+                HeadroomText.rebuild(row, observation),
+                "survives",
+                safety.map(SurvivalText::brief).orElse(""),
+                "survival",
+                safety.map(SafetyJson::pool).orElse(null));
+    }
+
+    /** Returns the fill and mode of each tier of the pools that have a PERFORMANCE tier. */
+    public List<Map<String, @Nullable Object>> tiers() {
+        return observation.tiers().stream()
+                .filter(TierState::isTiered)
+                .map(tier -> gauge(
+                        tier,
+                        TierText.fill(tier),
+                        tier.allocatedBytes(),
+                        tier.sizeBytes(),
+                        TierText.mode(tier),
+                        TierText.backlog(tier)))
+                .toList();
+    }
+
+    /** Returns the share of local replicas in each tier with attached volumes. */
+    public List<Map<String, @Nullable Object>> locality() {
+        return observation.tiers().stream()
+                .filter(tier -> tier.attached() > 0)
+                .map(tier -> gauge(
+                        tier,
+                        TierText.localShare(tier),
+                        tier.locality().local(),
+                        tier.isKnown() ? tier.attached() : 0,
+                        TierText.locality(tier)))
+                .toList();
+    }
+
+    private static Map<String, @Nullable Object> gauge(
+            final TierState tier, final String headline, final long part, final long whole, final String... words) {
+        return Json.object(
+                "name",
+                tier.name(),
+                "tier",
+                tier.tier(),
+                "headline",
+                headline,
+                "part",
+                part,
+                "whole",
+                whole,
+                "words",
+                Stream.of(words).filter(each -> !each.isEmpty()).toList());
+    }
+
+    /** Returns the number of missing segments whose extents have no redundancy left. */
+    public long atRisk() {
+        return observation.recovery().stream().mapToLong(RecoveryRow::missingAtRisk).sum();
+    }
+
+    /** Returns a progress row for each rebuild, drain, spread repair and balance that has work left. */
+    public List<Map<String, @Nullable Object>> moves() {
+        final List<Map<String, @Nullable Object>> moves = new ArrayList<>();
+        if (MissingSegments.of(observation).segments() > 0) {
+            final Recovery recovery = Recovery.of(state, withFleet);
+            moves.add(move(
+                    "Rebuild",
+                    recovery.timeLeft(),
+                    0,
+                    0,
+                    "to rebuild: " + recovery.missingByRedundancy(),
+                    Text.count(observation.steering().repositions(), "reposition") + " running"));
+        }
+        final List<ChunkRow> leaving = fleet().chunks().stream()
+                .filter(chunk -> chunk.adminState() == AdminState.REMOVING)
+                .toList();
+        if (!leaving.isEmpty()) {
+            final DrainAssessment drain = DrainAssessment.ofAll(
+                    state, fleet(), leaving.stream().map(ChunkRow::chunk).toList());
+            final long movedBytes = Math.max(0, drain.startBytes() - drain.leftBytes());
+            moves.add(move(
+                    "Drain",
+                    drain.leftBytes() == 0 && drain.startBytes() > 0 ? "none" : drain.time(),
+                    movedBytes,
+                    drain.leftBytes(),
+                    drain.describeChunks(),
+                    movedBytes + drain.leftBytes() == 0 ? "" : MoveText.progress(movedBytes, drain.leftBytes()),
+                    drain.shortfall().orElse("")));
+        }
+        observation.safety().pools().stream()
+                .filter(pool -> pool.poorlySpread() > 0)
+                .map(PoolSafety::row)
+                .forEach(row -> moves.add(move(
+                        "Spread repair"
+                                + (observation.safety().pools().size() > 1 ? " of " + observation.tierLabel(row.pool(), row.tier()) : ""),
+                        "",
+                        0,
+                        0,
+                        SurvivalText.progress(row),
+                        SurvivalText.repair(row.repair()))));
+        observation.moves().pools().stream()
+                .filter(row -> row.state() != BalanceState.EVEN)
+                .forEach(row -> moves.add(balance(row)));
+        return moves;
+    }
+
+    private Map<String, @Nullable Object> balance(final BalanceRow row) {
+        final long leftBytes = row.toMoveBytes() + row.underWayBytes();
+        final boolean runs = row.state() == BalanceState.RUNNING;
+        return move(
+                "Balance" + (observation.moves().pools().size() > 1 ? " of " + observation.tierLabel(row.pool(), row.tier()) : ""),
+                runs ? MoveText.range(row.soonestMs(), row.latestMs()) : "",
+                row.movedBytes(),
+                leftBytes,
+                MoveText.progress(row.movedBytes(), leftBytes),
+                runs ? "" : MoveText.why(row));
+    }
+
+    private static Map<String, @Nullable Object> move(
+            final String name,
+            final String timeLeft,
+            final long movedBytes,
+            final long leftBytes,
+            final String... words) {
+        return Json.object(
+                "name", name,
+                "timeLeft", timeLeft,
+                "movedBytes", movedBytes,
+                "leftBytes", leftBytes,
+                "words", Stream.of(words).filter(each -> !each.isEmpty()).toList());
+    }
+
+    /** Formats a chunk's state as {@code chunk list} does, such as {@code DISCONNECTED REMOVING}. */
+    public static String stateOf(final ChunkRow chunk) {
+        return Usage.state(chunk);
+    }
+}

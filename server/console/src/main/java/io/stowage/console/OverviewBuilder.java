@@ -1,0 +1,136 @@
+package io.stowage.console;
+
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
+import io.stowage.client.MemberAnswer;
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.common.status.StatusSnapshot;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Text;
+import io.stowage.server.HostContext;
+import io.stowage.server.admin.HostView;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.UnresponsiveFindings;
+import io.stowage.server.http.Answer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the cluster's state from the local server and builds an {@link Overview}. Not thread-safe. */
+final class OverviewBuilder implements Supplier<Overview> {
+    private final HostView view;
+    private final String version;
+    private final HostContext<?> host;
+    private final @Nullable Members members;
+
+    OverviewBuilder(final HostView view, final HostContext<?> host, final String version) {
+        this.version = version;
+        this.view = view;
+        this.host = host;
+        members = host instanceof ClusterMemberContext member ? new Members(member) : null;
+    }
+
+    @Override
+    public Overview get() {
+        // A member without a leader may have arbitrarily stale state, so it is not shown. A standalone server reports
+        // what it waits for as a finding.
+        final List<MemberAnswer> answers =
+                members == null || !view.obstacle().isEmpty() ? List.of() : members.answers();
+        final String obstacle = view.obstacle();
+        if (members != null && !obstacle.isEmpty()) {
+            final String why = members.name() + " waits for " + obstacle;
+            final Diagnosis diagnosis = members.withoutLeader(why);
+            final boolean isCutOff = diagnosis.findings().getFirst().code() == HealthCode.MEMBER_SILENT;
+            return unknown(diagnosis, isCutOff ? "This member is cut off" : "This member is unavailable", why);
+        }
+        final long startNs = System.nanoTime();
+        try {
+            return view.read(state -> known(new StatusSnapshot(state, answers), startNs));
+        } catch (final StowageException e) {
+            final String why = obstacle.isEmpty() ? String.valueOf(e.getMessage()) : "the server waits for " + obstacle;
+            return unknown(UnresponsiveFindings.ofAll(List.of(), Set.of(), "", why), "This server is unavailable", why);
+        }
+    }
+
+    private Overview known(final StatusSnapshot snapshot, final long startNs) {
+        final Diagnosis diagnosis = snapshot.diagnosis();
+        final ClusterStatus counts = snapshot.counts();
+        final String about = Text.count(counts.chunks(), "chunk") + " on " + Text.count(counts.nodes(), "node") + " in "
+                + Text.count(counts.racks(), "rack")
+                + (counts.zones() > 1 ? " and " + Text.count(counts.zones(), "zone") : "")
+                + (members == null
+                        ? ""
+                        : "; seen by " + members.name() + (view.isLeading() ? ", the leader" : ", a follower"));
+        final Map<String, @Nullable Object> cluster = Json.object(
+                "id",
+                counts.clusterId(),
+                "time",
+                counts.timeMs(),
+                "pools",
+                snapshot.pools(),
+                "tiers",
+                snapshot.tiers(),
+                "locality",
+                snapshot.locality(),
+                "atRisk",
+                snapshot.atRisk(),
+                "moves",
+                snapshot.moves(),
+                "members",
+                snapshot.members(
+                        host instanceof ClusterMemberContext member
+                                ? member.members().ids()
+                                : List.of()),
+                "fleet",
+                FleetJson.of(snapshot.fleet()));
+        return overview(
+                Verdict.of(diagnosis, snapshot.fleet()),
+                about,
+                cluster,
+                diagnosis,
+                ConsoleResponses.json(HTTP_OK, snapshot.status()),
+                startNs);
+    }
+
+    private Overview unknown(final Diagnosis diagnosis, final String title, final String why) {
+        final Verdict verdict = Verdict.of(diagnosis, Fleet.NONE)
+                .withHeadline(title, why + ". Until then, the cluster's health is not known here.");
+        return overview(
+                verdict,
+                members == null ? "" : members.name(),
+                null,
+                diagnosis,
+                ConsoleResponses.error(HTTP_UNAVAILABLE, why),
+                System.nanoTime());
+    }
+
+    private Overview overview(
+            final Verdict verdict,
+            final String about,
+            final @Nullable Object cluster,
+            final Diagnosis diagnosis,
+            final Answer status,
+            final long startNs) {
+        final Map<String, @Nullable Object> json = Json.object(
+                "verdict", verdict,
+                "about", about,
+                "version", version,
+                "directory", host.directory().toAbsolutePath(),
+                "cluster", cluster);
+        return new Overview(
+                ConsoleResponses.of(HTTP_OK, "text/html", FirstPage.of(verdict, about, Instant.now())),
+                ConsoleResponses.json(HTTP_OK, json),
+                ConsoleResponses.json(HTTP_OK, diagnosis.page()),
+                status,
+                startNs,
+                System.nanoTime() - startNs);
+    }
+}

@@ -1,0 +1,373 @@
+package io.stowage.server.admin;
+
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.DiskRow;
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.blocking.EmRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.IoLoad;
+import io.stowage.client.blocking.Licence;
+import io.stowage.client.blocking.PoolTiersRow;
+import io.stowage.client.blocking.PrefetchRow;
+import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.ReservationRow;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.MemberStatus;
+import io.stowage.engine.state.DiskTable;
+import io.stowage.server.admin.ChunkMetric.Scope;
+import io.stowage.server.health.DataSafety;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.DomainLevel;
+import io.stowage.server.health.Figures;
+import io.stowage.server.health.Finding;
+import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.Level;
+import io.stowage.server.health.LicenceLimit;
+import io.stowage.server.health.MissingSegments;
+import io.stowage.server.health.Moves;
+import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.TierState;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Builds the cluster-wide metrics of one scrape by querying the engine. Aggregation happens here, so that the engine
+ * thread only returns pages of rows, and does no work for metrics between scrapes.
+ */
+final class ClusterMetricsCollector {
+    private static final double MS_PER_SECOND = 1_000;
+    private static final double MICROS_PER_SECOND = 1e6;
+
+    private final BlockingQueries state;
+    private final MetricPage page;
+
+    ClusterMetricsCollector(final BlockingQueries state, final MetricPage page) {
+        // Use the same queries as the health findings, so that the pools are measured only once.
+        this.state = state.ignoringLicence();
+        this.page = page;
+    }
+
+    /**
+     * Adds the findings of {@code stowage health}, except those about unresponsive servers, which the state does not
+     * show.
+     */
+    void addFindings() {
+        final List<Finding> found =
+                Diagnosis.inFull(Observation.of(state, List.of())).findings();
+        for (final HealthCode code : EnumSet.complementOf(EnumSet.of(HealthCode.NO_ANSWER, HealthCode.MEMBER_SILENT))) {
+            for (final Level level : code.levels()) {
+                final boolean isFound = found.stream().anyMatch(each -> each.code() == code && each.level() == level);
+                page.add(Metrics.FINDING, isFound ? 1 : 0, code.name(), level.toString());
+            }
+        }
+    }
+
+    void addCluster() {
+        final ClusterStatus status = state.status();
+        final SteeringStatus steering = state.steering();
+        page.add(Metrics.NODES, status.nodes());
+        page.add(Metrics.ELIGIBLE, status.eligible());
+        page.add(Metrics.DEGRADED_NODES, steering.poorNodes());
+        page.add(Metrics.CUT_OFF_NODES, steering.nodesBehindUplinks());
+        page.add(Metrics.LEVEL, state.rules().level());
+        page.add(Metrics.REPORTS_OWED, state.emsThatOweReports().size());
+        final Licence licence = state.licence();
+        page.add(
+                Metrics.LICENCE_LEFT,
+                licence.expiryMs() == 0
+                        ? Double.POSITIVE_INFINITY
+                        : (licence.expiryMs() - status.timeMs()) / MS_PER_SECOND);
+        LicenceLimit.of(licence).forEach(limit -> page.add(Metrics.LICENCE_USED, limit.share(), limit.resource()));
+    }
+
+    void addMembers() {
+        for (final MemberStatus each : state.memberStatus()) {
+            final String member = Integer.toString(each.member());
+            page.add(Metrics.MEMBER_LAG, (double) each.lagBytes(), member);
+            page.add(Metrics.MEMBER_FREE, (double) each.freeBytes(), member);
+            page.add(Metrics.MEMBER_FLUSH, each.flushMicros() / MICROS_PER_SECOND, member);
+        }
+    }
+
+    /** Adds each pool's free space, and how many failure domains that space could rebuild. */
+    void addPools() {
+        final boolean isRefused = state.licence().isExpiredAt(state.status().timeMs());
+        final Iterator<UsableRoomRow> usable = state.usableRoom().iterator();
+        for (final HeadroomRow row : state.headroom()) {
+            final String pool = row.name();
+            final String tier = lower(row.tier());
+            page.add(Metrics.POOL_NEW, isRefused ? 0 : row.newBytes(), pool, tier);
+            page.add(Metrics.POOL_KEPT, row.keptBytes(), pool, tier);
+            page.add(Metrics.POOL_STRANDED, usable.next().strandedBytes(), pool, tier);
+            page.add(Metrics.POOL_LOSABLE, row.losableChunks(), pool, tier, "chunk");
+            page.add(Metrics.POOL_LOSABLE, row.losableNodes(), pool, tier, "node");
+            page.add(Metrics.POOL_LOSABLE, row.losableBricks(), pool, tier, "brick");
+            page.add(Metrics.POOL_LOSABLE, row.losableRacks(), pool, tier, "rack");
+            page.add(Metrics.POOL_LOSABLE, row.losableZones(), pool, tier, "zone");
+        }
+    }
+
+    /** Adds the metrics of failure tolerance, the stop lock and the tiers. */
+    void addSafety() {
+        final DataSafety safety = DataSafety.of(state);
+        for (final PoolSafety each : safety.pools()) {
+            final SpreadRow row = each.row();
+            final String pool = each.name();
+            final String tier = lower(row.tier());
+            page.add(Metrics.POOL_SURVIVAL_KNOWN, row.known() ? 1 : 0, pool, tier);
+            for (final DomainLevel level : DomainLevel.values()) {
+                each.survives(level)
+                        .ifPresent(count -> page.add(Metrics.POOL_SURVIVES, count, pool, tier, level.noun()));
+                page.add(Metrics.POOL_DEPENDENT, each.dependOnOne(level), pool, tier, level.noun());
+            }
+            page.add(Metrics.POOL_UNREADABLE, row.unreadable(), pool, tier);
+            page.add(Metrics.POOL_DEGRADED, row.degraded(), pool, tier);
+            page.add(Metrics.POOL_POORLY_SPREAD, row.movesWaiting(), pool, tier, "waiting");
+            page.add(Metrics.POOL_POORLY_SPREAD, row.movesRefused(), pool, tier, "refused");
+        }
+        final StopLock lock = safety.stopLock();
+        page.add(Metrics.STOP_LOCK_LEFT, lock == null ? 0 : lock.leftMs() / MS_PER_SECOND);
+        page.add(Metrics.STOP_LOCK_NODES, lock == null ? 0 : lock.nodes());
+        TierState.of(state, safety).forEach(this::addTier);
+    }
+
+    private void addTier(final TierState each) {
+        final String pool = each.name();
+        final String tier = lower(each.tier());
+        final PoolTiersRow modes = each.pool();
+        if (each.sizeBytes() > 0) {
+            page.add(Metrics.POOL_FILL, (double) each.allocatedBytes() / each.sizeBytes(), pool, tier);
+            page.add(
+                    Metrics.POOL_USABLE_FILL,
+                    (double) each.allocatedBytes() / Math.max(1, each.usableBytes()),
+                    pool,
+                    tier);
+        }
+        if (each.isKnown()) {
+            page.add(Metrics.POOL_ATTACHED, each.locality().local(), pool, tier, "local");
+            page.add(Metrics.POOL_ATTACHED, each.locality().remote(), pool, tier, "remote");
+        }
+        page.add(Metrics.POOL_LOCALITY_MOVES, each.locality().waiting(), pool, tier, "waiting");
+        page.add(Metrics.POOL_LOCALITY_MOVES, each.locality().refused(), pool, tier, "refused");
+        if (!each.isPerformance()) {
+            page.add(Metrics.POOL_MOVE_MODE, modes.migrate().value(), pool);
+            return;
+        }
+        page.add(Metrics.POOL_PINNED, modes.pinnedBytes(), pool);
+        page.add(Metrics.POOL_SINK_MODE, modes.drain().value(), pool);
+        page.add(Metrics.POOL_ELEVATES, modes.elevate() ? 1 : 0, pool);
+        page.add(Metrics.POOL_CONVERSIONS_REFUSED, each.tiering().sinksRefused(), pool, "sink");
+        page.add(Metrics.POOL_CONVERSIONS_REFUSED, each.tiering().pinsRefused(), pool, "pin");
+        if (each.isKnown()) {
+            page.add(Metrics.POOL_SINK_WAITING, each.tiering().sinkBytes(), pool);
+        }
+    }
+
+    /** Adds the metrics of balance and drains. There are none below feature level 3. */
+    void addMoves() {
+        final Moves moves = Moves.of(state, state.status(), state.config());
+        final Map<Integer, String> names = new HashMap<>();
+        state.pools().forEach(row -> names.put(row.pool(), row.name()));
+        for (final BalanceRow row : moves.pools()) {
+            final String pool = names.get(row.pool());
+            if (pool == null) {
+                continue;
+            }
+            final String tier = lower(row.tier());
+            for (final BalanceState each : EnumSet.complementOf(
+                    EnumSet.of(BalanceState.TOO_FULL, BalanceState.SBE_UNKNOWN, BalanceState.NULL_VAL))) {
+                page.add(Metrics.BALANCE_STATE, row.state() == each ? 1 : 0, pool, tier, lower(each));
+            }
+            page.add(
+                    Metrics.BALANCE_TO_MOVE,
+                    row.state() == BalanceState.EVEN ? 0 : row.toMoveBytes() + row.underWayBytes(),
+                    pool,
+                    tier);
+            page.add(Metrics.BALANCE_MOVED, row.movedBytes(), pool, tier);
+            final long leftBytes = moves.drains().stream()
+                    .filter(drain -> drain.pool() == row.pool() && drain.tier() == row.tier())
+                    .mapToLong(DrainRow::leftBytes)
+                    .sum();
+            page.add(Metrics.DRAIN_LEFT, leftBytes, pool, tier);
+        }
+    }
+
+    void addEms() {
+        final long nowMs = state.status().timeMs();
+        for (final EmRow row : state.ems()) {
+            final String em = Integer.toUnsignedString(row.em());
+            page.add(Metrics.EM_SILENCE, Math.max(0, nowMs - row.lastSeenMs()) / MS_PER_SECOND, em);
+            page.add(Metrics.EM_RESERVED, row.pendingBytes(), em);
+            page.add(Metrics.EM_REPORTED, row.reportedBytes(), em);
+            page.add(Metrics.EM_RESERVATIONS, row.versions(), em);
+            final long oldestMs = reservations(row).stream()
+                    .mapToLong(ReservationRow::sinceMs)
+                    .reduce(nowMs, Math::min);
+            page.add(Metrics.EM_OLDEST, (nowMs - oldestMs) / MS_PER_SECOND, em);
+        }
+        for (final PrefetchRow row : state.prefetched()) {
+            page.add(Metrics.EM_PREFETCHED, row.bytes(), Integer.toUnsignedString(row.em()));
+        }
+        final List<RecoveryRow> recovery = state.recovery();
+        final Map<Integer, Long> unreported = MissingSegments.of(recovery, List.of(), state.holdings()).ems().stream()
+                .collect(Collectors.toMap(MissingSegments.EmCount::em, MissingSegments.EmCount::unreported));
+        for (final RecoveryRow row : recovery) {
+            final String em = Integer.toUnsignedString(row.em());
+            page.add(Metrics.EM_REPOSITIONS, row.repositions(), em);
+            page.add(Metrics.EM_MISSING, row.missingAtRisk(), em, "none");
+            page.add(Metrics.EM_MISSING, row.missingOneLeft(), em, "one");
+            page.add(Metrics.EM_MISSING, row.missingMoreLeft(), em, "more");
+            page.add(Metrics.EM_MISSING, unreported.getOrDefault(row.em(), 0L), em, "unknown");
+            page.add(Metrics.EM_WAITING, row.waitingForSlot(), em, "slot");
+            page.add(Metrics.EM_WAITING, row.waitingForSpace(), em, "space");
+        }
+    }
+
+    private List<ReservationRow> reservations(final EmRow em) {
+        try {
+            return em.versions() == 0 ? List.of() : state.reservations(em.em());
+        } catch (final StowageException removedMeanwhile) {
+            return List.of();
+        }
+    }
+
+    /** Adds the chunk metrics, aggregated by the given scope. */
+    void addChunks(final Scope scope) {
+        final Map<Integer, String> pools = new HashMap<>();
+        state.pools().forEach(row -> pools.put(row.pool(), row.name()));
+        final Map<Integer, NodeLocation> nodes = new HashMap<>();
+        state.nodes().forEach(row -> nodes.put(row.node(), new NodeLocation(row.name(), row.zone(), row.rack(), row.brick())));
+        final Map<Integer, Sums> sumsOfChunk = new HashMap<>();
+        final Map<List<String>, Sums> all = new LinkedHashMap<>();
+        state.readChunks(row -> {
+            final NodeLocation node = nodes.getOrDefault((int) row.node(), NodeLocation.UNKNOWN);
+            final String pool = pools.getOrDefault((int) row.pool(), "");
+            final List<String> labels = scope == Scope.RACK
+                    ? List.of(node.zone, node.rack, pool)
+                    : List.of(endpoint(row), node.name, node.brick, node.zone, node.rack, pool);
+            final Sums sums = all.computeIfAbsent(labels, first -> new Sums());
+            sums.add(row);
+            sumsOfChunk.put((int) row.chunk(), sums);
+            return null;
+        });
+        // A chunk registered since the query above appears in the next scrape.
+        state.space().forEach(row -> {
+            final Sums sums = sumsOfChunk.get(row.chunk());
+            if (sums != null) {
+                sums.add(row);
+            }
+        });
+        for (final DiskRow disk : state.disks(true)) {
+            final Sums sums = sumsOfChunk.get(disk.chunk());
+            if (sums != null) {
+                sums.add(disk);
+            }
+        }
+        final Map<ChunkMetric, Metric> metrics = new EnumMap<>(ChunkMetric.class);
+        Stream.of(ChunkMetric.values()).forEach(metric -> metrics.put(metric, metric.of(scope)));
+        final Map<Key, Labels> own = new HashMap<>();
+        all.forEach((values, sums) -> {
+            final Labels labels = Labels.of(scope.labels(), values);
+            sums.values.forEach((key, value) -> page.add(
+                    Objects.requireNonNull(metrics.get(key.metric)),
+                    (double) value[0],
+                    labels.merge(own.computeIfAbsent(key, first -> Labels.of(key.metric.ownLabels(), key.labels)))));
+        });
+    }
+
+    /** A node's name and failure domains. */
+    private record NodeLocation(String name, String zone, String rack, String brick) {
+        static final NodeLocation UNKNOWN = new NodeLocation("", "", "", "");
+    }
+
+    /** A metric and the values of its own labels, which exclude those of the scope. */
+    private record Key(ChunkMetric metric, List<String> labels) {}
+
+    /** The metric totals of a group of chunks. */
+    private static final class Sums {
+        private static final Map<Health, Key> HEALTHS = EnumSet.complementOf(EnumSet.of(Health.NULL_VAL)).stream()
+                .collect(Collectors.toMap(
+                        health -> health, health -> new Key(ChunkMetric.HEALTH, List.of(lower(health)))));
+
+        private final Map<Key, long[]> values = new LinkedHashMap<>();
+
+        void add(final ChunksReplyDecoder.RowsDecoder row) {
+            HEALTHS.forEach((health, key) -> add(key, row.health() == health ? 1 : 0));
+            add(ChunkMetric.ISOLATED, row.isolation() == Isolation.NONE ? 0 : 1);
+            add(ChunkMetric.DEGRADED, 0);
+            add(ChunkMetric.SCORE_LOST, 0);
+            add(ChunkMetric.REMOVING, row.adminState() == AdminState.REMOVING ? 1 : 0);
+            add(ChunkMetric.SLOTS, row.slots());
+            final IoLoad load = IoLoad.of(row);
+            add(ChunkMetric.LOAD_UNKNOWN, load.unknownChunks());
+            if (load.isKnown()) {
+                add(ChunkMetric.READS, load.readIops());
+                add(ChunkMetric.WRITES, load.writeIops());
+                add(ChunkMetric.READ_BYTES, load.readBytesPerSecond());
+                add(ChunkMetric.WRITTEN_BYTES, load.writeBytesPerSecond());
+            }
+            add(ChunkMetric.RUNNING, row.running());
+        }
+
+        void add(final DiskRow disk) {
+            add(ChunkMetric.DEGRADED, 1);
+            add(ChunkMetric.SCORE_LOST, DiskTable.FULL_SCORE - disk.score());
+        }
+
+        void add(final SpaceRow row) {
+            final String tier = lower(row.tier());
+            add(ChunkMetric.CAPACITY, row.capacity(), tier);
+            add(ChunkMetric.FAILED, row.failed(), tier);
+            add(ChunkMetric.ALLOCATED, row.thick(), tier, "thick");
+            add(ChunkMetric.ALLOCATED, row.thickPending(), tier, "thick_pending");
+            add(ChunkMetric.ALLOCATED, row.thickRx(), tier, "thick_rx");
+            add(ChunkMetric.ALLOCATED, row.thinUsed(), tier, "thin_used");
+            add(ChunkMetric.ALLOCATED, row.thinNewFresh() + row.thinNewAging(), tier, "thin_new");
+            add(ChunkMetric.ALLOCATED, row.thinPending(), tier, "thin_pending");
+            add(ChunkMetric.ALLOCATED, row.thinRx(), tier, "thin_rx");
+            add(ChunkMetric.ALLOCATED, row.prefetched(), tier, "prefetched");
+            add(ChunkMetric.THIN_NOMINAL, row.thinNominal(), tier);
+            add(ChunkMetric.SEGMENTS, row.segments(), tier);
+        }
+
+        private void add(final ChunkMetric metric, final long value, final String... labels) {
+            add(new Key(metric, List.of(labels)), value);
+        }
+
+        private void add(final Key key, final long value) {
+            values.computeIfAbsent(key, first -> new long[1])[0] += value;
+        }
+    }
+
+    private static String endpoint(final ChunksReplyDecoder.RowsDecoder row) {
+        return Figures.address(IpAddresses.format(row.ip().high(), row.ip().low()), row.port());
+    }
+
+    private static String lower(final Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,95 @@
+package io.stowage.server.cluster.leadership;
+
+import io.aeron.cluster.ElectionState;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Detects a member that makes no progress in an election. Aeron Cluster has no timeout while it waits for the service,
+ * for example at a snapshot during catch-up.
+ *
+ * <p>The member should rejoin if it is stuck following a known leader, or has won a ballot and waits for its followers
+ * to copy the log: Aeron never leaves that state if they elect another leader meanwhile. The member keeps its log and
+ * vote, as in any restart. The timeout doubles each time, so that a step that is merely slow eventually completes. Not
+ * thread-safe.
+ */
+final class ElectionStallDetector {
+    enum Verdict {
+        WAIT,
+        /** Log a warning with the member's election state. */
+        REPORT,
+        REJOIN
+    }
+
+    /** The time without progress before the first warning, in election timeouts. */
+    private static final int REPORT_AFTER = 10;
+
+    private static final int REJOIN_AFTER = 30;
+
+    /**
+     * The follower states in which a stall leads to a rejoin. Replication of earlier terms is excluded: no position
+     * shows its progress, and it has its own timeouts.
+     */
+    private static final Set<ElectionState> FOLLOWING =
+            EnumSet.range(ElectionState.FOLLOWER_REPLAY, ElectionState.FOLLOWER_READY);
+
+    /** The most time counted between two checks. A longer gap means that the whole process was paused. */
+    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final long timeoutNs;
+    private long lastCheckNs;
+    private long lastProgress;
+    private long stalledNs;
+    private long stalledFollowingNs;
+    private long reportNs;
+    private long rejoinTimeoutNs;
+
+    ElectionStallDetector(final long electionTimeoutNs, final long nowNs) {
+        timeoutNs = electionTimeoutNs;
+        lastCheckNs = nowNs;
+        rejoinTimeoutNs = REJOIN_AFTER * timeoutNs;
+        reset();
+    }
+
+    /**
+     * Updates the stall timers, and returns the action to take.
+     *
+     * @param progress any number that changes while the member makes progress.
+     */
+    Verdict check(final ElectionState step, final long progress, final long nowNs) {
+        final long passedNs = Math.min(nowNs - lastCheckNs, LONGEST_PAUSE_NS);
+        lastCheckNs = nowNs;
+        if (step == ElectionState.CLOSED) {
+            rejoinTimeoutNs = REJOIN_AFTER * timeoutNs;
+        }
+        if (step == ElectionState.CLOSED || progress != lastProgress) {
+            lastProgress = progress;
+            reset();
+            return Verdict.WAIT;
+        }
+        stalledNs += passedNs;
+        stalledFollowingNs += (FOLLOWING.contains(step) || step == ElectionState.LEADER_LOG_REPLICATION) ? passedNs : 0;
+        if (stalledFollowingNs >= rejoinTimeoutNs) {
+            rejoinTimeoutNs *= 2;
+            stalledFollowingNs = 0;
+            return Verdict.REJOIN;
+        }
+        if (stalledNs >= reportNs) {
+            reportNs *= 2;
+            return Verdict.REPORT;
+        }
+        return Verdict.WAIT;
+    }
+
+    /** Returns how long the member has made no progress. */
+    long stalledSeconds() {
+        return TimeUnit.NANOSECONDS.toSeconds(stalledNs);
+    }
+
+    private void reset() {
+        stalledNs = 0;
+        stalledFollowingNs = 0;
+        reportNs = REPORT_AFTER * timeoutNs;
+    }
+}

@@ -1,0 +1,78 @@
+package io.stowage.server.cluster.members;
+
+import io.aeron.driver.NameResolverAgent;
+import io.stowage.client.AddressCache;
+import io.stowage.server.cluster.MemberEndpoints;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The media driver's name resolver. It maps a member's configured name to its host in the newest member list, and
+ * resolves other names normally. The driver resolves a name again when its address stops responding, and so finds a
+ * member that has moved. Ports cannot change.
+ *
+ * <p>Thread-safe: the driver resolves names while the service updates the list.
+ */
+public final class MemberNameResolver implements NameResolverAgent {
+    /** How long a running member waits for a lookup. It is well below any election timeout. */
+    private static final long RUNNING_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final MemberEndpoints members;
+    private volatile long lookupTimeoutNs = Long.MAX_VALUE;
+    private volatile ListedHosts list = ListedHosts.NONE;
+    private volatile Map<String, String> hosts = Map.of();
+
+    public MemberNameResolver(final MemberEndpoints members, final ListedHosts list) {
+        this.members = members;
+        accept(list);
+    }
+
+    /** Returns the newest member list, or {@link ListedHosts#NONE} if there has been none. */
+    public ListedHosts list() {
+        return list;
+    }
+
+    /** Returns a member's host from the member list, or else its configured name. */
+    public String host(final int member) {
+        final String listed = list.host(member);
+        return listed.isEmpty() ? members.member(member).host() : listed;
+    }
+
+    /**
+     * Adopts a list if it is newer than the current one, and returns whether it did. Log replay delivers older ones.
+     */
+    public synchronized boolean accept(final ListedHosts newer) {
+        if (newer.generation() <= list.generation()) {
+            return false;
+        }
+        final Map<String, String> moved = new HashMap<>();
+        for (final MemberEndpoints.Member member : members.members()) {
+            if (!newer.host(member.id()).isEmpty()) {
+                moved.put(member.host(), newer.host(member.id()));
+            }
+        }
+        hosts = Map.copyOf(moved);
+        list = newer;
+        return true;
+    }
+
+    /** Limits the wait for the first lookup of a name from now on, for example one from a new member list. */
+    void limitWaiting() {
+        lookupTimeoutNs = RUNNING_TIMEOUT_NS;
+    }
+
+    /** Returns a member's last known address, or null if its host has never resolved. */
+    @Nullable
+    public InetAddress address(final int member) {
+        return resolve(members.member(member).host(), "", true);
+    }
+
+    @Override
+    public @Nullable InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution) {
+        final String host = hosts.getOrDefault(name, name);
+        return AddressCache.shared().address(host, AddressCache.needsDns(host) ? lookupTimeoutNs : Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,56 @@
+package io.stowage.server.cluster.members;
+
+import io.aeron.cluster.ClusterMembership;
+import java.io.File;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the followers that the leader can reach, by querying the local consensus module over its control channel. Too
+ * slow for hot paths.
+ */
+public final class ReachableFollowers {
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    private final File clusterDirectory;
+    private final long timeoutMs;
+    private long sinceNs = UNKNOWN;
+
+    /**
+     * Creates the counter for a local member.
+     *
+     * @param timeoutNs how long to wait for the consensus module's reply.
+     */
+    public ReachableFollowers(final File clusterDirectory, final long timeoutNs) {
+        this.clusterDirectory = clusterDirectory;
+        this.timeoutMs = TimeUnit.NANOSECONDS.toMillis(timeoutNs);
+    }
+
+    /** Restarts the observation period, so that a member that has just left is not counted. */
+    public void reset() {
+        sinceNs = UNKNOWN;
+    }
+
+    /**
+     * Returns the number of followers that have reported their position since the first call after a reset, or 0 if
+     * this member is not the leader.
+     */
+    public int count() {
+        final ClusterMembership membership = queryIfLeader();
+        if (membership == null) {
+            return 0;
+        }
+        if (sinceNs == UNKNOWN) {
+            sinceNs = membership.currentTimeNs;
+        }
+        return (int) membership.activeMembers.stream()
+                .filter(member -> member.id() != membership.memberId)
+                .filter(member -> member.timeOfLastAppendPositionNs() > sinceNs)
+                .count();
+    }
+
+    private @Nullable ClusterMembership queryIfLeader() {
+        final ClusterMembership membership = MembersQuery.query(clusterDirectory, timeoutMs);
+        return membership != null && membership.memberId == membership.leaderMemberId ? membership : null;
+    }
+}

@@ -1,0 +1,171 @@
+package io.stowage.server.driver;
+
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_DATA;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_PAD;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_RTTM;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SETUP;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ReceiveChannelEndpointSupplier;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * A receive endpoint that reads queued datagrams in bulk, for a socket to which hundreds of clients publish. Aeron
+ * reads one datagram per socket and duty cycle, and a cycle takes longer with more streams. With a few hundred clients,
+ * heartbeats alone would arrive faster than they are read. Confined to the driver's receiver thread.
+ */
+public final class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
+    /** The limit per socket and duty cycle, so that one socket cannot starve the driver's other work. */
+    static final int MAX_DATAGRAMS = 256;
+
+    private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
+
+    private final Received received;
+    private final DriverActivityIdleStrategy activity;
+    private final DatagramFilter filter;
+    private final int port;
+
+    private DrainingReceiveEndpoint(
+            final UdpChannel channel,
+            final DataPacketDispatcher dispatcher,
+            final AtomicCounter status,
+            final MediaDriver.Context context,
+            final Received received,
+            final DriverActivityIdleStrategy activity,
+            final DatagramFilter filter) {
+        super(channel, dispatcher, status, context);
+        this.received = received;
+        this.activity = activity;
+        this.filter = filter;
+        this.port = channel.remoteData().getPort();
+    }
+
+    /** Returns the endpoint factory for one driver. */
+    public static ReceiveChannelEndpointSupplier supplier(final DriverActivityIdleStrategy activity, final DatagramFilter filter) {
+        final Received received = new Received();
+        return (channel, dispatcher, status, context) ->
+                new DrainingReceiveEndpoint(channel, dispatcher, status, context, received, activity, filter);
+    }
+
+    @Override
+    public int onDataPacket(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        final int taken = onData(header, buffer, length, source, transportIndex);
+        drainSocket(transportIndex);
+        return taken;
+    }
+
+    @Override
+    public void onSetupMessage(
+            final SetupFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        activity.onActivity();
+        super.onSetupMessage(header, buffer, length, source, transportIndex);
+        drainSocket(transportIndex);
+    }
+
+    @Override
+    public void receiveHook(final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        if (FrameDescriptor.frameType(buffer, 0) == DataHeaderFlyweight.HDR_TYPE_EXT) {
+            final ByteBuffer reply = filter.reply(port, buffer, length, source);
+            if (reply != null) {
+                sendTo(reply, source);
+            }
+        }
+    }
+
+    private int onData(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        if (!filter.accepts(port, buffer, length)) {
+            return length;
+        }
+        if (length > DataHeaderFlyweight.HEADER_LENGTH) {
+            activity.onActivity();
+        } else if (revokesCatchUpReplay(header, buffer, length)) {
+            return length;
+        }
+        return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+
+    /**
+     * Returns whether a frame is the heartbeat that revokes a catch-up replay. The leader's archive sends it as soon as
+     * the follower has recorded the replay. If the follower has not added the live log as a second destination by then,
+     * its image closes with entries that the service has not read, and the consensus module waits for the service
+     * forever. The heartbeat is therefore dropped, as the network might have done; the leader also ends the catch-up
+     * with a message.
+     */
+    private boolean revokesCatchUpReplay(
+            final DataHeaderFlyweight header, final UnsafeBuffer buffer, final int length) {
+        return hasDestinationControl()
+                && header.streamId() == LOG_STREAM
+                && DataHeaderFlyweight.isHeartbeat(buffer, length)
+                && DataHeaderFlyweight.isRevoked(buffer);
+    }
+
+    private void drainSocket(final int transportIndex) {
+        if (hasDestinationControl()) {
+            // A multi-destination endpoint has several sockets, each with few senders.
+            return;
+        }
+        for (int i = 1; i < MAX_DATAGRAMS; i++) {
+            final InetSocketAddress source = receive(received.bytes);
+            if (source == null) {
+                return;
+            }
+            final int length = received.bytes.position();
+            if (isValidFrame(received.buffer, length)) {
+                receiveHook(received.buffer, length, source);
+                dispatch(length, source, transportIndex);
+            }
+        }
+    }
+
+    private void dispatch(final int length, final InetSocketAddress source, final int transportIndex) {
+        switch (FrameDescriptor.frameType(received.buffer, 0)) {
+            case HDR_TYPE_DATA, HDR_TYPE_PAD -> onData(received.data, received.buffer, length, source, transportIndex);
+            case HDR_TYPE_SETUP -> {
+                activity.onActivity();
+                super.onSetupMessage(received.setup, received.buffer, length, source, transportIndex);
+            }
+            case HDR_TYPE_RTTM -> onRttMeasurement(received.roundTrip, received.buffer, length, source, transportIndex);
+            default -> {}
+        }
+    }
+
+    /**
+     * The buffer for the current datagram. All receive endpoints of a driver share it, because they run on one thread.
+     */
+    private static final class Received {
+        private final ByteBuffer bytes =
+                BufferUtil.allocateDirectAligned(Configuration.MAX_UDP_PAYLOAD_LENGTH, BitUtil.CACHE_LINE_LENGTH);
+        private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+        private final DataHeaderFlyweight data = new DataHeaderFlyweight(buffer);
+        private final SetupFlyweight setup = new SetupFlyweight(buffer);
+        private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight(buffer);
+    }
+}

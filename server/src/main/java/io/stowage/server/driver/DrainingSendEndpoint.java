@@ -1,0 +1,114 @@
+package io.stowage.server.driver;
+
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_ERR;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_NAK;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SM;
+
+import io.aeron.driver.Configuration;
+import io.aeron.driver.DriverConductorProxy;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.SendChannelEndpointSupplier;
+import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.ErrorFlyweight;
+import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * A send endpoint that reads queued control messages in bulk, rather than one per duty cycle. It is for a socket that
+ * carries hundreds of streams to one destination, as in a process with many clients. The counterpart of
+ * {@link DrainingReceiveEndpoint}. Confined to the driver's sender thread.
+ */
+public final class DrainingSendEndpoint extends SendChannelEndpoint {
+    private final HeartbeatThrottle heartbeats = new HeartbeatThrottle();
+    private final Received received;
+    private final DriverActivityIdleStrategy activity;
+    private final DatagramFilter filter;
+
+    private DrainingSendEndpoint(
+            final UdpChannel channel,
+            final AtomicCounter status,
+            final MediaDriver.Context context,
+            final Received received,
+            final DriverActivityIdleStrategy activity,
+            final DatagramFilter filter) {
+        super(channel, status, context);
+        this.received = received;
+        this.activity = activity;
+        this.filter = filter;
+    }
+
+    /** Returns the endpoint factory for one driver. */
+    public static SendChannelEndpointSupplier supplier(final DriverActivityIdleStrategy activity, final DatagramFilter filter) {
+        final Received received = new Received();
+        return (channel, status, context) -> new DrainingSendEndpoint(channel, status, context, received, activity, filter);
+    }
+
+    @Override
+    public int send(final ByteBuffer datagram) {
+        filter.onSend(datagram);
+        return heartbeats.isSuppressed(datagram) ? datagram.remaining() : super.send(datagram);
+    }
+
+    @Override
+    public void unregisterForSend(final NetworkPublication publication) {
+        heartbeats.forget(publication.sessionId());
+        super.unregisterForSend(publication);
+    }
+
+    @Override
+    public void onStatusMessage(
+            final StatusMessageFlyweight message,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final DriverConductorProxy conductor) {
+        super.onStatusMessage(message, buffer, length, source, conductor);
+        for (int i = 1; i < DrainingReceiveEndpoint.MAX_DATAGRAMS; i++) {
+            final InetSocketAddress next = receive(received.bytes);
+            if (next == null) {
+                return;
+            }
+            final int bytes = received.bytes.position();
+            if (isValidFrame(received.buffer, bytes)) {
+                receiveHook(received.buffer, bytes, next);
+                dispatch(bytes, next, conductor);
+            }
+        }
+    }
+
+    @Override
+    public void onNakMessage(
+            final NakFlyweight message, final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        activity.onActivity();
+        super.onNakMessage(message, buffer, length, source);
+    }
+
+    private void dispatch(final int length, final InetSocketAddress source, final DriverConductorProxy conductor) {
+        switch (FrameDescriptor.frameType(received.buffer, 0)) {
+            case HDR_TYPE_SM -> super.onStatusMessage(received.status, received.buffer, length, source, conductor);
+            case HDR_TYPE_NAK -> onNakMessage(received.nak, received.buffer, length, source);
+            case HDR_TYPE_ERR -> onError(received.error, received.buffer, length, source, conductor);
+            // Neither RTT measurements nor Aeron's response channels are used.
+            default -> {}
+        }
+    }
+
+    /** The buffer for the current datagram. All send endpoints of a driver share it, because they run on one thread. */
+    private static final class Received {
+        private final ByteBuffer bytes =
+                BufferUtil.allocateDirectAligned(Configuration.MAX_UDP_PAYLOAD_LENGTH, BitUtil.CACHE_LINE_LENGTH);
+        private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+        private final StatusMessageFlyweight status = new StatusMessageFlyweight(buffer);
+        private final NakFlyweight nak = new NakFlyweight(buffer);
+        private final ErrorFlyweight error = new ErrorFlyweight(buffer);
+    }
+}

@@ -1,0 +1,71 @@
+package io.stowage.server.driver;
+
+import io.aeron.CncFileDescriptor;
+import java.io.File;
+import java.nio.MappedByteBuffer;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An idle strategy that lets a media driver idle while it sees only heartbeats and status messages. With hundreds of
+ * idle sessions, some arrive in every duty cycle, and counting them as work would keep a CPU busy. Only stream setups,
+ * data, NAKs and client commands count as activity. Confined to the driver's shared thread.
+ */
+public final class DriverActivityIdleStrategy implements IdleStrategy {
+    private final IdleStrategy strategy;
+    private volatile @Nullable RingBuffer commands;
+    private long commandPosition;
+    private boolean hasStreamActivity;
+
+    public DriverActivityIdleStrategy(final IdleStrategy strategy) {
+        this.strategy = strategy;
+    }
+
+    /** Records a stream setup, a data frame or a NAK. */
+    void onActivity() {
+        hasStreamActivity = true;
+    }
+
+    /**
+     * Starts to monitor the driver's command buffer; until then, all work counts as activity. Returns the mapped file,
+     * which the caller must unmap.
+     */
+    public MappedByteBuffer watch(final File cncFile) {
+        final MappedByteBuffer mapped = IoUtil.mapExistingFile(cncFile, CncFileDescriptor.CNC_FILE);
+        commands = new ManyToOneRingBuffer(
+                CncFileDescriptor.createToDriverBuffer(mapped, CncFileDescriptor.createMetaDataBuffer(mapped)));
+        return mapped;
+    }
+
+    @Override
+    public void idle(final int workCount) {
+        final RingBuffer watched = commands;
+        if (watched == null) {
+            strategy.idle(workCount);
+            return;
+        }
+        final long position = watched.consumerPosition();
+        final boolean hasActivity = hasStreamActivity || position != commandPosition;
+        commandPosition = position;
+        hasStreamActivity = false;
+        strategy.idle(hasActivity ? 1 : 0);
+    }
+
+    @Override
+    public void idle() {
+        strategy.idle();
+    }
+
+    @Override
+    public void reset() {
+        strategy.reset();
+    }
+
+    @Override
+    public String alias() {
+        return strategy.alias();
+    }
+}

@@ -1,0 +1,55 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.server.session.Refusals;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** Creates the findings for clients that are refused for their secret, and for servers that have no secrets. */
+final class AuthenticationFindings {
+    private AuthenticationFindings() {}
+
+    static void addLockouts(final List<Finding> findings, final List<TroubleRow> faults) {
+        final List<Concern> clients = faults.stream()
+                .filter(fault -> fault.kind() == TroubleKind.SECRET_REFUSED)
+                .map(AuthenticationFindings::client)
+                .sorted(Comparator.comparing(Concern::kind)
+                        .thenComparing(Concern::name)
+                        .thenComparingInt(Concern::id))
+                .toList();
+        if (!clients.isEmpty()) {
+            findings.add(Finding.of(
+                    HealthCode.SECRET_REFUSED,
+                    (clients.size() < Refusals.MAX_LOCKOUTS ? "" : "at least ")
+                            + Figures.count(clients.size(), "client") + " refused for a wrong or missing secret",
+                    clients));
+        }
+    }
+
+    private static Concern client(final TroubleRow fault) {
+        final Role role = Role.get((short) fault.expected());
+        return new Concern(
+                role == Role.NULL_VAL
+                        ? "client"
+                        : role.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                // A member's sender ID is its member ID plus one.
+                role == Role.MEMBER ? fault.subject() - 1 : fault.subject(),
+                fault.text().replaceAll("\\p{Cc}", "?"),
+                (fault.reason() == Reason.CREDENTIALS_NEEDED ? "the server has no secret for it" : "wrong secret")
+                        + ", refused " + Figures.count(fault.found(), "time"));
+    }
+
+    static void addMissingSecrets(final List<Finding> findings, final List<TroubleRow> faults) {
+        faults.stream()
+                .filter(fault -> fault.kind() == TroubleKind.NO_SECRETS)
+                .forEach(fault -> findings.add(Finding.of(
+                        HealthCode.NO_SECRETS,
+                        "the server has no secrets: each of the " + Figures.count(fault.found(), "user")
+                                + " of its machine may act in any role",
+                        List.of())));
+    }
+}

@@ -1,0 +1,30 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.codecs.FailureDomain;
+
+/** Interprets and describes the free space of a pool's tier. */
+public final class PoolFreeSpace {
+    private PoolFreeSpace() {}
+
+    /** Returns whether the free space suffices to rebuild at least one chunk. */
+    public static boolean canRebuildChunk(final HeadroomRow row) {
+        return row.losableZones() + row.losableRacks() + row.losableBricks() + row.losableNodes() + row.losableChunks()
+                > 0;
+    }
+
+    /** Describes the space available to new data, and what limits it. */
+    public static String availableText(final HeadroomRow row) {
+        final boolean isKept = row.kept() != FailureDomain.NONE;
+        if (row.newBytes() == 0) {
+            return "new data is refused: "
+                    + (isKept ? "the rest is reserved for rebuilds" : "too few nodes have space for an extent");
+        }
+        return Figures.bytes(row.newBytes()) + " raw for new data"
+                + (isKept
+                        ? "; the rest is reserved for rebuilds"
+                        : row.configured() == FailureDomain.NONE
+                                ? "; nothing is reserved for rebuilds (REBUILD_HEADROOM is NONE)"
+                                : "");
+    }
+}

@@ -1,0 +1,154 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.codecs.BalanceState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the failures that a pool's data survives, so that findings, commands and the console use the same text. */
+public final class SurvivalText {
+    /** The highest number of simultaneous failures that spread reports distinguish. */
+    private static final int MAX_COUNTED = 3;
+
+    private SurvivalText() {}
+
+    /**
+     * Returns a full statement such as {@code any 2 nodes at once; no rack failure: 412 extents depend on one rack
+     * (repairing; reported 20 s ago)}, or an empty string if there are no extents.
+     */
+    public static String statement(final PoolSafety pool) {
+        if (pool.isEmpty()) {
+            return "";
+        }
+        final String risks = risks(pool);
+        if (!pool.row().known()) {
+            return "not known: " + pool.whyUnknown()
+                    + (risks.isEmpty() ? "" : "; by the current reports, " + risks + remarks(pool));
+        }
+        final List<String> survivedFailures = survivedFailures(pool);
+        return Stream.of(
+                                survivedFailures.isEmpty() ? "" : "any " + either(survivedFailures) + " at once",
+                                risks,
+                                pool.racks() == 1 && !survivedFailures.isEmpty() ? "the cluster has only one rack" : "")
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("; "))
+                + remarks(pool);
+    }
+
+    /** Returns a short form for a headline or table cell, such as {@code 2 nodes or 1 rack}. */
+    public static String brief(final PoolSafety pool) {
+        if (pool.isEmpty()) {
+            return "no data";
+        } else if (pool.isUnprotected()) {
+            return "no failure";
+        }
+        return pool.row().known() ? either(survivedFailures(pool)) : "not known";
+    }
+
+    /**
+     * Describes the single points of failure, such as {@code 9 extents depend on one rack, 225 on one zone}. Empty if
+     * there are none.
+     */
+    public static String dependence(final PoolSafety pool) {
+        final List<String> parts = new ArrayList<>();
+        long below = 0;
+        for (final DomainLevel level : DomainLevel.values()) {
+            final long extents = pool.dependOnOne(level);
+            if (pool.isDistinct(level) && extents > below) {
+                parts.add((parts.isEmpty()
+                                ? Figures.count(extents, "extent") + (extents == 1 ? " depends" : " depend")
+                                : Figures.count(extents))
+                        + " on one " + level.noun());
+                below = extents;
+            }
+        }
+        return String.join(", ", parts);
+    }
+
+    /** Describes whether poor spread is being repaired, or why not. */
+    public static String repair(final BalanceState state) {
+        return switch (state) {
+            case EVEN -> "no repair is due";
+            case RUNNING -> "repairing";
+            case BLOCKED -> "repair is refused";
+            case PAUSED -> "repair is paused";
+            case TOPOLOGY_CHANGING -> "repair waits for a stable topology";
+            case REPORTS_OWED -> "repair waits for space reports";
+            case NO_SLOTS -> "the settings give repair no slots";
+            default -> "repair waits for a reason that this version does not know";
+        };
+    }
+
+    /** Returns the advice for getting spread repair to run or finish, or an empty string if no action is needed. */
+    public static String remedy(final SpreadRow row) {
+        if (row.repair() == BalanceState.BLOCKED || (row.repair() == BalanceState.RUNNING && row.movesRefused() > 0)) {
+            return "refused moves need capacity in another failure domain: add disks or free space in the racks, zones or nodes that hold the fewest segments, "
+                    + "up to HIGH_WATER_PPM. If they have space, the extent manager's log shows why copies fail";
+        }
+        return row.repair() == BalanceState.TOPOLOGY_CHANGING
+                ? "repair starts once the topology has been unchanged for TOPOLOGY_STABLE_MS; if all changes are made, a shorter value starts it sooner"
+                : MoveText.remedy(row.repair());
+    }
+
+    /** Describes the progress of spread repair, such as {@code 40 moves done, 12 extents waiting, 3 refused}. */
+    public static String progress(final SpreadRow row) {
+        return Figures.count(row.movesDone(), "move") + " done, " + Figures.count(row.movesWaiting(), "extent")
+                + " waiting, " + Figures.count(row.movesRefused()) + " refused";
+    }
+
+    /**
+     * Lists the failures survived at each level, such as {@code 2 nodes} and {@code 1 rack}. Chunks and bricks appear
+     * only if their count differs from that of nodes.
+     */
+    private static List<String> survivedFailures(final PoolSafety pool) {
+        final int nodes = pool.survives(DomainLevel.NODE).orElse(0);
+        final List<String> survivedFailures = new ArrayList<>();
+        for (final DomainLevel level : DomainLevel.values()) {
+            final int count = pool.survives(level).orElse(0);
+            final boolean isImplied = (level == DomainLevel.CHUNK || level == DomainLevel.BRICK) && count == nodes;
+            if (count > 0 && !isImplied) {
+                survivedFailures.add(Figures.count(count, level.noun()));
+            }
+        }
+        return survivedFailures;
+    }
+
+    private static String either(final List<String> survivedFailures) {
+        return survivedFailures.size() < 2
+                ? String.join("", survivedFailures)
+                : String.join(", ", survivedFailures.subList(0, survivedFailures.size() - 1)) + " or " + survivedFailures.getLast();
+    }
+
+    private static String risks(final PoolSafety pool) {
+        final long unreadable = pool.row().unreadable();
+        final String figures = Stream.of(
+                        unreadable == 0 ? "" : Figures.count(unreadable, "extent") + " cannot be read now",
+                        dependence(pool))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+        return Stream.of(DomainLevel.values())
+                .filter(level -> pool.isDistinct(level) && level.of(pool.row()).none() > 0)
+                .findFirst()
+                .map(level -> "no " + (level == DomainLevel.CHUNK ? "" : level.noun() + ' ') + "failure: " + figures)
+                .orElse("");
+    }
+
+    private static String remarks(final PoolSafety pool) {
+        final SpreadRow row = pool.row();
+        final List<String> remarks = new ArrayList<>();
+        if (pool.survives(DomainLevel.CHUNK).orElse(0) == MAX_COUNTED) {
+            remarks.add(MAX_COUNTED + " means " + MAX_COUNTED + " or more");
+        }
+        if (row.degraded() > 0) {
+            remarks.add(
+                    Figures.count(row.degraded(), "extent") + " degraded" + (row.rebuilds() > 0 ? ", rebuilding" : ""));
+        }
+        if (pool.poorlySpread() > 0) {
+            remarks.add(repair(row.repair()));
+        }
+        remarks.add("reported " + Figures.duration(row.ageMs()) + " ago");
+        return " (" + String.join("; ", remarks) + ')';
+    }
+}

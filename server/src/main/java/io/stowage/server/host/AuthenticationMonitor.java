@@ -1,0 +1,135 @@
+package io.stowage.server.host;
+
+import io.stowage.codecs.TroubleKind;
+import io.stowage.engine.state.Troubles;
+import io.stowage.engine.state.Troubles.Trouble;
+import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.session.FileWatch;
+import io.stowage.server.session.Refusals.Lockout;
+import io.stowage.server.session.SessionContext;
+import io.stowage.server.tls.TlsListener;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.ErrorHandler;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports authentication problems to the log and to {@code stowage health}: refused clients, expiring or unloadable
+ * credentials, and listeners without secrets on a multi-user machine. A dedicated thread writes the log and reads the
+ * accounts file, so that listeners never wait for the disk, however many connections they refuse.
+ */
+public final class AuthenticationMonitor implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(AuthenticationMonitor.class);
+    private static final long CHECK_INTERVAL_MS = 1_000;
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
+    private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long ACCOUNTS_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /**
+     * How long before a certificate expires the warning starts. Shorter than the time left when certbot and
+     * cert-manager renew a 45-day certificate.
+     */
+    public static final long CERTIFICATE_NOTICE_MS = TimeUnit.DAYS.toMillis(10);
+
+    private final SessionContext sessions;
+    private final PeriodicTask task;
+    private long nextLogNs = System.nanoTime();
+    private long nextAccountsNs = nextLogNs;
+    private volatile int userCount;
+    private volatile @Nullable TlsListener tls;
+    private volatile @Nullable FileWatch secrets;
+    private volatile CredentialStatus credentials = CredentialStatus.OK;
+
+    AuthenticationMonitor(final SessionContext sessions, final ErrorHandler errorHandler) {
+        this.sessions = sessions;
+        this.task = new PeriodicTask("stowage-doors", CHECK_INTERVAL_MS, this::check, errorHandler);
+    }
+
+    AuthenticationMonitor start() {
+        check();
+        task.start();
+        return this;
+    }
+
+    void watch(final TlsListener listener) {
+        tls = listener;
+        checkCredentials();
+    }
+
+    void watch(final FileWatch secretsFile) {
+        secrets = secretsFile;
+    }
+
+    /** Returns the status of the certificates and secrets, at most a second old. Thread-safe. */
+    public CredentialStatus credentials() {
+        return credentials;
+    }
+
+    private synchronized void checkCredentials() {
+        final TlsListener listener = tls;
+        final FileWatch secretsFile = secrets;
+        credentials = new CredentialStatus(
+                listener == null ? 0 : ifSoon(listener.expiry()),
+                listener == null ? 0 : ifSoon(listener.caExpiry()),
+                listener != null && listener.hasReloadFailed(),
+                secretsFile != null && secretsFile.hasFailed());
+    }
+
+    private static long ifSoon(final @Nullable Instant expiry) {
+        return expiry != null && expiry.toEpochMilli() - System.currentTimeMillis() < CERTIFICATE_NOTICE_MS
+                ? expiry.toEpochMilli()
+                : 0;
+    }
+
+    private void check() {
+        checkCredentials();
+        final long nowNs = System.nanoTime();
+        if (nowNs - nextLogNs >= 0 && logRefusals()) {
+            nextLogNs = nowNs + LOG_INTERVAL_NS;
+        }
+        final Path accounts = sessions.accountsFile();
+        if (accounts != null && sessions.secrets().isEmpty() && nowNs - nextAccountsNs >= 0) {
+            nextAccountsNs = nowNs + ACCOUNTS_INTERVAL_NS;
+            userCount = Accounts.countUsers(accounts);
+        }
+    }
+
+    private boolean logRefusals() {
+        final List<String> lines = sessions.refusals().drainLogLines();
+        lines.forEach(line -> LOGGER.warn("{}", line));
+        return !lines.isEmpty();
+    }
+
+    /** Adds the current problems of a standalone server's listeners. Called on the engine's thread for an operator's query. */
+    public void addFaults(final Troubles faults) {
+        addFaults(faults, 0);
+    }
+
+    /** Adds the current problems of a member's listeners. The subject is the member ID plus one. */
+    public void addFaults(final Troubles faults, final int subject) {
+        // A single user is assumed to be the one who runs the server, directly or through a service account.
+        if (userCount > 1 && sessions.secrets().isEmpty()) {
+            faults.add(TroubleKind.NO_SECRETS, 0).found = userCount;
+        }
+        credentials.addTo(faults, subject);
+        for (final Lockout lockout : sessions.refusals().lockouts()) {
+            final Trouble fault = faults.add(TroubleKind.SECRET_REFUSED, lockout.sender());
+            fault.reason = lockout.reason();
+            fault.expected = lockout.role().value();
+            fault.found = lockout.count();
+            final byte[] address = lockout.address().getBytes(StandardCharsets.US_ASCII);
+            System.arraycopy(address, 0, fault.text, 0, Math.min(address.length, fault.text.length));
+        }
+    }
+
+    @Override
+    public void close() {
+        task.close(CLOSE_TIMEOUT_MS);
+        logRefusals();
+    }
+}

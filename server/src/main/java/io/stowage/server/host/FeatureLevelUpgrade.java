@@ -1,0 +1,76 @@
+package io.stowage.server.host;
+
+import io.stowage.engine.Engine;
+import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.UnknownLevelException;
+import io.stowage.server.UpgradePolicy;
+import io.stowage.server.journal.JournalDirectoryLock;
+
+/**
+ * Raises the feature level, first in the directory's mark file and then by an entry in the log. An older release
+ * therefore refuses the directory before it meets rules that it does not know.
+ *
+ * <p>Each host accepts the level that its {@link UpgradePolicy} allows, and the level rises once all hosts accept it:
+ *
+ * <ul>
+ *   <li>A standalone server raises it at startup with {@link #raiseStandalone}. So does the member that creates a new
+ *       cluster's first snapshot from a copy.
+ *   <li>Members report their level with each state hash. When all have reported a higher one at the same position
+ *       ({@code AgreedLevels}), the leader appends {@code RaiseMembers} to the replicated log, and each member applies
+ *       that by calling {@link #raise}.
+ * </ul>
+ *
+ * <p>Confined to the thread that applies the log.
+ */
+public final class FeatureLevelUpgrade {
+    /** Writes {@code RaiseLevel} into the host's log. */
+    @FunctionalInterface
+    public interface Entry {
+        void write(int level, int release);
+    }
+
+    private final UpgradePolicy policy;
+    private final JournalDirectoryLock lock;
+    private final Engine engine;
+
+    public FeatureLevelUpgrade(final UpgradePolicy policy, final JournalDirectoryLock lock, final Engine engine) {
+        this.policy = policy;
+        this.lock = lock;
+        this.engine = engine;
+    }
+
+    /**
+     * Writes the feature level of a newly loaded state to the mark file, because the state may come from another
+     * directory.
+     */
+    public void markLoaded() {
+        lock.level(engine.level());
+    }
+
+    /**
+     * Raises the feature level as far as this host's policy allows. Returns the level in force once the entry is
+     * applied.
+     */
+    public int raiseStandalone(final Entry entry) {
+        final int level = policy.agreedLevel(engine.level());
+        raise(level, FeatureLevel.release(level), entry);
+        return level;
+    }
+
+    /**
+     * Raises the feature level. Returns false if it is already at least that high.
+     *
+     * @throws UnknownLevelException if this release does not know the level.
+     */
+    public boolean raise(final int level, final int release, final Entry entry) {
+        if (level > FeatureLevel.NEWEST) {
+            throw new UnknownLevelException(level, release);
+        }
+        if (level <= engine.level()) {
+            return false;
+        }
+        lock.level(level);
+        entry.write(level, release);
+        return true;
+    }
+}

@@ -1,0 +1,48 @@
+package io.stowage.server.session;
+
+import io.stowage.codecs.Role;
+import java.util.function.ToIntFunction;
+
+/**
+ * Divides the session limit among roles, so that one role cannot lock out the others. Any one role may use the whole
+ * configured limit. Beyond that, a sixteenth of the limit stays available to each of extent managers, chunks and
+ * service managers, and {@link #RESERVED_FOR_OPERATORS} sessions to operators.
+ */
+public final class SessionQuotas {
+    /** The sessions reserved for operators beyond the limit, so that they can investigate why it was reached. */
+    public static final int RESERVED_FOR_OPERATORS = 16;
+
+    private static final int PARTS = 16;
+    private static final Role[] SHARING = {Role.EXTENT_MANAGER, Role.CHUNK, Role.SERVICE_MANAGER};
+
+    private SessionQuotas() {}
+
+    /** Returns the maximum total number of sessions, including all reserves. */
+    public static int totalLimit(final int maxSessions) {
+        return withReserves(maxSessions) + RESERVED_FOR_OPERATORS;
+    }
+
+    /** Returns whether a role may open another session, given the numbers open in total and for each role. */
+    public static boolean hasCapacity(
+            final Role role, final int maxSessions, final int open, final ToIntFunction<Role> openOf) {
+        if (role == Role.OPERATOR) {
+            return open < totalLimit(maxSessions);
+        }
+        final int share = maxSessions / PARTS;
+        int kept = 0;
+        if (openOf.applyAsInt(role) >= share) {
+            for (final Role other : SHARING) {
+                kept += other == role ? 0 : Math.max(0, share - openOf.applyAsInt(other));
+            }
+        }
+        final int ofOperators = Math.min(openOf.applyAsInt(Role.OPERATOR), RESERVED_FOR_OPERATORS);
+        return open - ofOperators + kept < withReserves(maxSessions);
+    }
+
+    /**
+     * Returns the limit plus the reserves of two of the three sharing roles, so that the third can use the whole limit.
+     */
+    private static int withReserves(final int maxSessions) {
+        return maxSessions + (SHARING.length - 1) * (maxSessions / PARTS);
+    }
+}

@@ -1,0 +1,125 @@
+package io.stowage.server.tls;
+
+import io.stowage.client.StowageException;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.server.door.Caller;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.Refusal;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the TLS listener's binary-protocol connections: connects their sessions to the engine, and polls them on the
+ * listener thread.
+ */
+final class FrameServer {
+    static final Refusal LEADERSHIP_LOST =
+            new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "this member is no longer the leader; reconnect");
+
+    private final DoorHost host;
+    private final FrameHandshakes handshakes;
+    private final @Nullable TlsChunkSessions chunks;
+    private final Set<FrameConnection> all = new LinkedHashSet<>();
+    private final List<RelayedSession> relayed = new ArrayList<>();
+    private final List<FrameConnection> scheduled = new ArrayList<>();
+    private boolean wasLeading;
+    private boolean isAwaiting;
+    private long nowNs;
+
+    FrameServer(final DoorHost host) {
+        final DoorHost.ChunkWay route = host.chunks();
+        this.host = host;
+        this.handshakes = new FrameHandshakes(host, this);
+        this.chunks = route == null
+                ? null
+                : new TlsChunkSessions(route, host.context().config().limits().chunks());
+    }
+
+    FrameConnection accept(final Caller caller) {
+        final FrameConnection connection = new FrameConnection(this, handshakes, host, caller);
+        all.add(connection);
+        return connection;
+    }
+
+    void remove(final FrameConnection connection) {
+        all.remove(connection);
+    }
+
+    /** Returns the time of the last poll. */
+    long nowNs() {
+        return nowNs;
+    }
+
+    /** Returns whether there are sessions to which the host may send events. */
+    boolean hasSessions() {
+        return !relayed.isEmpty() || (chunks != null && !chunks.isEmpty());
+    }
+
+    /** Returns whether a relayed session is waiting for the host's reply, so that latency matters. */
+    boolean isAwaiting() {
+        return isAwaiting;
+    }
+
+    /** Starts to connect an authenticated session to the engine. The result opens or ends the session. */
+    void connect(final TlsClientSession session) {
+        if (session.claim.role() == Role.CHUNK && chunks != null) {
+            session.upstream = chunks.add(session);
+            return;
+        }
+        try {
+            final RelayedSession route = new RelayedSession(session, host);
+            session.upstream = route;
+            relayed.add(route);
+        } catch (final StowageException refused) {
+            session.connection.end(session, RelayedSession.refusalOf(refused));
+        }
+    }
+
+    /** Schedules a connection for the next poll, because it has output to send or frames to retry. */
+    void schedule(final FrameConnection connection) {
+        scheduled.add(connection);
+    }
+
+    int poll(final long timeNs) {
+        nowNs = timeNs;
+        final boolean isLeading = host.isLeading();
+        if (wasLeading && !isLeading) {
+            endAll(LEADERSHIP_LOST);
+        }
+        wasLeading = isLeading;
+        int work = chunks == null ? 0 : chunks.poll();
+        isAwaiting = false;
+        for (int i = relayed.size() - 1; i >= 0; i--) {
+            final RelayedSession session = relayed.get(i);
+            if (session.isClosed()) {
+                relayed.set(i, relayed.getLast());
+                relayed.removeLast();
+            } else {
+                work += session.poll();
+                isAwaiting |= session.isAwaiting();
+            }
+        }
+        final int count = scheduled.size();
+        for (int i = 0; i < count; i++) {
+            work += scheduled.get(i).doPendingWork();
+        }
+        if (count > 0) {
+            scheduled.subList(0, count).clear();
+        }
+        return work;
+    }
+
+    /** Checks the timeouts of all connections. */
+    void tick() {
+        List.copyOf(all).forEach(FrameConnection::tick);
+    }
+
+    void endAll(final Refusal why) {
+        List.copyOf(all).forEach(connection -> connection.endSessions(why));
+    }
+}

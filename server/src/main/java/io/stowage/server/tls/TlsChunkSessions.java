@@ -1,0 +1,124 @@
+package io.stowage.server.tls;
+
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.server.datagram.DatagramHost;
+import io.stowage.server.datagram.DatagramLink;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.Refusal;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.MessageHandler;
+
+/**
+ * The chunk sessions of the TLS listener. Like datagram sessions, they reach the main loop through shared ring buffers,
+ * and need no Aeron stream. Confined to the listener thread.
+ */
+final class TlsChunkSessions implements MessageHandler {
+    private static final int POLL_LIMIT = 256;
+
+    /** The same limit as for a datagram, because the ring buffer cannot carry arbitrarily long frames. */
+    private static final int MAX_FRAME_LENGTH = 64 << 10;
+
+    private final DatagramLink link;
+    private final DatagramHost host;
+    private final int maxSessions;
+    private final Long2ObjectHashMap<ChunkSession> byId = new Long2ObjectHashMap<>();
+
+    /**
+     * Sessions that wait until the host serves chunks. A leader opens its session to the log only when the first chunk
+     * connects.
+     */
+    private final Deque<ChunkSession> waiting = new ArrayDeque<>();
+
+    private final class ChunkSession implements TlsClientSession.Upstream {
+        private final TlsClientSession session;
+        private long id;
+
+        ChunkSession(final TlsClientSession session) {
+            this.session = session;
+        }
+
+        @Override
+        public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
+            return link.request(id, session.claim.sender(), buffer, offset, length);
+        }
+
+        @Override
+        public void close() {
+            if (byId.remove(id) == null) {
+                waiting.remove(this);
+            }
+            link.sessionCount(byId.size());
+        }
+    }
+
+    TlsChunkSessions(final DoorHost.ChunkWay route, final int maxSessions) {
+        this.link = route.link().branch();
+        this.host = route.host();
+        this.maxSessions = maxSessions;
+    }
+
+    boolean isEmpty() {
+        return byId.isEmpty() && waiting.isEmpty();
+    }
+
+    /** Adds a session, which is opened by the next poll at which the host serves chunks. */
+    TlsClientSession.Upstream add(final TlsClientSession session) {
+        final ChunkSession row = new ChunkSession(session);
+        waiting.add(row);
+        return row;
+    }
+
+    int poll() {
+        int work = 0;
+        for (; !waiting.isEmpty() && host.isServing(); work++) {
+            open(waiting.remove());
+        }
+        return work + link.pollAnswers(this, POLL_LIMIT);
+    }
+
+    private void open(final ChunkSession row) {
+        final TlsClientSession session = row.session;
+        if (byId.size() >= maxSessions) {
+            session.connection.end(
+                    session,
+                    new Refusal(
+                            ResultCode.BUSY,
+                            Reason.TOO_MANY_SESSIONS,
+                            "the server has reached its limit of " + maxSessions
+                                    + " chunks over TLS; raise limits.chunks"));
+            return;
+        }
+        row.id = host.newSessionId();
+        byId.put(row.id, row);
+        link.sessionCount(byId.size());
+        session.connection.open(session, Math.min(host.maxCommandLength(), MAX_FRAME_LENGTH));
+    }
+
+    /** Sends a reply or event from the main loop to its sessions. */
+    @Override
+    public void onMessage(final int kind, final MutableDirectBuffer buffer, final int index, final int length) {
+        final long to = buffer.getLong(index);
+        if (kind == DatagramLink.REPLY) {
+            final ChunkSession row = byId.get(to);
+            if (row != null) {
+                send(row.session, buffer, index, length);
+            }
+            return;
+        }
+        for (final ChunkSession row : byId.values()) {
+            if (to == 0 || to == Integer.toUnsignedLong(row.session.claim.sender())) {
+                send(row.session, buffer, index, length);
+            }
+        }
+    }
+
+    private static void send(final TlsClientSession session, final DirectBuffer buffer, final int index, final int length) {
+        session.connection.send(
+                session.stream, buffer, index + DatagramLink.ANSWER_OFFSET, length - DatagramLink.ANSWER_OFFSET);
+    }
+}

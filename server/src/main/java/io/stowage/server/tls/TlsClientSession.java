@@ -1,0 +1,59 @@
+package io.stowage.server.tls;
+
+import io.stowage.server.session.ClientClaim;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client session on one stream of a TLS connection, from its connect request to its end. Confined to the listener
+ * thread.
+ */
+final class TlsClientSession {
+    /** Carries a session's frames to the engine, and returns the replies through {@link FrameConnection#send}. */
+    interface Upstream {
+        /**
+         * Forwards a frame. Returns false under back pressure, in which case it must be offered again before any later
+         * frame.
+         */
+        boolean offer(DirectBuffer buffer, int offset, int length);
+
+        void close();
+    }
+
+    final FrameConnection connection;
+    final int stream;
+    final long id;
+    final ClientClaim claim;
+
+    /** When the session began. It is valid only while the host has been the leader continuously since then. */
+    final long beganNs = System.nanoTime();
+
+    /** The nonce of the outstanding challenge, or null. */
+    byte @Nullable [] nonce;
+
+    /** Null until the session is authenticated. */
+    @Nullable
+    Upstream upstream;
+
+    /** The maximum command length, or 0 until the session is open. */
+    int maxFrameLength;
+
+    long lastReceivedNs;
+
+    TlsClientSession(
+            final FrameConnection connection,
+            final int stream,
+            final long id,
+            final ClientClaim claim,
+            final long nowNs) {
+        this.connection = connection;
+        this.stream = stream;
+        this.id = id;
+        this.claim = claim;
+        this.lastReceivedNs = nowNs;
+    }
+
+    boolean isOpen() {
+        return maxFrameLength > 0;
+    }
+}

@@ -1,0 +1,345 @@
+package io.stowage.server.tls;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ManualIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.stowage.codecs.wire.Framing;
+import io.stowage.server.ServerException;
+import io.stowage.server.config.Key;
+import io.stowage.server.door.Caller;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.door.HttpsSide;
+import io.stowage.server.door.ListenerSettings;
+import io.stowage.server.session.EndReason;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import javax.net.ssl.SSLEngine;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The TLS listener, whose thread alternates between Netty's sockets and the sessions that they carry. It uses the
+ * host's idle strategy while a reply is pending, and otherwise blocks on the sockets. Handshake cryptography runs on a
+ * second thread, so that a burst of new connections does not delay existing ones.
+ */
+public final class TlsListener implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(TlsListener.class);
+    private static final int BACKLOG = 4_096;
+
+    /**
+     * How long to keep polling after the last work, to catch the next request of a client that sends them in sequence.
+     */
+    private static final long WARM_NS = TimeUnit.MICROSECONDS.toNanos(200);
+
+    /**
+     * How long after the last work to keep polling for a pending reply. A slower reply may be delayed by another
+     * millisecond.
+     */
+    private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final long BUSY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long EVENT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long IDLE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
+    private static final long CLOSE_NOTIFY_TIMEOUT_MS = 200;
+
+    private final DoorHost host;
+    private final Certificates certificates;
+    private final Connections connections;
+    private final FrameServer frames;
+    private final @Nullable HttpsSide https;
+    private final Thread thread = new Thread(this::run, "stowage-tls");
+    private final ManualIoEventLoop loop = new ManualIoEventLoop(thread, NioIoHandler.newFactory());
+    private final ThreadPoolExecutor handshakeExecutor = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(2 * Connections.MAX_UNAUTHENTICATED),
+            Thread.ofPlatform().daemon().name("stowage-tls-handshakes").factory());
+    private @Nullable Channel serverChannel;
+    private String lastRefusal = "";
+    private long loggedCount;
+    private long nextLogNs = System.nanoTime();
+    private final AtomicLong refusedCount = new AtomicLong();
+    private volatile int connectionCount;
+    private volatile int port;
+    private volatile boolean isClosed;
+
+    private TlsListener(final DoorHost host, final Certificates certificates) {
+        final ListenerSettings ctx = host.context();
+        final Function<DoorHost, HttpsSide> httpsFactory = ctx.https();
+        this.host = host;
+        this.certificates = certificates;
+        this.connections = new Connections(ctx.config().smallNumber(Key.TLS_MAX_CONNECTIONS));
+        this.frames = new FrameServer(host);
+        this.https = httpsFactory == null ? null : httpsFactory.apply(host);
+        thread.setDaemon(true);
+    }
+
+    /**
+     * Binds the port and starts the listener.
+     *
+     * @param host the listener's context, which is closed with it.
+     * @throws ServerException if the address or the TLS files cannot be used.
+     */
+    public static TlsListener open(final InetSocketAddress address, final DoorHost host) {
+        final TlsListener opened = new TlsListener(host, new Certificates(host.context()));
+        opened.thread.start();
+        try {
+            opened.bind(address);
+            return opened;
+        } catch (final RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    /** Returns the bound TCP port. */
+    public int port() {
+        return port;
+    }
+
+    /** Returns the number of open connections, including unauthenticated ones. */
+    public int connectionCount() {
+        return connectionCount;
+    }
+
+    /** Returns the number of connections refused because of a limit or a failed TLS handshake. */
+    public long refusedCount() {
+        return refusedCount.get();
+    }
+
+    /** Returns when the listener's certificate expires. */
+    public Instant expiry() {
+        return certificates.expiry();
+    }
+
+    /** Returns whether the listener's certificate is valid for a host name or address. */
+    public boolean isCertifiedFor(final String name) {
+        return certificates.names().include(name);
+    }
+
+    /** Returns the earliest expiry of the listener's CAs, or null if none is known. */
+    public @Nullable Instant caExpiry() {
+        return certificates.caExpiry();
+    }
+
+    /** Returns whether the TLS files have changed and cannot be loaded. */
+    public boolean hasReloadFailed() {
+        return certificates.hasReloadFailed();
+    }
+
+    private void bind(final InetSocketAddress address) {
+        final ChannelFuture bound = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(final Channel channel) {
+                        accept(channel);
+                    }
+                })
+                .bind(address)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new ServerException(
+                    "cannot listen for TLS on TCP " + address.getHostString() + ':' + address.getPort() + " ("
+                            + bound.cause().getMessage() + "); free the port, or set another in tls.endpoint",
+                    bound.cause());
+        }
+        serverChannel = bound.channel();
+        port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+        host.port(port);
+        LOGGER.info("serving TLS on {}:{}; the certificate expires at {}", address.getHostString(), port, expiry());
+    }
+
+    private void accept(final Channel channel) {
+        final Caller caller = channel.remoteAddress() == null ? null : connections.register(channel, System.nanoTime());
+        if (caller == null) {
+            refuse(
+                    channel,
+                    "connection limit reached: tls.max-connections are open, or too many are not yet authenticated");
+            return;
+        }
+        final HalfClose halfClose = new HalfClose(channel, handshakeExecutor);
+        final SslHandler tls = new SslHandler(certificates.newEngine(), halfClose);
+        // Connections enforces the handshake timeout. On close, wait only briefly for a client that does not read.
+        tls.setHandshakeTimeoutMillis(0);
+        tls.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_TIMEOUT_MS);
+        channel.pipeline().addLast(halfClose, tls, new ProtocolSelector(caller, tls.engine()));
+    }
+
+    private void refuse(final Channel channel, final String why) {
+        refusedCount.incrementAndGet();
+        lastRefusal = channel.remoteAddress() + ": " + why;
+        final var _ = channel.close();
+    }
+
+    /**
+     * Installs the handlers for the negotiated protocol after the TLS handshake, and closes the connection on any
+     * error.
+     */
+    private final class ProtocolSelector extends ChannelInboundHandlerAdapter {
+        private final Caller caller;
+        private final SSLEngine engine;
+
+        ProtocolSelector(final Caller caller, final SSLEngine engine) {
+            this.caller = caller;
+            this.engine = engine;
+        }
+
+        @Override
+        public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+            if (!(event instanceof SslHandshakeCompletionEvent handshake)) {
+                context.fireUserEventTriggered(event);
+            } else if (handshake.isSuccess()) {
+                installProtocol(context.channel());
+            } else if (context.channel().isActive()) {
+                // If the client did not send TLS, the message has a full hex dump of its data. Remove that.
+                final String message = String.valueOf(handshake.cause().getMessage());
+                refuse(context.channel(), message.replaceAll("[0-9a-f]{64,}|\\p{Cntrl}", ""));
+            }
+        }
+
+        private void installProtocol(final Channel channel) {
+            caller.certified(Certificates.rolesOf(engine.getSession()));
+            if (Framing.PROTOCOL.equals(engine.getApplicationProtocol())) {
+                channel.pipeline().addLast(frames.accept(caller), new LastHandler());
+            } else if (https != null) {
+                https.accept(channel, caller);
+                channel.pipeline().addLast(new LastHandler());
+            } else {
+                refuse(channel, "it did not ask for " + Framing.PROTOCOL + " by ALPN");
+            }
+        }
+
+        @Override
+        public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
+            onError(context, error);
+        }
+    }
+
+    private final class LastHandler extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
+            onError(context, error);
+        }
+    }
+
+    /**
+     * Closes a connection after an error. I/O errors, TLS errors and handshake overload are not reported as errors of
+     * the host.
+     */
+    private void onError(final ChannelHandlerContext context, final Throwable error) {
+        if (!(error instanceof IOException
+                || error.getCause() instanceof IOException
+                || error instanceof RejectedExecutionException
+                || error.getCause() instanceof RejectedExecutionException)) {
+            host.errors().onError(error);
+        }
+        final var _ = context.close();
+    }
+
+    private void run() {
+        final IdleStrategy idle = host.context().media().idleStrategySupplier().get();
+        long workedNs = System.nanoTime();
+        long nextTickNs = workedNs;
+        long pauseNs = 0;
+        while (!isClosed) {
+            try {
+                int work = pauseNs == 0 ? loop.runNow() : loop.run(pauseNs);
+                final long nowNs = System.nanoTime();
+                work += frames.poll(nowNs);
+                if (nowNs - nextTickNs >= 0) {
+                    nextTickNs = nowNs + TICK_NS;
+                    tick(nowNs);
+                }
+                workedNs = work > 0 ? nowNs : workedNs;
+                pauseNs = pauseAfter(nowNs - workedNs);
+                idle.idle(pauseNs == 0 ? work : 1);
+            } catch (final RuntimeException | Error e) {
+                // Survive even an OutOfMemoryError: without this thread, the port would stay open but unserved.
+                host.errors().onError(e);
+                pauseNs = BUSY_PAUSE_NS;
+            }
+        }
+        shutDown();
+    }
+
+    /** Returns how long to block on the sockets, given the time since the last work; 0 means to poll. */
+    private long pauseAfter(final long quietNs) {
+        if (frames.isAwaiting()) {
+            return quietNs < BUSY_NS ? 0 : BUSY_PAUSE_NS;
+        }
+        if (!frames.hasSessions()) {
+            return quietNs == 0 ? 0 : IDLE_PAUSE_NS;
+        }
+        return quietNs < WARM_NS ? 0 : quietNs < BUSY_NS ? BUSY_PAUSE_NS : EVENT_PAUSE_NS;
+    }
+
+    private void tick(final long nowNs) {
+        // Allow one handshake timeout for TLS, and one for authentication.
+        connections.closeUnauthenticated(nowNs - 2 * host.context().sessions().handshakeTimeoutNs());
+        frames.tick();
+        connectionCount = connections.size();
+        if (refusedCount() > loggedCount && nowNs - nextLogNs >= 0) {
+            nextLogNs = nowNs + LOG_INTERVAL_NS;
+            LOGGER.warn(
+                    "connections refused before the TLS handshake completed: {}; the last from {}",
+                    refusedCount() - loggedCount,
+                    lastRefusal);
+            loggedCount = refusedCount();
+        }
+    }
+
+    private void shutDown() {
+        CloseHelper.close(host.errors(), https);
+        frames.endAll(FrameConnection.refusalOf(EndReason.SERVER_CLOSED));
+        frames.poll(System.nanoTime());
+        connections.closeAll();
+        final var _ = loop.shutdownGracefully(0, CLOSE_NOTIFY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        while (!loop.isTerminated()) {
+            loop.run(BUSY_PAUSE_NS);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (serverChannel != null) {
+            serverChannel.close().awaitUninterruptibly(CLOSE_TIMEOUT_MS);
+        }
+        isClosed = true;
+        loop.wakeup();
+        try {
+            thread.join(CLOSE_TIMEOUT_MS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        handshakeExecutor.shutdownNow();
+        CloseHelper.closeAll(host.errors(), certificates, host);
+    }
+}

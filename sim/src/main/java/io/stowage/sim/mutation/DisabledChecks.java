@@ -1,0 +1,64 @@
+package io.stowage.sim.mutation;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Disables checks of the simulator, so that a single invariant has to detect a fault. Otherwise the comparison with the
+ * reference model, which covers every accounting term, nearly always detects it first.
+ *
+ * <p>S6, S7 and the engine's own assertions stay enabled, because they never mask another invariant.
+ */
+final class DisabledChecks {
+    private static final String SIMULATION = "io.stowage.sim.simulation.";
+
+    private DisabledChecks() {}
+
+    /** Returns the bytecode edits that disable the checks other than the given invariant's. */
+    static List<ClassEdit> allBut(final Invariant invariant) {
+        final List<ClassEdit> edits = new ArrayList<>();
+        edits.add(edit(SIMULATION + "ReferenceModelCheck", "compare", Edit.returns(0)));
+        if (invariant != Invariant.S1) {
+            edits.add(edit(SIMULATION + "GroundTruth", "checkNeverUnderCounted/1", Edit.returns(0)));
+            edits.add(edit(SIMULATION + "GroundTruth", "checkNeverUnderCounted/2", Edit.returns(0)));
+        }
+        if (invariant != Invariant.S2) {
+            edits.add(edit(SIMULATION + "GrantCheck", "onExtent", Edit.result("HardRules.fits", 1)));
+            edits.add(edit(SIMULATION + "GrantCheck", "requireHeadroom", Edit.returns(0)));
+        }
+        if (invariant != Invariant.S4) {
+            edits.add(edit(SIMULATION + "SlotCheck", "check", Edit.returns(0)));
+            edits.add(edit(SIMULATION + "SlotCheck", "checkCommands", Edit.returns(0)));
+        }
+        if (invariant != Invariant.S5) {
+            edits.add(edit(SIMULATION + "GrantCheck", "onExtent", Edit.result("String.isEmpty", 1)));
+            edits.add(edit(SIMULATION + "GrantCheck", "onRefused", Edit.returns(0)));
+            edits.add(edit(SIMULATION + "PreferenceCheck", "check", Edit.returns(0)));
+        }
+        if (invariant != Invariant.S9) {
+            edits.add(edit("io.stowage.engine.Engine", "verify", Edit.returns(0)));
+        }
+        edits.add(edit(SIMULATION + "HeadroomInvariants", "requireWidest", Edit.returns(0)));
+        if (invariant != Invariant.S10) {
+            edits.add(edit(SIMULATION + "HeadroomInvariants", "requireNoLess", Edit.returns(0)));
+        }
+        if (invariant != Invariant.S11) {
+            edits.add(edit(SIMULATION + "HeadroomInvariants", "requireJustifiedRefusal", Edit.returns(0)));
+        }
+        if (invariant != Invariant.S3) {
+            edits.add(edit(SIMULATION + "GroundTruth", "checkHealed", Edit.returns(0)));
+        }
+        if (invariant.needsSafetySimulation() && invariant != Invariant.S13) {
+            edits.add(edit(SIMULATION + "SurvivalInvariant", "check", Edit.returns(0)));
+        }
+        if (invariant.needsSafetySimulation() && invariant != Invariant.S14) {
+            edits.add(edit(SIMULATION + "StopInvariant", "onResult", Edit.returns(0)));
+            edits.add(edit(SIMULATION + "StopInvariant", "check", Edit.returns(0)));
+        }
+        return edits;
+    }
+
+    private static ClassEdit edit(final String className, final String methodName, final Edit edit) {
+        return new ClassEdit(className, methodName, List.of(edit));
+    }
+}

@@ -1,0 +1,158 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.codecs.CompleteRemovalDecoder;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.DeclareLostDecoder;
+import io.stowage.codecs.IsolateDecoder;
+import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.codecs.MaintenanceDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.RegisterChunkDecoder;
+import io.stowage.codecs.RemoveChunkDecoder;
+import io.stowage.codecs.Tier;
+import io.stowage.model.placement.Chunk;
+import io.stowage.model.placement.Cluster;
+import io.stowage.model.placement.HeadroomRules;
+import io.stowage.model.space.Settings;
+import io.stowage.model.space.SpaceModel;
+import io.stowage.model.space.Terms;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Checks two guarantees of the rebuild headroom against the engine's headroom query.
+ *
+ * <p>S10 (growth): adding a chunk or capacity never reduces the space available to new data.
+ *
+ * <p>S11 (loss): if new data is refused to keep space for a rebuild, at most the configured share of the remaining
+ * chunks is free, however many were lost, isolated or removed.
+ */
+final class HeadroomInvariants {
+    /** The extent width assumed for a pool that has no known extents. */
+    private static final int DEFAULT_WIDTH = 3;
+
+    private final EngineView view;
+    private final ReferenceModelCheck modelCheck;
+    private final SpaceModel model;
+    private List<EngineView.HeadroomRow> before = List.of();
+
+    HeadroomInvariants(final EngineView view, final ReferenceModelCheck modelCheck) {
+        this.view = view;
+        this.modelCheck = modelCheck;
+        model = modelCheck.model();
+    }
+
+    /** Records the space available to new data before a command that adds capacity. */
+    void before(final byte[] frame, final Set<Integer> chunks) {
+        before = switch (FrameFields.templateId(frame)) {
+            case RegisterChunkDecoder.TEMPLATE_ID -> view.headroom();
+            case KeepAliveDecoder.TEMPLATE_ID -> {
+                final KeepAliveDecoder keepAlive = new KeepAliveDecoder()
+                        .wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder());
+                yield chunks.contains((int) keepAlive.chunk()) ? headroomOfGrowingTiers(keepAlive) : List.of();
+            }
+            default -> List.of();
+        };
+    }
+
+    /**
+     * Returns the headroom rows of the tiers in which the keepalive raises the chunk's capacity, except where the chunk
+     * is overfull.
+     */
+    private List<EngineView.HeadroomRow> headroomOfGrowingTiers(final KeepAliveDecoder keepAlive) {
+        final int chunk = (int) keepAlive.chunk();
+        final Map<Tier, Long> capacity = new EnumMap<>(Tier.class);
+        keepAlive.tiers().forEach(tier -> capacity.merge(tier.tier(), tier.total() - tier.failed(), Long::sum));
+        capacity.keySet()
+                .removeIf(tier ->
+                        capacity.getOrDefault(tier, 0L) <= model.capacity(chunk, tier) || isOverfull(chunk, tier));
+        return capacity.isEmpty()
+                ? List.of()
+                : view.headroom().stream()
+                        .filter(row -> capacity.containsKey(row.tier()))
+                        .toList();
+    }
+
+    /**
+     * Returns whether the chunk has shrunk below the data that it holds. The excess counts again when the chunk grows
+     * back, so S10 does not apply.
+     */
+    private boolean isOverfull(final int chunk, final Tier tier) {
+        final Terms terms = model.terms(chunk, tier);
+        return terms.allocated() - terms.thickRx() - terms.thinRx() > model.capacity(chunk, tier);
+    }
+
+    /** Checks S10 after a command that added capacity, and S11 after one that may have taken chunks out of service. */
+    void after(final byte[] frame, final byte[] answer, final Map<Integer, EngineView.ChunkRow> chunks) {
+        if (!before.isEmpty()) {
+            requireNoLess(view.headroom());
+            before = List.of();
+        }
+        switch (FrameFields.templateId(frame)) {
+            case IsolateDecoder.TEMPLATE_ID,
+                    MaintenanceDecoder.TEMPLATE_ID,
+                    DeclareLostDecoder.TEMPLATE_ID,
+                    RemoveChunkDecoder.TEMPLATE_ID,
+                    CompleteRemovalDecoder.TEMPLATE_ID -> {
+                if (FrameFields.isOk(answer)) {
+                    check(chunks);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void requireNoLess(final List<EngineView.HeadroomRow> after) {
+        for (final EngineView.HeadroomRow old : before) {
+            for (final EngineView.HeadroomRow row : after) {
+                final boolean isSame = row.pool() == old.pool() && row.tier() == old.tier();
+                final boolean isLess =
+                        row.extentsOfTwo() < old.extentsOfTwo() || row.extentsOfThree() < old.extentsOfThree();
+                // The same keepalive may also report that more data was written.
+                if (isSame && isLess && row.allocated() <= old.allocated()) {
+                    throw new InvariantBroken("S10", "expected no less than " + old + ", found " + row);
+                }
+            }
+        }
+    }
+
+    /**
+     * Checks that the engine's widest extent matches the model's, and that the headroom does not block new data
+     * needlessly (S11).
+     */
+    void check(final Map<Integer, EngineView.ChunkRow> chunks) {
+        for (final EngineView.HeadroomRow row : view.headroom()) {
+            requireWidest(row);
+            requireJustifiedRefusal(row, chunks);
+        }
+    }
+
+    private void requireWidest(final EngineView.HeadroomRow row) {
+        final int widest = modelCheck.widths().inUse(row.pool(), row.tier()).stream().reduce(0, Math::max);
+        if (row.widest() != widest) {
+            throw new InvariantBroken("twin", "expected the widest extent to have " + widest + ", found " + row);
+        }
+    }
+
+    private void requireJustifiedRefusal(final EngineView.HeadroomRow row, final Map<Integer, EngineView.ChunkRow> chunks) {
+        final int hosts = model.settings().value(ConfigKey.MIN_SPREAD) == 1 ? row.nodes() : row.chunks();
+        final int width = Math.max(1, Math.min(row.widest() == 0 ? DEFAULT_WIDTH : row.widest(), hosts));
+        final long extent = width * model.settings().value(ConfigKey.EXTENT_BYTES);
+        if (row.newBytes() >= extent || row.newBytes() + row.keptBytes() < extent) {
+            return;
+        }
+        final Cluster cluster = modelCheck.grantCheck().cluster(chunks);
+        final HeadroomRules headroom = new HeadroomRules(cluster, row.pool(), row.tier());
+        final long usableBytes = headroom.fitting(
+                cluster.inPool(row.pool()).stream().filter(Chunk::isReady).toList(), width);
+        // The segments of lost chunks must be rebuilt in this space too.
+        final long free = usableBytes - headroom.allocatedBytes();
+        if (free > Settings.ppm(usableBytes, headroom.maxHeadroomPpm()) + extent) {
+            throw new InvariantBroken(
+                    "S11", "new data is refused for a rebuild, though " + free + " of " + usableBytes + " are free: " + row);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.space.SpaceClass;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tracks the nominal bytes, by chunk and space class, that the engine has granted but that are not yet in an extent
+ * table: grants to open requests, and prefetched segments.
+ */
+final class InFlightGrants {
+    /** The number of space classes. */
+    static final int CLASSES = SpaceClass.COUNT;
+
+    private final Map<Integer, long[]> bytes = new HashMap<>();
+    private final TouchedChunks touched;
+
+    InFlightGrants(final TouchedChunks touched) {
+        this.touched = touched;
+    }
+
+    void add(final Segment segment) {
+        change(segment, segment.bytes);
+    }
+
+    /** Stops counting a segment as in flight. From now on, its extent manager accounts for it. */
+    void ended(final Segment segment) {
+        change(segment, -segment.bytes);
+    }
+
+    /** Returns a copy of the bytes in flight on a chunk, indexed by space class. */
+    long[] on(final int chunk) {
+        return bytes.getOrDefault(chunk, new long[CLASSES]).clone();
+    }
+
+    private void change(final Segment segment, final long change) {
+        bytes.computeIfAbsent(segment.chunk, absent -> new long[CLASSES])[segment.spaceClass()] += change;
+        touched.add(segment.chunk);
+    }
+}

@@ -1,0 +1,212 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.blocking.StopRequest;
+import io.stowage.client.blocking.StopResult;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopBasis;
+import io.stowage.codecs.StopMode;
+import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks S14: no stop check wrongly approves a stop, at most one approval is held at a time, a held approval stays
+ * valid, and a hold leaves no node in maintenance when it ends.
+ */
+final class StopInvariant {
+    /** A hold that has not been approved is undone after this long without a request. */
+    static final long UNCONFIRMED_MS = 35_000;
+
+    /** Tolerance, because expired maintenance ends only with the next tick. */
+    private static final long TICK_MS = 700;
+
+    private record ExtentKey(int em, long extent) {}
+
+    /** The expected state of a stop lock that keeps nodes in maintenance. */
+    private static final class Hold {
+        private final long owner;
+        private final Set<Integer> nodes;
+        private boolean isConfirmed;
+        private long untilMs;
+
+        /** Each extent's fault count as known at the last approval; -1 if the approval does not cover the extent. */
+        private final Map<ExtentKey, Integer> knownFaults = new HashMap<>();
+
+        /** The chunks that have been in service at some time since the last approval. */
+        private final Set<Integer> served = new HashSet<>();
+
+        private Hold(final long owner, final Set<Integer> nodes) {
+            this.owner = owner;
+            this.nodes = new TreeSet<>(nodes);
+        }
+    }
+
+    private final World world;
+    private final List<ExtentApplication> ems;
+    private final ReportDeadline deadline;
+
+    /** For each node, the end time of maintenance that an operator set directly, not through a hold. */
+    private final Map<Integer, Long> manualMaintenance = new HashMap<>();
+
+    private @Nullable Hold hold;
+
+    StopInvariant(final World world, final List<ExtentApplication> ems, final ReportDeadline deadline) {
+        this.world = world;
+        this.ems = ems;
+        this.deadline = deadline;
+    }
+
+    /** Records that an operator has put a node into maintenance until {@code untilMs}, or ended its maintenance (0). */
+    void onMaintenance(final int node, final long untilMs) {
+        manualMaintenance.put(node, untilMs);
+        if (hold != null && untilMs == 0) {
+            hold.nodes.remove(node);
+            hold = hold.nodes.isEmpty() ? null : hold;
+        }
+    }
+
+    /** Checks the result of a stop request that the server accepted, and updates the expected hold. */
+    void onResult(
+            final StopRequest request, final Set<Integer> nodes, final StopResult result, final FleetOracle oracle) {
+        final boolean isApproved = result.answer() == StopAnswer.YES;
+        if (isApproved) {
+            checkApproval(nodes, result, oracle);
+        }
+        final boolean locks = request.mode() == StopMode.LOCK || request.mode() == StopMode.HOLD;
+        final Hold before = hold;
+        if (before != null && before.owner != request.owner()) {
+            if (!locks) {
+                return;
+            }
+            require(
+                    !isApprovalInForce(before),
+                    "owner " + request.owner() + " got the lock while " + before.owner + " holds a yes");
+        }
+        hold = null;
+        if (request.mode() != StopMode.HOLD) {
+            return;
+        }
+        final Hold renewed = before != null && before.owner == request.owner() && before.nodes.equals(nodes)
+                ? before
+                : new Hold(request.owner(), nodes);
+        require(!result.held() || isApproved || renewed.isConfirmed, "the nodes " + nodes + " are held without a yes");
+        require(result.held() || !(isApproved || isApprovalInForce(renewed)), "the yes for the nodes " + nodes + " is not held");
+        if (result.held() || result.answer() == StopAnswer.PENDING) {
+            hold = renewed;
+            renewed.isConfirmed = result.held();
+            renewed.untilMs = world.timestampMs()
+                    + Math.min(request.durationMs(), result.held() ? Long.MAX_VALUE : UNCONFIRMED_MS);
+        }
+        if (isApproved) {
+            remember(renewed, result, oracle);
+        }
+    }
+
+    private void checkApproval(final Set<Integer> nodes, final StopResult result, final FleetOracle oracle) {
+        for (final ExtentApplication em : ems) {
+            final boolean hasCounted = hasCounted(em, result);
+            for (final ExtentRecord extent : hasCounted ? em.sent.atReport().values() : List.<ExtentRecord>of()) {
+                if (oracle.dependsOn(extent, nodes, true)) {
+                    throw wrongApproval("yes", nodes, em, extent);
+                }
+            }
+            for (final ExtentRecord extent : em.table().values()) {
+                final ExtentRecord known = em.sent.atHeartbeat().get(extent.id());
+                final boolean mustBeKnown = hasCounted
+                        ? deadline.isDue(em, extent)
+                        : extent.faults() == (known == null ? 0 : known.faults());
+                if (mustBeKnown && oracle.dependsOn(extent, nodes, false)) {
+                    throw wrongApproval(hasCounted ? "a late yes" : "a yes without a count", nodes, em, extent);
+                }
+            }
+        }
+    }
+
+    private void remember(final Hold confirmed, final StopResult result, final FleetOracle oracle) {
+        confirmed.knownFaults.clear();
+        confirmed.served.clear();
+        for (final ExtentApplication em : ems) {
+            for (final ExtentRecord extent :
+                    (hasCounted(em, result) ? em.sent.atReport() : em.sent.atHeartbeat()).values()) {
+                confirmed.knownFaults.put(
+                        new ExtentKey(em.id, extent.id()),
+                        oracle.isServedWithout(extent, confirmed.nodes, false) ? extent.faults() : -1);
+            }
+        }
+        checkHeld(confirmed, oracle);
+    }
+
+    private static boolean hasCounted(final ExtentApplication em, final StopResult result) {
+        return result.ems().stream().anyMatch(row -> row.em() == em.id && row.basis() == StopBasis.COUNTED);
+    }
+
+    private boolean isApprovalInForce(final Hold some) {
+        return some.isConfirmed && world.timestampMs() < some.untilMs;
+    }
+
+    /**
+     * Checks that exactly the expected nodes are in maintenance, and that a held approval is still valid. Called after
+     * each step.
+     */
+    void check(final FleetOracle oracle) {
+        final long nowMs = world.timestampMs();
+        for (final ChunkFacts chunk : oracle.chunks()) {
+            final long manualUntilMs = manualMaintenance.getOrDefault(chunk.node(), 0L);
+            final long heldUntilMs = hold != null && hold.nodes.contains(chunk.node()) ? hold.untilMs : 0;
+            final boolean isWanted = nowMs < manualUntilMs || (nowMs < heldUntilMs && hold != null && hold.isConfirmed);
+            if (chunk.isInMaintenance() ? nowMs > Math.max(manualUntilMs, heldUntilMs) + TICK_MS : isWanted) {
+                throw new InvariantBroken(
+                        "S14",
+                        "node " + chunk.node()
+                                + (isWanted ? " has left its maintenance early" : " was left in maintenance"));
+            }
+        }
+        if (hold != null && isApprovalInForce(hold)) {
+            world.seen.add("step under a held yes");
+            checkHeld(hold, oracle);
+        }
+    }
+
+    /**
+     * Checks that no extent depends on the held nodes. Only extents that a fault has hit since the approval are exempt.
+     */
+    private void checkHeld(final Hold confirmed, final FleetOracle oracle) {
+        for (final ChunkFacts chunk : oracle.chunks()) {
+            if (chunk.isInService()) {
+                confirmed.served.add(chunk.id());
+            }
+        }
+        for (final ExtentApplication em : ems) {
+            for (final ExtentRecord extent : em.table().values()) {
+                final ExtentKey key = new ExtentKey(em.id, extent.id());
+                if (Arrays.stream(extent.chunks())
+                        .anyMatch(id -> confirmed.served.contains(id)
+                                && !oracle.chunk(id).isInService())) {
+                    confirmed.knownFaults.put(key, -1);
+                } else if (extent.faults() == confirmed.knownFaults.getOrDefault(key, 0)
+                        && oracle.dependsOn(extent, confirmed.nodes, false)) {
+                    throw wrongApproval("a held yes", confirmed.nodes, em, extent);
+                }
+            }
+        }
+    }
+
+    private static InvariantBroken wrongApproval(
+            final String answer, final Set<Integer> nodes, final ExtentApplication em, final ExtentRecord extent) {
+        return new InvariantBroken(
+                "S14",
+                answer + " for the nodes " + nodes + ", but extent manager " + em.id + " needs them for " + extent);
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new InvariantBroken("S14", otherwise);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.stowage.tools;
+
+import io.stowage.engine.Engine;
+import io.stowage.server.StandaloneServer;
+import io.stowage.tools.cli.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Reader;
+import java.io.Writer;
+import java.net.JarURLConnection;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.jar.JarFile;
+
+/**
+ * Loads the classes of common commands during the launcher's training run, so that they are included in the JVM's class
+ * cache.
+ *
+ * <p>For the client cache, it runs read-only commands against the same server as the original command. The server cache
+ * is trained on a dedicated server, which is started a second time to load its snapshot.
+ */
+final class ClassCacheTraining {
+    /** The system property with which the launcher marks a training run. */
+    static final String PROPERTY = "launcher.learns";
+
+    private static final List<List<String>> COMMANDS = List.of(
+            List.of("status"),
+            List.of("chunk", "list"),
+            List.of("node", "list"),
+            List.of("health"),
+            List.of("alloc", "--help"),
+            List.of("free", "--help"));
+
+    /** Prefixes of the classes that {@code alloc} needs when it sends a request. */
+    private static final List<String> ALLOCATION =
+            List.of("io/stowage/tools/alloc/", "io/stowage/client/space/Reserve", "io/stowage/client/blocking/Alloc");
+
+    /** Prefixes of the classes that a server needs once clients connect, or as a cluster member. */
+    private static final List<String> SERVING = List.of("io/stowage/server/", "io/stowage/engine/");
+
+    private static final Set<String> CONNECTION_OPTIONS =
+            Set.of("-c", "--connect", "--secrets", "--cluster", "--timeout", "-d", "--dir", "--config", "-D");
+
+    private ClassCacheTraining() {}
+
+    static void train(final String... args) {
+        if (args[0].equals("serve")) {
+            Stowage.run(nullTerminal(), args);
+            load(SERVING, StandaloneServer.class, Engine.class);
+            return;
+        }
+        final List<String> server = connectionOptions(args);
+        for (final List<String> command : COMMANDS) {
+            final List<String> line = new ArrayList<>(command);
+            line.addAll(server);
+            Stowage.run(nullTerminal(), line.toArray(String[]::new));
+        }
+        load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
+    }
+
+    /** Returns the options in {@code args} that select the server. */
+    private static List<String> connectionOptions(final String... args) {
+        final List<String> found = new ArrayList<>();
+        for (int i = 0; i < args.length; i++) {
+            final int equals = args[i].indexOf('=');
+            if (CONNECTION_OPTIONS.contains(args[i]) && i + 1 < args.length) {
+                found.addAll(List.of(args[i], args[++i]));
+            } else if (equals > 0 && CONNECTION_OPTIONS.contains(args[i].substring(0, equals))) {
+                found.add(args[i]);
+            }
+        }
+        return found;
+    }
+
+    private static Terminal nullTerminal() {
+        final PrintWriter discard = new PrintWriter(Writer.nullWriter());
+        return new Terminal(discard, discard, Reader.nullReader(), false, false, false);
+    }
+
+    private static void load(final List<String> prefixes, final Class<?>... ofJars) {
+        for (final Class<?> ofJar : ofJars) {
+            final URL own = Objects.requireNonNull(ofJar.getResource(ofJar.getSimpleName() + ".class"));
+            try {
+                if (own.openConnection() instanceof JarURLConnection connection) {
+                    load(prefixes, connection.getJarFile());
+                }
+            } catch (final IOException | ReflectiveOperationException e) {
+                return; // The cache only misses a few classes.
+            }
+        }
+    }
+
+    private static void load(final List<String> prefixes, final JarFile jar) throws ClassNotFoundException {
+        for (final String name : jar.stream().map(entry -> entry.getName()).toList()) {
+            if (name.endsWith(".class")
+                    && prefixes.stream().anyMatch(name::startsWith)
+                    && !name.endsWith("-info.class")) {
+                Class.forName(
+                        name.substring(0, name.length() - ".class".length()).replace('/', '.'));
+            }
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.stowage.tools.connect;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.RulesStatus;
+import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.FeatureLevel;
+
+/** Checks that a server's feature level is high enough for a command. */
+public final class FeatureLevelChecks {
+    private FeatureLevelChecks() {}
+
+    /**
+     * Throws below feature level 3, which balancing, drains of chunk sets and the stop check require.
+     *
+     * @param what the feature's name for the error message, such as {@code balance}.
+     */
+    public static void requireLevel3(final BlockingQueries state, final String what) {
+        final RulesStatus levels = state.rules();
+        if (levels.newestLevel() < FeatureLevel.V0_3) {
+            throw new ToolException(
+                    what + " needs a server of version 0.3 or later; upgrade this one (docs/operating/upgrade.md)");
+        }
+        if (levels.level() < FeatureLevel.V0_3) {
+            throw new ToolException(what + " needs feature level 3, and the cluster is at level " + levels.level()
+                    + "; 'stowage status' shows what blocks the upgrade");
+        }
+    }
+
+    /** Throws below feature level 4, which the stop lock requires. */
+    public static void requireStopLock(final BlockingQueries state, final String what) {
+        final int level = state.rules().level();
+        if (level < FeatureLevel.V0_4) {
+            throw new ToolException(what + " needs feature level 4, and the cluster is at level " + level
+                    + "; see docs/operating/upgrade.md");
+        }
+    }
+}

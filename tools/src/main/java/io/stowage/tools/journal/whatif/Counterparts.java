@@ -1,0 +1,99 @@
+package io.stowage.tools.journal.whatif;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A multiset of segment locations in the what-if run. It holds the counterparts of the segments that one extent manager
+ * has on one chunk, in one space class, in the recorded run.
+ */
+final class Counterparts {
+    /** The chunk ID that marks a segment as absent from one of the two runs. */
+    static final int NOWHERE = 0;
+
+    private final TreeMap<SegmentLocation, Long> locations = new TreeMap<>();
+    private long segments;
+
+    /**
+     * A segment's location and size in the what-if run.
+     *
+     * @param chunk the chunk ID, or {@link #NOWHERE} if that run refused the segment.
+     * @param bytes the nominal segment size.
+     */
+    record SegmentLocation(int chunk, long bytes) implements Comparable<SegmentLocation> {
+        private static final Comparator<SegmentLocation> ORDER =
+                Comparator.comparingInt(SegmentLocation::chunk).thenComparingLong(SegmentLocation::bytes);
+
+        @Override
+        public int compareTo(final SegmentLocation other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    /** Receives each signed change in the number of segments at a location. */
+    interface Listener {
+        void onChange(SegmentLocation location, long segments);
+    }
+
+    long segments() {
+        return segments;
+    }
+
+    long bytes() {
+        long bytes = 0;
+        for (final Map.Entry<SegmentLocation, Long> each : locations.entrySet()) {
+            bytes += each.getKey().bytes() * each.getValue();
+        }
+        return bytes;
+    }
+
+    boolean isEmpty() {
+        return segments == 0;
+    }
+
+    /** Returns the number of segments at each location, ordered by chunk. */
+    Map<SegmentLocation, Long> locations() {
+        return locations;
+    }
+
+    void add(final SegmentLocation location, final long count) {
+        segments += count;
+        final long now = locations.getOrDefault(location, 0L) + count;
+        if (now == 0) {
+            locations.remove(location);
+        } else {
+            locations.put(location, now);
+        }
+    }
+
+    /** Returns a location on the given chunk of the what-if run, with any segment size, or null if there is none. */
+    @Nullable
+    SegmentLocation on(final int chunk) {
+        final SegmentLocation location = locations.ceilingKey(new SegmentLocation(chunk, 0));
+        return location != null && location.chunk() == chunk ? location : null;
+    }
+
+    /**
+     * Chooses the location to remove a segment from, since a recorded command does not identify the segment. Prefers
+     * the wanted size, then the location with the most segments.
+     */
+    SegmentLocation fullest(final long wantedBytes) {
+        @Nullable SegmentLocation best = null;
+        long most = 0;
+        for (final Map.Entry<SegmentLocation, Long> each : locations.entrySet()) {
+            final boolean fits = each.getKey().bytes() == wantedBytes;
+            final boolean bestFits = best != null && best.bytes() == wantedBytes;
+            final boolean isBetter = fits == bestFits ? best == null || each.getValue() > most : fits;
+            if (isBetter) {
+                best = each.getKey();
+                most = each.getValue();
+            }
+        }
+        if (best == null) {
+            throw new IllegalStateException("nothing is left to take");
+        }
+        return best;
+    }
+}
