@@ -4,11 +4,11 @@
 
   Rules of evolution: fields are only ever appended at the end of a block, with sinceVersion set and a null value that
   means "not sent"; groups and variable data are never added to an existing message: that takes a new template id. Ids
-  are never used twice. Unknown templates are skipped by whoever receives them.
+  are never used twice. Receivers skip unknown templates.
 
   Template ids: 1-19 sessions, 20-49 topology and chunks, 50-79 extent managers and space, 80-99 control and
   configuration, 140-149 members of a cluster (in its log, never in the state), 150-199 queries (never logged), 200-249 replies to commands, 250-299 replies to queries, 300-349
-  events, 400-449 entries that the host itself writes into the log.
+  events, 400-449 entries that the server writes into the log.
 
   Units: sizes are bytes, times are milliseconds of the log's clock unless the field says otherwise, ids are positive
   and 0 means none. Byte order is little endian.
@@ -16,9 +16,9 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="io.stowage.codecs" id="5707" version="5"
                    semanticVersion="0.5.0" description="Stowage protocol and log" byteOrder="littleEndian">
   <types>
-    <composite name="messageHeader" description="Precedes every message: what follows and how long its block is">
+    <composite name="messageHeader" description="Precedes every message and gives its type and block length">
       <type name="blockLength" primitiveType="uint16" description="Length of the root block, bytes"/>
-      <type name="templateId" primitiveType="uint16" description="Which message"/>
+      <type name="templateId" primitiveType="uint16" description="Message type"/>
       <type name="schemaId" primitiveType="uint16" description="Always this schema's id"/>
       <type name="version" primitiveType="uint16" description="Schema version that the sender was built with"/>
     </composite>
@@ -44,150 +44,150 @@
       <validValue name="FALSE" description="No">0</validValue>
       <validValue name="TRUE" description="Yes">1</validValue>
     </enum>
-    <enum name="Role" encodingType="uint8" description="Who sends; decides what may be sent">
+    <enum name="Role" encodingType="uint8" description="The sender's role, which determines what it may send">
       <validValue name="EXTENT_MANAGER" description="Owns a shard of the extent table">1</validValue>
       <validValue name="CHUNK" description="A storage daemon">2</validValue>
-      <validValue name="SERVICE_MANAGER" description="Holds the licence, places service replicas">3</validValue>
-      <validValue name="OPERATOR" description="A person or a deployer">4</validValue>
-      <validValue name="MEMBER" description="A member of a cluster, to the other members">5</validValue>
+      <validValue name="SERVICE_MANAGER" description="Supplies the licence and places service replicas">3</validValue>
+      <validValue name="OPERATOR" description="A person or a deployment tool">4</validValue>
+      <validValue name="MEMBER" description="A cluster member that sends to the other members">5</validValue>
     </enum>
     <enum name="Tier" encodingType="uint8" description="Class of media that a chunk offers">
       <validValue name="CAPACITY" description="Large and slow">0</validValue>
       <validValue name="PERFORMANCE" description="Small and fast">1</validValue>
     </enum>
     <enum name="Provision" encodingType="uint8" description="When a segment consumes its space">
-      <validValue name="THICK" description="Nominal size guaranteed when the location is given">0</validValue>
+      <validValue name="THICK" description="The nominal size is guaranteed from allocation on">0</validValue>
       <validValue name="THIN" description="Only what was written is consumed">1</validValue>
     </enum>
     <enum name="Priority" encodingType="uint8" description="Whether data is pinned to the performance tier">
       <validValue name="NORMAL" description="Not pinned">0</validValue>
-      <validValue name="PRIORITIZED" description="Pinned, within a limit of its own">1</validValue>
+      <validValue name="PRIORITIZED" description="Pinned, subject to a separate limit">1</validValue>
     </enum>
-    <enum name="Purpose" encodingType="uint8" description="Why an allocation is asked for">
+    <enum name="Purpose" encodingType="uint8" description="The purpose of an allocation">
       <validValue name="NEW" description="New data of a volume">0</validValue>
       <validValue name="SINK" description="Moving down from PERFORMANCE to CAPACITY">1</validValue>
       <validValue name="ELEVATE" description="Moving up from CAPACITY to PERFORMANCE">2</validValue>
       <validValue name="TEMPORARY" description="Replacement for a replica that dropped out while data is written">3</validValue>
-      <validValue name="RECLASSIFY" sinceVersion="4" description="Another priority or provision for segments that stay where they are: one extent, on exactly its existing chunks and in their order. Needs feature level 4">4</validValue>
+      <validValue name="RECLASSIFY" sinceVersion="4" description="Changes the priority or provision of segments without moving them: one extent, on exactly its existing chunks and in their order. Needs feature level 4">4</validValue>
     </enum>
     <enum name="BalanceState" encodingType="uint8" sinceVersion="3" description="Whether a tier of a pool is being balanced, or why not">
       <validValue name="EVEN" description="No chunk is far enough off its target">0</validValue>
-      <validValue name="STARTING" description="It starts with the next plan">1</validValue>
+      <validValue name="STARTING" description="Balance starts with the next plan">1</validValue>
       <validValue name="RUNNING" description="Segments are being moved">2</validValue>
-      <validValue name="BLOCKED" description="It runs, and nothing has moved for minutes">3</validValue>
-      <validValue name="PAUSED" description="An operator has paused it">4</validValue>
-      <validValue name="OUTSIDE_WINDOW" description="It waits for its hours">5</validValue>
-      <validValue name="REPORTS_OWED" description="Extent managers owe reports, so nobody knows how full the chunks are">6</validValue>
+      <validValue name="BLOCKED" description="Balance is running, but nothing has moved for minutes">3</validValue>
+      <validValue name="PAUSED" description="An operator has paused balance">4</validValue>
+      <validValue name="OUTSIDE_WINDOW" description="Waiting for the balance window to open">5</validValue>
+      <validValue name="REPORTS_OWED" description="Space reports are missing, so the usage of the chunks is unknown">6</validValue>
       <validValue name="NO_SLOTS" description="MOVE_SLOTS_PER_CHUNK or REPOSITION_LIMIT_PER_CHUNK is 0">7</validValue>
-      <validValue name="NO_MOVERS" description="No extent manager that holds data has a session and takes moves">8</validValue>
-      <validValue name="CHUNKS_UNUSABLE" description="The chunks that should give or gain are unresponsive, isolated or report an error">9</validValue>
+      <validValue name="NO_MOVERS" description="No extent manager that holds data is connected and accepts moves">8</validValue>
+      <validValue name="CHUNKS_UNUSABLE" description="The source or destination chunks are unresponsive, isolated or report an error">9</validValue>
       <validValue name="TOPOLOGY_CHANGING" description="It starts when the topology has been unchanged for TOPOLOGY_STABLE_MS">10</validValue>
       <validValue name="WAITS_FOR_RECOVERY" sinceVersion="4" description="Rebuilds in the pool come first. Clients before version 0.4 get STARTING">11</validValue>
       <validValue name="WAITS_FOR_SPREAD" sinceVersion="4" description="Moves that repair poor spread come first. Clients before version 0.4 get STARTING">12</validValue>
       <validValue name="WAITS_FOR_LOCALITY" sinceVersion="4" description="Moves that bring replicas to their volumes' nodes come first. Clients before version 0.4 get STARTING">13</validValue>
-      <validValue name="TOO_FULL" sinceVersion="4" description="Only of locality: the tier is so full that balance takes precedence">14</validValue>
+      <validValue name="TOO_FULL" sinceVersion="4" description="For locality only: the tier is so full that balance takes precedence">14</validValue>
     </enum>
-    <enum name="BalanceRole" encodingType="uint8" sinceVersion="3" description="What a plan wants of a chunk">
-      <validValue name="SHARES" description="It should be as full as the others">0</validValue>
-      <validValue name="BOUND" description="Its domain cannot be as full, or as empty, as the others without less spread">1</validValue>
-      <validValue name="LEFT_OUT" description="An operator has left it out of balance">2</validValue>
-      <validValue name="LEAVES" description="It is being removed">3</validValue>
-      <validValue name="LOST" description="What it held is rebuilt elsewhere">4</validValue>
-      <validValue name="AILING" description="Its health score is lowered: it gains nothing, and at 0 it gives what the others can take">5</validValue>
+    <enum name="BalanceRole" encodingType="uint8" sinceVersion="3" description="The role of a chunk in the balance plan">
+      <validValue name="SHARES" description="The chunk should be as full as the others">0</validValue>
+      <validValue name="BOUND" description="The chunk's domain must stay fuller or emptier than the others to preserve spread">1</validValue>
+      <validValue name="LEFT_OUT" description="An operator has excluded the chunk from balance">2</validValue>
+      <validValue name="LEAVES" description="The chunk is being removed">3</validValue>
+      <validValue name="LOST" description="The chunk's data is rebuilt elsewhere">4</validValue>
+      <validValue name="AILING" description="The chunk's health score is lowered, so no data moves to it. At score 0, its data moves away as far as other chunks have space">5</validValue>
     </enum>
     <enum name="Ailment" encodingType="uint8" sinceVersion="3" description="Why the health score of a chunk is lowered">
-      <validValue name="NONE" description="It is not">0</validValue>
-      <validValue name="FAILING" description="Its disk says that it fails, or has I/O errors">1</validValue>
-      <validValue name="SLOW" description="Its disk is slow beside its like">2</validValue>
-      <validValue name="LINK" description="The link of its node has less than half of its best speed">3</validValue>
-      <validValue name="MEDIA_ERRORS" description="Its disk has had new media errors within a day">4</validValue>
-      <validValue name="TEMPERATURE" description="Its disk says that it is too hot or too cold">5</validValue>
-      <validValue name="WORN" description="Its disk has used up its rated endurance">6</validValue>
+      <validValue name="NONE" description="The score is not lowered">0</validValue>
+      <validValue name="FAILING" description="The disk reports that it is failing, or has I/O errors">1</validValue>
+      <validValue name="SLOW" description="The disk is slower than comparable disks">2</validValue>
+      <validValue name="LINK" description="The node's link runs at less than half of its highest observed speed">3</validValue>
+      <validValue name="MEDIA_ERRORS" description="The disk has had new media errors within the last day">4</validValue>
+      <validValue name="TEMPERATURE" description="The disk reports that it is too hot or too cold">5</validValue>
+      <validValue name="WORN" description="The disk has used up its rated endurance">6</validValue>
     </enum>
-    <enum name="RepositionKind" encodingType="uint8" description="Why a segment is rebuilt on another chunk">
+    <enum name="RepositionKind" encodingType="uint8" description="Why a segment is copied to another chunk">
       <validValue name="RECOVER" description="The segment is missing">0</validValue>
       <validValue name="MIGRATE" description="Balance, evacuation, topology or locality repair">1</validValue>
     </enum>
-    <enum name="Feasibility" encodingType="uint8" sinceVersion="4" description="Whether a drain can end">
+    <enum name="Feasibility" encodingType="uint8" sinceVersion="4" description="Whether a drain can complete">
       <validValue name="NO" description="The data does not fit, wherever its segments are, or needs space that rebuilds take first">0</validValue>
-      <validValue name="YES" description="It ends, wherever its segments are">1</validValue>
+      <validValue name="YES" description="The drain completes, wherever its segments are">1</validValue>
       <validValue name="NOT_KNOWN" description="That depends on where the segments are, which the server does not know">2</validValue>
     </enum>
     <enum name="MoveGoal" encodingType="uint8" sinceVersion="4" description="What a move has to achieve">
-      <validValue name="NONE" description="Nothing in particular">0</validValue>
-      <validValue name="SPREAD" description="The preferred zone must gain a segment that it lacks, or the segment must share a zone, rack, brick or node with fewer segments of its extent, and with more at no level">1</validValue>
+      <validValue name="NONE" description="No specific goal">0</validValue>
+      <validValue name="SPREAD" description="The preferred zone must gain a segment that it lacks, or the segment must share a zone, rack, brick or node with fewer segments of its extent, without getting worse at any level">1</validValue>
       <validValue name="LOCALITY" description="The replica must go to localNode, which has none, and keep the spread and the preferred zone's share">2</validValue>
     </enum>
     <enum name="SpreadReportState" encodingType="uint8" sinceVersion="4" description="Whether the spread report of an extent manager can be relied on">
-      <validValue name="NO_DATA" description="It has neither segments nor reservations, so none is needed">0</validValue>
-      <validValue name="CURRENT" description="It was counted after the last change of the topology or of the reachable chunks, and is under three minutes old">1</validValue>
-      <validValue name="OUTDATED" description="It is older than that, or the first one has not arrived yet">2</validValue>
+      <validValue name="NO_DATA" description="The extent manager has neither segments nor reservations, so no report is needed">0</validValue>
+      <validValue name="CURRENT" description="The report was computed after the last change of the topology or of the reachable chunks, and is under three minutes old">1</validValue>
+      <validValue name="OUTDATED" description="The report is no longer CURRENT, or the first one has not arrived yet">2</validValue>
       <validValue name="UNRESPONSIVE" description="The extent manager has sent nothing for EM_SESSION_TIMEOUT_MS">3</validValue>
       <validValue name="NOT_SUPPORTED" description="The extent manager does not send spread reports">4</validValue>
     </enum>
     <enum name="StopMode" encodingType="uint8" sinceVersion="4" description="What a CheckStop does">
-      <validValue name="CHECK" description="Only asks; takes no lock and promises nothing">0</validValue>
+      <validValue name="CHECK" description="Only checks; takes no lock and guarantees nothing">0</validValue>
       <validValue name="LOCK" description="Takes or renews the stop lock, ends the maintenance of an earlier HOLD, and asks">1</validValue>
       <validValue name="HOLD" description="Takes or renews the stop lock, puts the nodes into maintenance, and asks. The maintenance is undone unless the owner gets YES within 30 s">2</validValue>
       <validValue name="RELEASE" description="Ends the check, the lock and the maintenance of this owner">3</validValue>
     </enum>
     <enum name="StopAnswer" encodingType="uint8" sinceVersion="4" description="Whether all readable data stays readable if a set of nodes stops">
-      <validValue name="NOT_KNOWN" description="An extent manager cannot answer, or has not within 30 s">0</validValue>
+      <validValue name="NOT_KNOWN" description="An extent manager cannot answer, or has not answered within 30 s">0</validValue>
       <validValue name="PENDING" description="Extent managers are counting; send the command again">1</validValue>
-      <validValue name="YES" description="It does">2</validValue>
-      <validValue name="NO" description="It does not">3</validValue>
+      <validValue name="YES" description="All readable data stays readable">2</validValue>
+      <validValue name="NO" description="Some data would become unreadable">3</validValue>
     </enum>
     <enum name="StopBasis" encodingType="uint8" sinceVersion="4" description="What is known about the data of one extent manager on a set of nodes">
-      <validValue name="COUNTED" description="It has counted its extents for this check">0</validValue>
-      <validValue name="INFERRED" description="It does not count, and is safe by its sums: each extent has at most one segment there, may lose one, and misses none">1</validValue>
-      <validValue name="AWAITED" description="Its count, or its next heartbeat, has not arrived">2</validValue>
-      <validValue name="UNRESPONSIVE" description="It has sent nothing for EM_SESSION_TIMEOUT_MS">3</validValue>
-      <validValue name="NO_SPACE_REPORT" description="It has no space report in force, and may hold anything there">4</validValue>
-      <validValue name="TOO_OLD" description="It does not count and takes no moves, so it may be too old to report stale segments">5</validValue>
-      <validValue name="DEGRADED" description="It does not count, and has missing or stale segments">6</validValue>
-      <validValue name="SINGLE_SEGMENTS" description="It does not count, and may have extents of a single segment">7</validValue>
-      <validValue name="SEVERAL_SEGMENTS" description="It does not count, and an extent may have several segments in the set">8</validValue>
-      <validValue name="OTHERS_UNAVAILABLE" description="It does not count, and has data on other chunks that are not in service">9</validValue>
+      <validValue name="COUNTED" description="The extent manager has counted its extents for this check">0</validValue>
+      <validValue name="INFERRED" description="The extent manager sends no counts, but its totals prove that the stop is safe: each extent has at most one segment in the set, tolerates the loss of one, and has none missing">1</validValue>
+      <validValue name="AWAITED" description="The extent manager's count, or its next heartbeat, has not arrived">2</validValue>
+      <validValue name="UNRESPONSIVE" description="The extent manager has sent nothing for EM_SESSION_TIMEOUT_MS">3</validValue>
+      <validValue name="NO_SPACE_REPORT" description="The extent manager has no valid space report, so its data on these nodes is unknown">4</validValue>
+      <validValue name="TOO_OLD" description="The extent manager sends no counts and accepts no moves, so it may be too old to report stale segments">5</validValue>
+      <validValue name="DEGRADED" description="The extent manager sends no counts, and has missing or stale segments">6</validValue>
+      <validValue name="SINGLE_SEGMENTS" description="The extent manager sends no counts, and may have extents of a single segment">7</validValue>
+      <validValue name="SEVERAL_SEGMENTS" description="The extent manager sends no counts, and an extent may have several segments in the set">8</validValue>
+      <validValue name="OTHERS_UNAVAILABLE" description="The extent manager sends no counts, and has data on other chunks that are not in service">9</validValue>
     </enum>
     <enum name="CommandKind" encodingType="uint8" description="Internal I/O whose slots are divided among extent managers">
       <validValue name="RECOVER" description="Rebuilding a missing segment">0</validValue>
       <validValue name="MIGRATE" description="Moving a segment">1</validValue>
-      <validValue name="SINK" description="Draining a tier">2</validValue>
-      <validValue name="ELEVATE" description="Filling a tier">3</validValue>
+      <validValue name="SINK" description="Moving data down to the CAPACITY tier">2</validValue>
+      <validValue name="ELEVATE" description="Moving data up to the PERFORMANCE tier">3</validValue>
     </enum>
-    <enum name="AdminState" encodingType="uint8" description="What the operator wants of a chunk">
-      <validValue name="IN_USE" description="Takes new segments">0</validValue>
+    <enum name="AdminState" encodingType="uint8" description="The administrative state of a chunk">
+      <validValue name="IN_USE" description="Accepts new segments">0</validValue>
       <validValue name="REMOVING" description="Being evacuated">1</validValue>
       <validValue name="REMOVED" description="Gone">2</validValue>
     </enum>
-    <enum name="Health" encodingType="uint8" description="What is known of a chunk">
-      <validValue name="INITIALIZING" description="Registered a moment ago, and no keepalive yet">0</validValue>
-      <validValue name="HEALTHY" description="Keeps alive">1</validValue>
-      <validValue name="WARNING" description="Keeps alive and reports an error itself">2</validValue>
+    <enum name="Health" encodingType="uint8" description="The observed health of a chunk">
+      <validValue name="INITIALIZING" description="Recently registered; no keepalive has arrived yet">0</validValue>
+      <validValue name="HEALTHY" description="Sends keepalives">1</validValue>
+      <validValue name="WARNING" description="Sends keepalives, but reports an error">2</validValue>
       <validValue name="DISCONNECTED" description="Unresponsive for the session timeout">3</validValue>
       <validValue name="LOST" description="Unresponsive for the recover delay: its segments count as missing">4</validValue>
     </enum>
-    <enum name="SilenceHold" encodingType="uint8" sinceVersion="2" description="Why an unresponsive chunk is not taken for lost after the usual delay">
-      <validValue name="NONE" description="It is: the delay runs, or the chunk is responsive">0</validValue>
-      <validValue name="MASS_FAILURE" description="Many chunks of several nodes are unresponsive at once (below feature level 3 also of one): that is the network or the power, which is waited for">1</validValue>
+    <enum name="SilenceHold" encodingType="uint8" sinceVersion="2" description="Why an unresponsive chunk is not declared LOST after the usual delay">
+      <validValue name="NONE" description="No hold: the usual delay is running, or the chunk is responsive">0</validValue>
+      <validValue name="MASS_FAILURE" description="Many chunks on several nodes (below feature level 3, also on one node) are unresponsive at once. This suggests a network or power failure, so Stowage waits">1</validValue>
       <validValue name="MAINTENANCE" description="Its node is in maintenance">2</validValue>
     </enum>
-    <enum name="TroubleKind" encodingType="uint8" sinceVersion="3" description="What a chunk or an extent manager cannot settle by itself">
-      <validValue name="DISK_GONE" description="The daemon of a chunk does not find its disk">0</validValue>
+    <enum name="TroubleKind" encodingType="uint8" sinceVersion="3" description="A problem that a chunk or an extent manager cannot resolve by itself">
+      <validValue name="DISK_GONE" description="The daemon of a chunk cannot find its disk">0</validValue>
       <validValue name="REGISTRATION_REFUSED" description="A disk carries the id of a chunk that is alive elsewhere">1</validValue>
       <validValue name="REPORT_REFUSED" description="The newest report of an extent manager was refused">2</validValue>
       <validValue name="DATA_LOST" description="An extent manager asked to rebuild a segment of which too few sources are left">3</validValue>
-      <validValue name="NODE_NEEDED" description="A node has a poor network, and is not isolated because it cannot be spared">4</validValue>
-      <validValue name="STATE_RESTORED" description="The state is from a backup or copy, and not all have spoken since; expected: chunks whose last keepalive is not after this time, ms, were not heard; found: extent managers that have not reported; reason: REPORTS_MISSING while reservations wait for them">5</validValue>
+      <validValue name="NODE_NEEDED" description="A node has a degraded network, but is not isolated because the cluster needs it">4</validValue>
+      <validValue name="STATE_RESTORED" description="The state was restored from a backup or copy, and some clients have not made contact since; expected: a time, ms (chunks with no later keepalive have not made contact); found: extent managers that have not reported; reason: REPORTS_MISSING while reservations wait for them">5</validValue>
       <validValue name="REPORT_OUTDATED" description="The newest report of an extent manager is the one in the backup or copy; listed as far as the reply has space">6</validValue>
-      <validValue name="SERVER_DISK_FULL" description="The disk of the server that answers is nearly full; subject: its member, all bits set for a standalone server; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
-      <validValue name="SECRET_REFUSED" description="The host has refused a client for its secret. Expected: its role; found: how often; text: its address, if known">8</validValue>
-      <validValue name="NO_SECRETS" description="The host has no secrets, and its machine several users. Found: how many">9</validValue>
-      <validValue name="SEGMENTS_STALE" description="An extent manager has segments that missed a write or are gone from their disks; found: how many, expected: the chunk with most">10</validValue>
-      <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with most">11</validValue>
-      <validValue name="SEGMENTS_UNKNOWN" description="Disks have segments of an extent manager for which its table cannot account; found: how many, expected: the chunk with most">12</validValue>
-      <validValue name="COPIES_FAILING" description="The copies of some segments of an extent manager fail again and again; found: how many, expected: the last destination of most">13</validValue>
-      <validValue name="CERTIFICATE_ENDS" description="The certificate of the TLS listener expires soon, or has expired. Subject: the member plus one; 0: the server that answers. Found: ms until then; negative: since">14</validValue>
+      <validValue name="SERVER_DISK_FULL" description="The disk of the responding server is nearly full; subject: its member, all bits set for a standalone server; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
+      <validValue name="SECRET_REFUSED" description="The server has rejected a client's secret. Expected: the client's role; found: how often; text: its address, if known">8</validValue>
+      <validValue name="NO_SECRETS" description="The server has no secrets, and its machine has several users. Found: how many">9</validValue>
+      <validValue name="SEGMENTS_STALE" description="An extent manager has segments that missed a write or are gone from their disks; found: how many, expected: the chunk with the most">10</validValue>
+      <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with the most">11</validValue>
+      <validValue name="SEGMENTS_UNKNOWN" description="Disks hold segments of an extent manager that its table does not account for; found: how many, expected: the chunk with the most">12</validValue>
+      <validValue name="COPIES_FAILING" description="Copies of some segments of an extent manager fail repeatedly; found: how many, expected: the most common last destination">13</validValue>
+      <validValue name="CERTIFICATE_ENDS" description="The certificate of the TLS listener expires soon, or has expired. Subject: the member id plus one; 0: the responding server. Found: ms until expiry, negative if expired">14</validValue>
       <validValue name="CA_EXPIRES" sinceVersion="4" description="A CA of the TLS listener expires soon, or has expired. Subject and found: as for CERTIFICATE_ENDS">30</validValue>
       <validValue name="RELOAD_FAILED" sinceVersion="4" description="Changed files cannot be loaded. Subject: as for CERTIFICATE_ENDS. Expected: 1 if they include the TLS files; found: 1 if they include the secrets">31</validValue>
       <validValue name="CAPACITY_UNLICENSED" sinceVersion="4" description="A chunk reports capacity that the licence does not cover, and that is not used. Found: how much, bytes">15</validValue>
@@ -216,23 +216,23 @@
       <validValue name="REFUSED" description="The server refuses the space; refused sinks and pins are in ReportSpread instead">3</validValue>
       <validValue name="SPREAD" description="The conversion would lower the spread">4</validValue>
     </enum>
-    <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
+    <enum name="Isolation" encodingType="uint8" description="Why a live chunk receives no new segments">
       <validValue name="NONE" description="Not isolated">0</validValue>
       <validValue name="MAINTENANCE" description="Its node is in maintenance">1</validValue>
-      <validValue name="SUBHEALTH" description="Its network is poor">2</validValue>
+      <validValue name="SUBHEALTH" description="Its network is degraded">2</validValue>
     </enum>
-    <enum name="MigrateStrategy" encodingType="uint8" description="What to migrate first, by the load of the cluster">
-      <validValue name="NOT_ALLOWED" description="Nothing is steered: below feature level 3, and before the first tick">0</validValue>
+    <enum name="MigrateStrategy" encodingType="uint8" description="Which moves take priority, depending on how full the cluster is">
+      <validValue name="NOT_ALLOWED" description="The server directs no moves: below feature level 3, and before the first tick">0</validValue>
       <validValue name="LOW" description="Below 60 % full: locality and topology first, then balance">1</validValue>
       <validValue name="MEDIUM" description="From 60 %: locality and topology first, then balance">2</validValue>
       <validValue name="HIGH" description="From 75 %: topology first, then balance; no locality moves">3</validValue>
       <validValue name="VERY_HIGH" description="From 90 %: balance first">4</validValue>
     </enum>
-    <enum name="DrainMode" encodingType="uint8" description="How hard to sink data out of the performance tier">
+    <enum name="DrainMode" encodingType="uint8" description="How aggressively to sink data out of the performance tier">
       <validValue name="OFF" description="Not at all">0</validValue>
       <validValue name="SLOW" description="Rarely">1</validValue>
       <validValue name="NORMAL" description="At the normal period">2</validValue>
-      <validValue name="FAST" description="Often, with parents of snapshots and idle extents">3</validValue>
+      <validValue name="FAST" description="Often, including parents of snapshots and idle extents">3</validValue>
     </enum>
     <enum name="DomainLevel" encodingType="uint8" description="Level of the topology">
       <validValue name="ZONE" description="Zone">0</validValue>
@@ -240,16 +240,16 @@
       <validValue name="BRICK" description="Chassis of nodes">2</validValue>
       <validValue name="NODE" description="Physical machine">3</validValue>
     </enum>
-    <enum name="FailureDomain" encodingType="uint8" description="What may be lost at once and is to be rebuilt elsewhere">
+    <enum name="FailureDomain" encodingType="uint8" description="A group of chunks that can fail together, and whose data must then be rebuilt elsewhere">
       <validValue name="NONE" description="Nothing">0</validValue>
       <validValue name="CHUNK" description="A chunk">1</validValue>
       <validValue name="NODE" description="A node with all its chunks">2</validValue>
-      <validValue name="BRICK" description="A chassis of nodes; a node without one counts as its own">3</validValue>
+      <validValue name="BRICK" description="A chassis of nodes; a node without a brick counts as one">3</validValue>
       <validValue name="RACK" description="A rack">4</validValue>
     </enum>
-    <enum name="ResultCode" encodingType="uint8" description="How a command ended">
+    <enum name="ResultCode" encodingType="uint8" description="The outcome of a command">
       <validValue name="OK" description="Done">0</validValue>
-      <validValue name="PARTIAL" description="Part of what was asked was granted">1</validValue>
+      <validValue name="PARTIAL" description="Part of the request was granted">1</validValue>
       <validValue name="NO_SPACE" description="Too few chunks have the space; ask for less or add space">2</validValue>
       <validValue name="NO_DOMAIN" description="Too few separate nodes or domains; add some or relax the spread">3</validValue>
       <validValue name="NO_SLOT" description="No free command slot; wait for the event">4</validValue>
@@ -258,7 +258,7 @@
       <validValue name="FENCED" description="A newer incarnation is known; this one must stop">7</validValue>
       <validValue name="WRONG_CLUSTER" description="The command names another cluster; nothing was changed">8</validValue>
       <validValue name="NOT_READY" description="Not every extent manager has reported yet; retry">9</validValue>
-      <validValue name="NOT_LEADER" description="Another member leads; the client follows by itself">10</validValue>
+      <validValue name="NOT_LEADER" description="Another member is the leader; the client switches to it automatically">10</validValue>
       <validValue name="NOT_AUTHORISED" description="The role may not send this">11</validValue>
       <validValue name="MALFORMED" description="The command is not well formed; do not retry">12</validValue>
       <validValue name="UNKNOWN_CHUNK" description="No such chunk">13</validValue>
@@ -266,43 +266,43 @@
       <validValue name="UNKNOWN_EM" description="No such extent manager; connect first">15</validValue>
       <validValue name="CONFLICT" description="The state does not allow it; the reason says why">16</validValue>
       <validValue name="LICENCE_EXCEEDED" description="The licence does not cover it">17</validValue>
-      <validValue name="LEDGER_MISMATCH" description="A report or delta does not fit what is known; send a full report">18</validValue>
+      <validValue name="LEDGER_MISMATCH" description="A report or delta is inconsistent with the server's records; send a full report">18</validValue>
       <validValue name="CAPABILITY_MISSING" description="The software lacks an enabled capability">19</validValue>
-      <validValue name="BUSY" description="Cannot be taken now (disk nearly full, a named limit reached); retry later">20</validValue>
+      <validValue name="BUSY" description="The command cannot be accepted now (the disk is nearly full, or a limit is reached); retry later">20</validValue>
     </enum>
-    <enum name="Reason" encodingType="uint16" description="The reason for a result code; the numbers expected and found of the reply give the figures">
-      <validValue name="NONE" description="The result code says all">0</validValue>
-      <validValue name="TRUNCATED" description="The message is shorter than its lengths say; expected and found: bytes">1</validValue>
+    <enum name="Reason" encodingType="uint16" description="The reason for a result code; the reply's expected and found fields give the details">
+      <validValue name="NONE" description="No further detail">0</validValue>
+      <validValue name="TRUNCATED" description="The message is shorter than its length fields specify; expected and found: bytes">1</validValue>
       <validValue name="UNKNOWN_TEMPLATE" description="No such command; found: template id">2</validValue>
       <validValue name="WRONG_SCHEMA" description="Another schema; expected and found: schema ids">3</validValue>
       <validValue name="BAD_ENUM" description="An enumerated field has no such value; found: the value">4</validValue>
       <validValue name="TOO_MANY_ITEMS" description="A group is longer than the limit; expected: the limit, found: the count">5</validValue>
-      <validValue name="EMPTY" description="Nothing was asked for">6</validValue>
+      <validValue name="EMPTY" description="The request is empty">6</validValue>
       <validValue name="BAD_SIZE" description="A size or count is zero, negative or beyond its limit; expected: the limit, found: the value">7</validValue>
-      <validValue name="BAD_RESILIENCY" description="Neither replicas nor an erasure code, or both, or with the existing segments beyond the limit; expected: the limit, found: the segments">8</validValue>
+      <validValue name="BAD_RESILIENCY" description="Neither or both of replicas and an erasure code are given, or the new and existing segments together exceed the limit; expected: the limit, found: the segments">8</validValue>
       <validValue name="BAD_NAME" description="A name is missing or not valid">9</validValue>
       <validValue name="BAD_ADDRESS" description="An address or port is missing or not valid">10</validValue>
-      <validValue name="INCARNATION_TOO_OLD" description="expected: the known incarnation, found: the one sent">11</validValue>
-      <validValue name="VERSION_BELOW_REPORT" description="expected: the version of the last report, found: the one sent">12</validValue>
+      <validValue name="INCARNATION_TOO_OLD" description="The incarnation is outdated; expected: the known incarnation, found: the one sent">11</validValue>
+      <validValue name="VERSION_BELOW_REPORT" description="The space version is outdated; expected: the version of the last report, found: the one sent">12</validValue>
       <validValue name="VERSIONS_IN_FLIGHT" description="Too many space versions without a report; expected: the limit">13</validValue>
-      <validValue name="NOT_RESERVED" description="More is given back than was reserved; expected: bytes reserved, found: bytes given back">14</validValue>
+      <validValue name="NOT_RESERVED" description="More is released than was reserved; expected: bytes reserved, found: bytes released">14</validValue>
       <validValue name="ROW_COUNT_MISMATCH" description="expected: rows received, found: rows announced">15</validValue>
       <validValue name="CHECKSUM_MISMATCH" description="expected: checksum of the rows received, found: the one sent">16</validValue>
-      <validValue name="NO_REPORT_OPEN" description="Rows or an end without a begin of the same version and session">17</validValue>
-      <validValue name="DUPLICATE_ROW" description="One chunk and space class came twice in a report, or one chunk twice among the holders of an extent; found: the chunk">18</validValue>
-      <validValue name="NEGATIVE_RESULT" description="A delta would make a count negative; expected: what is there, found: the change">19</validValue>
-      <validValue name="UNKNOWN_CHUNK_IN_ROW" description="A chunk that is named is not known; found: the chunk id">20</validValue>
-      <validValue name="FENCE_FROM_THE_FUTURE" description="expected: the newest position, found: the fence sent">21</validValue>
+      <validValue name="NO_REPORT_OPEN" description="ReportSpaceRows or ReportSpaceEnd arrived without a ReportSpaceBegin of the same version and session">17</validValue>
+      <validValue name="DUPLICATE_ROW" description="A report lists a chunk and space class twice, or an extent lists a chunk twice; found: the chunk">18</validValue>
+      <validValue name="NEGATIVE_RESULT" description="A delta would make a count negative; expected: the current value, found: the change">19</validValue>
+      <validValue name="UNKNOWN_CHUNK_IN_ROW" description="The message refers to an unknown chunk; found: the chunk id">20</validValue>
+      <validValue name="FENCE_FROM_THE_FUTURE" description="The fence is ahead of the log; expected: the newest position, found: the fence sent">21</validValue>
       <validValue name="NODE_HAS_CHUNKS" description="A node with chunks cannot be removed; found: how many">22</validValue>
       <validValue name="ALREADY_REMOVING" description="The chunk is being removed already">23</validValue>
       <validValue name="NOT_REMOVING" description="The chunk is not being removed">24</validValue>
       <validValue name="SEGMENTS_LEFT" description="Extent managers still hold segments there; found: how many">25</validValue>
       <validValue name="RESERVATIONS_LEFT" description="Reservations are still open there; found: bytes">26</validValue>
-      <validValue name="LIMIT_REACHED" description="A named limit of the server is reached; expected: the limit">27</validValue>
+      <validValue name="LIMIT_REACHED" description="A server limit is reached; expected: the limit">27</validValue>
       <validValue name="UNKNOWN_POOL" description="No such storage pool; create it first">28</validValue>
       <validValue name="POOL_NOT_EMPTY" description="The pool still has chunks; found: how many">29</validValue>
       <validValue name="POOL_DIFFERS" description="The chunk is registered in another pool">30</validValue>
-      <validValue name="NODE_DIFFERS" description="A node of that address exists with another name or place; move it instead">31</validValue>
+      <validValue name="NODE_DIFFERS" description="A node with that address exists with a different name or location; move it instead">31</validValue>
       <validValue name="DISK_FULL" description="The journal has too little space; expected: bytes needed, found: bytes free">32</validValue>
       <validValue name="UNKNOWN_KEY" description="No such configuration key; found: the key">33</validValue>
       <validValue name="BAD_VALUE" description="The value is outside its range; expected: the nearest bound, found: the value">34</validValue>
@@ -312,49 +312,49 @@
       <validValue name="LICENCE_EXPIRED" description="found: expiry">38</validValue>
       <validValue name="MISSING_CAPABILITIES" description="found: bits of the missing capabilities">39</validValue>
       <validValue name="CLUSTER_NOT_STARTED" description="The log has no cluster yet">40</validValue>
-      <validValue name="SENDER_MISMATCH" description="The sender may only speak for itself; expected: the sender, found: the id named">41</validValue>
-      <validValue name="OVERFLOW" description="A sum would not fit its counter; found: the value">42</validValue>
+      <validValue name="SENDER_MISMATCH" description="The sender may only act on its own behalf; expected: the sender, found: the id in the command">41</validValue>
+      <validValue name="OVERFLOW" description="A sum would overflow its counter; found: the value">42</validValue>
       <validValue name="UNKNOWN_ROLE" description="No such role">43</validValue>
       <validValue name="CREDENTIALS_WRONG" description="The proof does not match the secret of the role; check the secrets file">44</validValue>
       <validValue name="CREDENTIALS_NEEDED" description="Without secrets only aeron:ipc and loopback are accepted; run stowage init">45</validValue>
-      <validValue name="PROTOCOL_VERSION" description="The protocol versions do not fit; expected: the server's, found: the client's">46</validValue>
+      <validValue name="PROTOCOL_VERSION" description="The protocol versions are incompatible; expected: the server's, found: the client's">46</validValue>
       <validValue name="TOO_MANY_SESSIONS" description="expected: the limit">47</validValue>
       <validValue name="ALREADY_STARTED" description="The cluster was started before; its UUID cannot change">48</validValue>
       <validValue name="CHUNK_REMOVED" description="The chunk was removed; register it again">49</validValue>
       <validValue name="NOT_DISCONNECTED" description="Only a chunk that is unresponsive can be declared lost; expected and found: health">51</validValue>
-      <validValue name="SESSION_SUPERSEDED" description="The sender speaks over a newer session; expected: the newer session, found: the one used. Two processes may claim one id and incarnation">52</validValue>
-      <validValue name="REPORTS_MISSING" description="The state was started afresh or restored, and extent managers still owe a report; expected: extent managers known, found: how many owe one">53</validValue>
+      <validValue name="SESSION_SUPERSEDED" description="The sender has a newer session; expected: the newer session, found: the one used. Two processes may be using the same id and incarnation">52</validValue>
+      <validValue name="REPORTS_MISSING" description="The state was started afresh or restored, and some extent managers have not reported yet; expected: known extent managers, found: missing reports">53</validValue>
       <validValue name="NOT_EMPTY" description="Only an empty state can be started afresh; found: chunks and extent managers there">54</validValue>
       <validValue name="PREFERS_EXCLUDED" description="The preferred chunk is excluded, or replaced, by the same item; found: the chunk">55</validValue>
-      <validValue name="REBUILD_HEADROOM" description="New data would eat what the rebuild of the largest failure domain needs; expected: bytes left for new data, found: bytes of the extent. Add space, or lower REBUILD_HEADROOM">56</validValue>
+      <validValue name="REBUILD_HEADROOM" description="New data would use space needed to rebuild the largest failure domain; expected: bytes left for new data, found: bytes of the extent. Add space, or lower REBUILD_HEADROOM">56</validValue>
       <validValue name="UNKNOWN_ZONE" description="No such zone">57</validValue>
-      <validValue name="NOT_LEADING" description="The member that is named does not lead; expected: the one that leads, found: the one named">59</validValue>
-      <validValue name="NO_SUCCESSOR" description="Too few other members are heard of to elect another leader; expected: members needed, found: members heard of">60</validValue>
+      <validValue name="NOT_LEADING" description="The specified member is not the leader; expected: the leader, found: the specified member">59</validValue>
+      <validValue name="NO_SUCCESSOR" description="Too few other members are reachable to elect a new leader; expected: members needed, found: members reachable">60</validValue>
       <validValue name="UNKNOWN_MEMBER" description="The cluster has no such member; found: the member">61</validValue>
-      <validValue name="MEMBER_COUNT" description="A list names each member of the cluster; expected: members, found: entries">62</validValue>
+      <validValue name="MEMBER_COUNT" description="The list must include every member of the cluster; expected: members, found: entries">62</validValue>
       <validValue name="DUPLICATE_MEMBER" description="A list names a member twice; found: the member">63</validValue>
       <validValue name="LIST_TOO_OLD" description="A newer member list is known, or another one of the same generation; expected: its generation, found: the one sent">64</validValue>
-      <validValue name="TOO_MANY_MOVES" description="A list may move fewer than half of the members, so that the others go on; expected: the limit, found: members that it moves">65</validValue>
-      <validValue name="NAME_NOT_MOVABLE" description="The configuration of the cluster has an address in place of the member's name, or a name that it shares with another member: it cannot lead elsewhere; found: the member">66</validValue>
+      <validValue name="TOO_MANY_MOVES" description="A list must move fewer than half of the members, so that the others keep running; expected: the limit, found: members that it moves">65</validValue>
+      <validValue name="NAME_NOT_MOVABLE" description="The member cannot move, because it is configured with an address instead of a name, or shares its name with another member; found: the member">66</validValue>
       <validValue name="BAD_HOST" description="A host is neither a name nor an address, or has a port; found: the member">67</validValue>
       <validValue name="NO_MEMBERS" description="The server is standalone: it has no members">68</validValue>
       <validValue name="SIMILAR_NAME" sinceVersion="2" description="A zone, rack, brick or pool has a name that differs only in blanks or case; expected: its id">69</validValue>
       <validValue name="REPOSITIONS_LEFT" sinceVersion="2" description="Repositions still hold slots there; found: how many">70</validValue>
       <validValue name="CAPABILITY_IN_USE" sinceVersion="2" description="Capabilities are enabled already and cannot be held back; found: their bits">71</validValue>
       <validValue name="CHUNK_ELSEWHERE" sinceVersion="3" description="The chunk of that id is alive at another address: two disks carry one identity, or one was moved a moment ago; found: the chunk id">72</validValue>
-      <validValue name="SOURCES_SILENT" sinceVersion="3" description="Too few chunks with a segment of the extent keep alive, and enough are not LOST; expected: how many must be read, found: how many keep alive">73</validValue>
+      <validValue name="SOURCES_SILENT" sinceVersion="3" description="Too few chunks with a segment of the extent are responsive, although enough are not LOST; expected: how many must be read, found: how many are responsive">73</validValue>
       <validValue name="SOURCES_LOST" sinceVersion="3" description="Too few segments of the extent are left to rebuild from: its data is lost, unless a LOST chunk comes back; expected: how many must be read, found: how many are left">74</validValue>
-      <validValue name="CHUNKS_SILENT" sinceVersion="3" description="Waiting helps: it fits once chunks keep alive that are unresponsive or starting, and not LOST">75</validValue>
-      <validValue name="SPACE_UNSETTLED" sinceVersion="3" description="Waiting helps: it fits once reports and keepalives have settled what counts in full until then: new thin segments, and reservations from before a restart of their extent manager">76</validValue>
-      <validValue name="CHUNKS_FULL" sinceVersion="3" description="Too few chunks have the space, also when all is settled and the unresponsive ones are back">77</validValue>
-      <validValue name="OVERSUBSCRIBED" sinceVersion="3" description="There is space, and the chunks have promised as much as OVERSUBSCRIPTION_PPM allows">78</validValue>
-      <validValue name="CHUNKS_UNUSABLE" sinceVersion="3" description="It would fit with chunks that are LOST, isolated, in maintenance, being removed or report an error">79</validValue>
-      <validValue name="TOO_FEW_DOMAINS" sinceVersion="3" description="The pool has too few chunks of the tier that are not excluded and are in enough failure domains, whatever their space and state">80</validValue>
+      <validValue name="CHUNKS_SILENT" sinceVersion="3" description="Retry later: the request fits once chunks that are unresponsive or starting, but not LOST, send keepalives">75</validValue>
+      <validValue name="SPACE_UNSETTLED" sinceVersion="3" description="Retry later: the request fits once reports and keepalives have settled space that counts in full until then (new thin segments, and reservations from before a restart of their extent manager)">76</validValue>
+      <validValue name="CHUNKS_FULL" sinceVersion="3" description="Too few chunks have enough space, even after all space is settled and unresponsive chunks return">77</validValue>
+      <validValue name="OVERSUBSCRIBED" sinceVersion="3" description="There is free space, but the chunks have reached the limit of OVERSUBSCRIPTION_PPM">78</validValue>
+      <validValue name="CHUNKS_UNUSABLE" sinceVersion="3" description="The request would fit only by using chunks that are LOST, isolated, in maintenance, being removed or reporting an error">79</validValue>
+      <validValue name="TOO_FEW_DOMAINS" sinceVersion="3" description="The pool's chunks of this tier, less the excluded ones, span too few failure domains, regardless of their space and state">80</validValue>
       <validValue name="MOVE_UPHILL" sinceVersion="3" description="The segment stays: every chunk that could take it is fuller than its own by more than BALANCE_START_PPM, and none spreads the extent better. To empty a chunk, remove it">81</validValue>
       <validValue name="MOVE_LOWERS_SPREAD" sinceVersion="3" description="The segment stays: wherever it fits, it would share a zone, rack, brick or node with more segments of its extent than now">82</validValue>
-      <validValue name="SIBLINGS_IN_THE_WAY" sinceVersion="3" description="The chunks that should gain are too near to other segments of this extent; try another segment of the chunk">83</validValue>
-      <validValue name="NOTHING_TO_BALANCE" sinceVersion="3" description="The chunk has given enough for this plan, no chunk should gain, or balance is paused; drop what is left of its quota">84</validValue>
-      <validValue name="SPREAD_AWAITED" sinceVersion="4" description="Waiting helps: the segment stays, because the chunks that would keep its extent spread are in maintenance, unresponsive or starting">85</validValue>
+      <validValue name="SIBLINGS_IN_THE_WAY" sinceVersion="3" description="The destination chunks share failure domains with other segments of this extent; try another segment of the chunk">83</validValue>
+      <validValue name="NOTHING_TO_BALANCE" sinceVersion="3" description="Enough has moved off the chunk for this plan, no chunk needs more data, or balance is paused; discard the rest of its quota">84</validValue>
+      <validValue name="SPREAD_AWAITED" sinceVersion="4" description="Retry later: the segment stays, because the chunks that would keep its extent spread are in maintenance, unresponsive or starting">85</validValue>
       <validValue name="SPREAD_NOT_IMPROVED" sinceVersion="4" description="The segment stays: no chunk that would spread its extent better can take it and stay below HIGH_WATER_PPM">87</validValue>
       <validValue name="SPREAD_REPAIR_SUSPENDED" sinceVersion="4" description="Moves are paused, or the topology has changed within TOPOLOGY_STABLE_MS; ask again later">88</validValue>
       <validValue name="STOP_LOCK_HELD" sinceVersion="4" description="Another owner holds the stop lock; expected: that owner, found: milliseconds until it expires">89</validValue>
@@ -363,10 +363,10 @@
       <validValue name="LOCAL_NODE_UNAVAILABLE" sinceVersion="4" description="The replica stays: the volume's node has one already, or has no chunk that can take it and stay at or below LOCALITY_LOAD_PPM">92</validValue>
       <validValue name="LOCALITY_SUSPENDED" sinceVersion="4" description="No locality move is granted in this tier of the pool at present: it is too full, more urgent copies come first, or moves are paused; ask again later">93</validValue>
       <validValue name="REPLICA_IS_LOCAL" sinceVersion="4" description="The replica stays: it is on its volume's node, and its chunk is not full enough to give it up; try another segment of the chunk">94</validValue>
-      <validValue name="NO_MAJORITY" sinceVersion="4" description="With NOT_LEADER: the member hears from too few others to elect a leader">179</validValue>
+      <validValue name="NO_MAJORITY" sinceVersion="4" description="With NOT_LEADER: the member is in contact with too few others to elect a leader">179</validValue>
       <validValue name="NOT_AVAILABLE" description="This version understands the command but does not offer it yet; see the list of known limits">50</validValue>
     </enum>
-    <enum name="ConfigKey" encodingType="uint16" description="Cluster configuration that is state in the log">
+    <enum name="ConfigKey" encodingType="uint16" description="Cluster settings, which are stored in the log">
       <validValue name="EXTENT_BYTES" description="Size of an extent, bytes">1</validValue>
       <validValue name="THIN_BLOCK_BYTES" description="Allocation granularity of thin segments, bytes">2</validValue>
       <validValue name="HEADROOM_NEW_PPM" description="Share of a chunk kept free of new data, parts per million">3</validValue>
@@ -408,9 +408,9 @@
       <validValue name="RESTORE_WAIT_MS" sinceVersion="5" description="The longest that reservations wait for space reports after a restore, from when the first extent manager connects, milliseconds">39</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is instructed to do">
-      <validValue name="HAND_OVER" description="Let another member lead; which one, the others elect">1</validValue>
+      <validValue name="HAND_OVER" description="Give up leadership; the other members elect the successor">1</validValue>
     </enum>
-    <composite name="CommandHeader" description="Of every command: which cluster, who, and what to answer to (40 bytes)">
+    <composite name="CommandHeader" description="Header of every command: cluster, sender and correlation id (40 bytes)">
       <type name="clusterHigh" primitiveType="int64" description="High half of the cluster's UUID"/>
       <type name="clusterLow" primitiveType="int64" description="Low half of the cluster's UUID"/>
       <type name="correlationId" primitiveType="int64" description="Chosen by the sender, returned in the reply"/>
@@ -419,11 +419,11 @@
       <ref name="role" type="Role" description="Role of the sender"/>
       <type name="reserved" primitiveType="uint8" length="3" description="Zeros"/>
     </composite>
-    <composite name="ReplyHeader" description="Of every reply (24 bytes)">
-      <type name="correlationId" primitiveType="int64" description="That of the command"/>
+    <composite name="ReplyHeader" description="Header of every reply (24 bytes)">
+      <type name="correlationId" primitiveType="int64" description="Correlation id of the command"/>
       <type name="position" primitiveType="int64" description="Log position after the command, bytes; for a query: of the state that it read"/>
       <ref name="reason" type="Reason" description="The reason for the result"/>
-      <ref name="result" type="ResultCode" description="How it ended"/>
+      <ref name="result" type="ResultCode" description="The outcome"/>
       <type name="reserved" primitiveType="uint8" length="5" description="Zeros"/>
     </composite>
     <composite name="IpAddress" description="An IPv6 address, or an IPv4 address mapped into ::ffff:0:0/96 (16 bytes)">
@@ -437,8 +437,8 @@
       <type name="healthy" primitiveType="uint32" description="of these HEALTHY"/>
       <type name="notIsolated" primitiveType="uint32" description="of these not isolated"/>
       <type name="tier" primitiveType="uint32" description="of these offering the tier"/>
-      <type name="space" primitiveType="uint32" description="of these with the space"/>
-      <type name="spread" primitiveType="uint32" description="of these neither excluded nor sharing a node, or what strict spread keeps apart, with a segment placed already"/>
+      <type name="space" primitiveType="uint32" description="of these with enough space"/>
+      <type name="spread" primitiveType="uint32" description="of these neither excluded nor sharing a node (or a domain that strict spread separates) with a segment that is already placed"/>
     </composite>
     <composite name="Survival" description="Extents by how many failure domains of one level they can lose at once, in the worst case, and stay readable (16 bytes)">
       <type name="none" primitiveType="uint32" description="Extents that survive no such loss"/>
@@ -450,38 +450,38 @@
 
   <!-- Sessions -->
 
-  <sbe:message name="ConnectRequest" id="1" description="Asks for a session; the answer comes on the response channel">
+  <sbe:message name="ConnectRequest" id="1" description="Requests a session; the reply arrives on the response channel">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="protocolVersion" id="2" type="uint32" description="major &lt;&lt; 16 | minor &lt;&lt; 8 | patch"/>
-    <field name="responseStreamId" id="3" type="int32" description="Stream on which replies are wanted"/>
-    <data name="responseChannel" id="4" type="varStringEncoding" description="Aeron channel on which replies are wanted"/>
+    <field name="responseStreamId" id="3" type="int32" description="Stream for replies"/>
+    <data name="responseChannel" id="4" type="varStringEncoding" description="Aeron channel for replies"/>
   </sbe:message>
 
   <sbe:message name="Challenge" id="2" description="Server to client: prove that you know the secret of your role">
-    <field name="correlationId" id="1" type="int64" description="That of the connect request"/>
-    <field name="sessionId" id="2" type="int64" description="Session to be"/>
-    <field name="nonce" id="3" type="Nonce" description="Random bytes to prove over"/>
+    <field name="correlationId" id="1" type="int64" description="Correlation id of the connect request"/>
+    <field name="sessionId" id="2" type="int64" description="Id of the session being opened"/>
+    <field name="nonce" id="3" type="Nonce" description="Random bytes from which the proof is computed"/>
   </sbe:message>
 
   <sbe:message name="ChallengeResponse" id="3" description="Proof that the client knows the secret of its role">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="sessionId" id="2" type="int64" description="Session to be"/>
+    <field name="sessionId" id="2" type="int64" description="Id of the session being opened"/>
     <field name="proof" id="3" type="Proof" description="HMAC-SHA-256(secret, nonce, session id, role, sender); zeros where no secret is configured"/>
   </sbe:message>
 
   <sbe:message name="SessionEvent" id="4" description="Server to client: the session is open, refused or closed">
-    <field name="correlationId" id="1" type="int64" description="That of the connect request, or 0"/>
+    <field name="correlationId" id="1" type="int64" description="Correlation id of the connect request, or 0"/>
     <field name="sessionId" id="2" type="int64" description="Session"/>
     <field name="clusterHigh" id="3" type="int64" description="High half of the cluster UUID of the server"/>
-    <field name="clusterLow" id="4" type="int64" description="Low half"/>
+    <field name="clusterLow" id="4" type="int64" description="Low half of the cluster UUID"/>
     <field name="position" id="5" type="int64" description="Log position of the server, bytes"/>
-    <field name="leaderMember" id="6" type="int32" description="Member that leads, or -1 standalone"/>
+    <field name="leaderMember" id="6" type="int32" description="Member id of the leader; -1: a standalone server"/>
     <field name="protocolVersion" id="7" type="uint32" description="Protocol version of the server"/>
     <field name="reason" id="8" type="Reason" description="The reason for the result"/>
     <field name="result" id="9" type="ResultCode" description="OK: open; else refused or closed"/>
     <field name="closed" id="10" type="BooleanType" description="TRUE: a session that was open is closed"/>
-    <field name="maxCommandLength" id="12" type="uint32" presence="optional" sinceVersion="2" description="Longest command that the server takes, bytes; not sent: not known"/>
-    <data name="detail" id="11" type="varStringEncoding" description="One line for people: what is wrong and what to do"/>
+    <field name="maxCommandLength" id="12" type="uint32" presence="optional" sinceVersion="2" description="Longest command that the server accepts, bytes; not sent: unknown"/>
+    <data name="detail" id="11" type="varStringEncoding" description="One human-readable line: what is wrong and what to do"/>
   </sbe:message>
 
   <sbe:message name="SessionClose" id="5" description="Ends the session">
@@ -494,28 +494,28 @@
     <field name="sessionId" id="2" type="int64" description="Session"/>
   </sbe:message>
 
-  <sbe:message name="Datagram" id="7" sinceVersion="2" description="Precedes a frame that travels in a datagram of its own. Without one behind it: the server does not know the session, and sends back what it was sent">
+  <sbe:message name="Datagram" id="7" sinceVersion="2" description="Precedes a frame that is sent in its own datagram. If no frame follows, the server does not know the session and is echoing the header that it received">
     <field name="sessionId" id="1" type="int64" description="Session"/>
-    <field name="sequence" id="2" type="int64" description="Counts the datagrams of the session: 1 and on from the client, -1 and on from the server"/>
-    <field name="seal" id="3" type="Seal" description="Proof over all other bytes of the datagram"/>
+    <field name="sequence" id="2" type="int64" description="Sequence number in the session: from 1 upwards for the client, from -1 downwards for the server"/>
+    <field name="seal" id="3" type="Seal" description="Authenticates all other bytes of the datagram"/>
   </sbe:message>
 
-  <sbe:message name="StreamHeader" id="8" sinceVersion="3" description="Precedes a frame over TLS, where one connection carries several sessions. A frame without it is of stream 0">
+  <sbe:message name="StreamHeader" id="8" sinceVersion="3" description="Precedes a frame over TLS, where one connection carries several sessions. A frame without this header belongs to stream 0">
     <field name="stream" id="1" type="uint32" description="Chosen by the client: each stream has one session at a time"/>
   </sbe:message>
 
-  <!-- Topology, pools and the life of chunks -->
+  <!-- Topology, pools and chunk life cycle -->
 
-  <sbe:message name="RegisterNode" id="20" description="Makes a node known; idempotent by its data IP">
+  <sbe:message name="RegisterNode" id="20" description="Registers a node; idempotent by its data IP">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="dataIp" id="2" type="IpAddress" description="Data IP, the natural key"/>
-    <field name="name" id="3" type="Name" description="Host name for people"/>
+    <field name="name" id="3" type="Name" description="Host name, for display"/>
     <field name="zone" id="4" type="Name" description="Zone"/>
     <field name="rack" id="5" type="Name" description="Rack in the zone"/>
     <field name="brick" id="6" type="Name" description="Chassis in the rack; not given: none"/>
   </sbe:message>
 
-  <sbe:message name="MoveNode" id="21" description="Moves a node with all its chunks to another place">
+  <sbe:message name="MoveNode" id="21" description="Moves a node with all its chunks to another location in the topology">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="node" id="2" type="uint32" description="Node id"/>
     <field name="zone" id="3" type="Name" description="Zone"/>
@@ -523,26 +523,26 @@
     <field name="brick" id="5" type="Name" description="Chassis in the rack; not given: none"/>
   </sbe:message>
 
-  <sbe:message name="RemoveNode" id="22" description="Forgets a node that has no chunks">
+  <sbe:message name="RemoveNode" id="22" description="Unregisters a node that has no chunks">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="node" id="2" type="uint32" description="Node id"/>
   </sbe:message>
 
-  <sbe:message name="Maintenance" id="23" description="Puts a node into maintenance or takes it out: its chunks are isolated">
+  <sbe:message name="Maintenance" id="23" description="Starts or ends the maintenance of a node, during which its chunks are isolated">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="node" id="2" type="uint32" description="Node id"/>
     <field name="until" id="3" type="int64" description="End, milliseconds of the log's clock; 0: until ended by an operator"/>
-    <field name="on" id="4" type="BooleanType" description="Into or out of"/>
+    <field name="on" id="4" type="BooleanType" description="TRUE starts maintenance, FALSE ends it"/>
   </sbe:message>
 
-  <sbe:message name="RegisterChunk" id="24" description="Makes a chunk known; idempotent by ip and port; an unknown node is created">
+  <sbe:message name="RegisterChunk" id="24" description="Registers a chunk; idempotent by ip and port. An unknown node is created">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="ip" id="2" type="IpAddress" description="Data IP of its node"/>
-    <field name="capabilities" id="3" type="uint64" description="Bits of what its software can do"/>
+    <field name="capabilities" id="3" type="uint64" description="Capability bits of the sender's software"/>
     <field name="rawCapacityBytes" id="4" type="uint64" description="Raw capacity for the licence, bytes; 0: not known yet"/>
     <field name="port" id="5" type="uint16" description="Port, the natural key together with the ip"/>
     <field name="pool" id="6" type="Name" description="Storage pool; not given: default"/>
-    <field name="keepsId" id="7" type="BooleanType" presence="optional" sinceVersion="3" description="The daemon keeps the chunk's id with the data, and sends it as the sender: if it sends none, its disk is a new one"/>
+    <field name="keepsId" id="7" type="BooleanType" presence="optional" sinceVersion="3" description="The daemon stores the chunk's id with the data and sends it as the sender. If it sends no id, its disk is new"/>
   </sbe:message>
 
   <sbe:message name="RemoveChunk" id="25" description="Starts the evacuation of a chunk: IN_USE to REMOVING">
@@ -550,19 +550,19 @@
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
   </sbe:message>
 
-  <sbe:message name="RemoveChunks" id="36" sinceVersion="3" description="Starts the evacuation of a set of chunks at once, so that none takes what leaves another. Those that are REMOVING stay so; where one is unknown, nothing changes">
+  <sbe:message name="RemoveChunks" id="36" sinceVersion="3" description="Starts the evacuation of a set of chunks at once, so that no data moves between them. Chunks that are REMOVING stay so. If any chunk is unknown, nothing changes">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <group name="chunks" id="2" dimensionType="groupSizeEncoding" description="The set">
+    <group name="chunks" id="2" dimensionType="groupSizeEncoding" description="The set of chunks">
       <field name="chunk" id="3" type="uint32" description="Chunk id"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="CancelRemoval" id="26" description="Back from REMOVING to IN_USE">
+  <sbe:message name="CancelRemoval" id="26" description="Cancels the evacuation of a chunk: REMOVING to IN_USE">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
   </sbe:message>
 
-  <sbe:message name="CompleteRemoval" id="27" description="From REMOVING to REMOVED, once nothing is left there">
+  <sbe:message name="CompleteRemoval" id="27" description="Completes the removal of an empty chunk: REMOVING to REMOVED">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
     <field name="removeNode" id="3" type="BooleanType" description="Remove the node too when this was its last chunk"/>
@@ -571,7 +571,7 @@
   <sbe:message name="Isolate" id="28" description="Sets or clears the sub-health isolation of a chunk by hand">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
-    <field name="on" id="3" type="BooleanType" description="Isolate or not"/>
+    <field name="on" id="3" type="BooleanType" description="TRUE sets the isolation, FALSE clears it"/>
   </sbe:message>
 
   <sbe:message name="CreatePool" id="29" description="Creates a storage pool; idempotent by name">
@@ -596,23 +596,23 @@
     <field name="name" id="3" type="Name" description="New host name"/>
   </sbe:message>
 
-  <sbe:message name="FindPeers" id="34" sinceVersion="2" description="A chunk wants to know whom its node is to probe. Ask again now and then: the topology changes">
+  <sbe:message name="FindPeers" id="34" sinceVersion="2" description="Requests the peers that a chunk's node should probe. Repeat it periodically, because the topology changes">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
   </sbe:message>
 
-  <sbe:message name="DiskGone" id="35" sinceVersion="3" description="A daemon does not find the disk of the chunk at its address: the chunk is LOST at once, or DISCONNECTED in maintenance. Repeat it in place of keepalives">
+  <sbe:message name="DiskGone" id="35" sinceVersion="3" description="Reports that a daemon cannot find the disk of the chunk at its address. The chunk becomes LOST at once, or DISCONNECTED during maintenance. Repeat it instead of keepalives">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="ip" id="2" type="IpAddress" description="Data IP of its node"/>
     <field name="port" id="3" type="uint16" description="Port of the chunk"/>
     <field name="text" id="4" type="Text128" description="For operators: which disk, and what was found in its place"/>
   </sbe:message>
 
-  <sbe:message name="KeepAlive" id="32" description="A chunk is alive: health, measured space, connectivity, running commands">
+  <sbe:message name="KeepAlive" id="32" description="A chunk's periodic report of its health, measured space, connectivity and running commands">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
-    <field name="fence" id="3" type="int64" description="Newest fence that it had received before it took its measurement, a log position; -1: none"/>
-    <field name="capabilities" id="4" type="uint64" description="Bits of what its software can do"/>
+    <field name="fence" id="3" type="int64" description="Newest fence that the chunk had received before it took its measurement, a log position; -1: none"/>
+    <field name="capabilities" id="4" type="uint64" description="Capability bits of the sender's software"/>
     <field name="readIops" id="5" type="uint32" description="Reads per second"/>
     <field name="writeIops" id="6" type="uint32" description="Writes per second"/>
     <field name="readBytesPerSecond" id="7" type="uint64" description="Read bandwidth, bytes per second"/>
@@ -621,18 +621,18 @@
     <field name="runningMigrates" id="10" type="uint16" description="Running migrates"/>
     <field name="runningSinks" id="11" type="uint16" description="Running sinks"/>
     <field name="runningElevates" id="12" type="uint16" description="Running elevates"/>
-    <field name="warning" id="13" type="BooleanType" description="It reports an error itself"/>
-    <field name="diskLatencyMicros" id="24" type="uint32" sinceVersion="3" description="Median time of a small read past the page cache, microseconds; 0: not measured"/>
-    <field name="diskModel" id="25" type="uint32" sinceVersion="3" description="Any number that disks share whose latencies may be compared: the same model, measured the same way"/>
-    <field name="diskMediaErrors" id="26" type="uint32" sinceVersion="3" description="Media errors in the life of the disk"/>
+    <field name="warning" id="13" type="BooleanType" description="The chunk reports an error"/>
+    <field name="diskLatencyMicros" id="24" type="uint32" sinceVersion="3" description="Median time of a small read that bypasses the page cache, microseconds; 0: not measured"/>
+    <field name="diskModel" id="25" type="uint32" sinceVersion="3" description="An arbitrary number shared by disks with comparable latencies: the same model, measured the same way"/>
+    <field name="diskMediaErrors" id="26" type="uint32" sinceVersion="3" description="Media errors over the disk's lifetime"/>
     <field name="linkMegabits" id="27" type="uint32" sinceVersion="3" description="Speed of its node's link, Mb/s; 0: not known"/>
     <field name="linkBestMegabits" id="28" type="uint32" sinceVersion="3" description="The highest speed that this link has had, Mb/s"/>
     <field name="diskKelvin" id="29" type="uint16" sinceVersion="3" description="Temperature of the disk; 0: not known"/>
-    <field name="diskWarnings" id="30" type="uint8" sinceVersion="3" description="NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also ATA's verdict), 8 read-only, 16 power-loss protection failed; and 64 the 4 is ATA's verdict, 128 reads or writes fail"/>
-    <field name="diskSpareUsedPercent" id="31" type="uint8" sinceVersion="3" description="100 less the spare that is left"/>
+    <field name="diskWarnings" id="30" type="uint8" sinceVersion="3" description="NVMe critical warning bits: 1 spare low, 2 temperature, 4 reliability degraded (also a failed ATA health check), 8 read-only, 16 power-loss protection failed. Additional bits: 64 the value 4 comes from ATA, 128 reads or writes fail"/>
+    <field name="diskSpareUsedPercent" id="31" type="uint8" sinceVersion="3" description="100 minus the percentage of spare capacity that is left"/>
     <field name="diskWearPercent" id="32" type="uint8" sinceVersion="3" description="Share of the rated endurance that is used; may exceed 100"/>
-    <field name="diskName" id="33" type="DeviceName" sinceVersion="3" description="What the node calls the disk, as in nvme3n1"/>
-    <field name="loadMeasured" id="34" type="BooleanType" sinceVersion="4" description="It measures its IOPS and bandwidth, so four zeros mean idle. Otherwise they mean not known"/>
+    <field name="diskName" id="33" type="DeviceName" sinceVersion="3" description="Device name on the node, such as nvme3n1"/>
+    <field name="loadMeasured" id="34" type="BooleanType" sinceVersion="4" description="The chunk measures its IOPS and bandwidth, so four zeros mean idle. Otherwise they mean unknown"/>
     <group name="tiers" id="14" dimensionType="groupSizeEncoding" description="Tiers that it offers; a tier that is not listed is not offered">
       <field name="total" id="15" type="uint64" description="Total capacity, bytes"/>
       <field name="failed" id="16" type="uint64" description="of which failed, bytes"/>
@@ -640,7 +640,7 @@
       <field name="thinUsedPrioritized" id="18" type="uint64" description="Measured bytes of PRIORITIZED thin segments"/>
       <field name="tier" id="19" type="Tier" description="Tier"/>
     </group>
-    <group name="peers" id="20" dimensionType="groupSizeEncoding" description="Chunks whose reachability it measured and found poor; its own: the link of its node is">
+    <group name="peers" id="20" dimensionType="groupSizeEncoding" description="Chunks to which the sender measured a degraded connection. The sender's own id means that its node's link is degraded">
       <field name="chunk" id="21" type="uint32" description="Chunk id of the peer"/>
       <field name="roundTripMicros" id="22" type="uint32" description="Median round trip, microseconds; the largest value: not reachable"/>
       <field name="lossPerMille" id="23" type="uint16" description="Packets lost, per mille"/>
@@ -649,66 +649,66 @@
 
   <!-- Extent managers and space -->
 
-  <sbe:message name="ConnectEm" id="50" description="An extent manager (new, restarted, or with a new leader) makes itself known with its incarnation">
+  <sbe:message name="ConnectEm" id="50" description="Registers an extent manager (new, restarted, or with a new leader) with its incarnation">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="capabilities" id="2" type="uint64" description="Bits of what its software can do"/>
+    <field name="capabilities" id="2" type="uint64" description="Capability bits of the sender's software"/>
   </sbe:message>
 
-  <sbe:message name="RemoveEm" id="51" description="Forgets an extent manager: its rows, reservations, quotas and minimum shares, in one command">
+  <sbe:message name="RemoveEm" id="51" description="Unregisters an extent manager and deletes its rows, reservations, quotas and minimum shares, in one command">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="em" id="2" type="uint32" description="Extent manager id"/>
   </sbe:message>
 
-  <sbe:message name="EmHeartbeat" id="52" description="An extent manager is alive: recover needs and command quotas">
+  <sbe:message name="EmHeartbeat" id="52" description="An extent manager's periodic report of its recovery needs and command quotas">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="topologyVersion" id="2" type="int64" description="Topology version that it has"/>
-    <field name="needsRecover" id="3" type="BooleanType" description="It has extents that miss a segment"/>
-    <field name="missingAtRisk" id="14" type="uint32" presence="optional" sinceVersion="2" description="Segments that it misses of extents that may lose no other one"/>
-    <field name="missingOneLeft" id="15" type="uint32" presence="optional" sinceVersion="2" description="The same of extents that may lose one more"/>
-    <field name="missingMoreLeft" id="16" type="uint32" presence="optional" sinceVersion="2" description="The same of extents that may lose several more"/>
-    <field name="waitingForSlot" id="17" type="uint32" presence="optional" sinceVersion="2" description="of all these waiting for a slot"/>
-    <field name="waitingForSpace" id="18" type="uint32" presence="optional" sinceVersion="2" description="of all these refused for want of space, a domain or a source"/>
-    <field name="slotsNeeded" id="19" type="uint64" presence="optional" sinceVersion="2" description="Slots that all of these take together: one at each chunk that is read or written"/>
+    <field name="topologyVersion" id="2" type="int64" description="Topology version known to the sender"/>
+    <field name="needsRecover" id="3" type="BooleanType" description="The extent manager has extents with a missing segment"/>
+    <field name="missingAtRisk" id="14" type="uint32" presence="optional" sinceVersion="2" description="Missing segments of extents that cannot tolerate another loss"/>
+    <field name="missingOneLeft" id="15" type="uint32" presence="optional" sinceVersion="2" description="Missing segments of extents that tolerate one more loss"/>
+    <field name="missingMoreLeft" id="16" type="uint32" presence="optional" sinceVersion="2" description="Missing segments of extents that tolerate several more losses"/>
+    <field name="waitingForSlot" id="17" type="uint32" presence="optional" sinceVersion="2" description="Missing segments that are waiting for a slot"/>
+    <field name="waitingForSpace" id="18" type="uint32" presence="optional" sinceVersion="2" description="Missing segments whose rebuild was refused for lack of space, a domain or a source"/>
+    <field name="slotsNeeded" id="19" type="uint64" presence="optional" sinceVersion="2" description="Slots needed to rebuild all missing segments: one at each chunk that is read or written"/>
     <field name="unrecoverable" id="20" type="uint32" presence="optional" sinceVersion="3" description="Segments that were last refused with SOURCES_LOST"/>
-    <field name="staleSegments" id="21" type="uint32" presence="optional" sinceVersion="3" description="Segments that missed a write or are gone from their disks, and are not yet renewed"/>
-    <field name="staleChunk" id="22" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
-    <field name="goneSegments" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that are gone from their disks, of whose extents too little is left to rebuild them"/>
-    <field name="goneChunk" id="24" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
-    <field name="unknownSegments" id="25" type="uint32" presence="optional" sinceVersion="3" description="Segments of its own on the disks for which its table cannot account"/>
-    <field name="unknownChunk" id="26" type="uint32" presence="optional" sinceVersion="3" description="Chunk with most of these"/>
-    <field name="failingSegments" id="27" type="uint32" presence="optional" sinceVersion="3" description="Segments whose copies fail again and again"/>
-    <field name="failingChunk" id="28" type="uint32" presence="optional" sinceVersion="3" description="Last destination of most of these"/>
-    <field name="takesMoves" id="29" type="BooleanType" presence="optional" sinceVersion="3" description="It moves what the moves of the replies ask for. Not sent: it gets none"/>
-    <field name="reportsSpread" id="30" type="BooleanType" presence="optional" sinceVersion="4" description="It sends ReportSpread, so stop checks wait for its count"/>
+    <field name="staleSegments" id="21" type="uint32" presence="optional" sinceVersion="3" description="Segments that missed a write or are gone from their disks, and are not yet repaired"/>
+    <field name="staleChunk" id="22" type="uint32" presence="optional" sinceVersion="3" description="Chunk with the most such segments"/>
+    <field name="goneSegments" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that are gone from their disks and have too few sources left for a rebuild"/>
+    <field name="goneChunk" id="24" type="uint32" presence="optional" sinceVersion="3" description="Chunk with the most such segments"/>
+    <field name="unknownSegments" id="25" type="uint32" presence="optional" sinceVersion="3" description="Segments of this extent manager on the disks that its table does not account for"/>
+    <field name="unknownChunk" id="26" type="uint32" presence="optional" sinceVersion="3" description="Chunk with the most such segments"/>
+    <field name="failingSegments" id="27" type="uint32" presence="optional" sinceVersion="3" description="Segments whose copies fail repeatedly"/>
+    <field name="failingChunk" id="28" type="uint32" presence="optional" sinceVersion="3" description="Most common last destination of the failing copies"/>
+    <field name="takesMoves" id="29" type="BooleanType" presence="optional" sinceVersion="3" description="The extent manager performs the moves that heartbeat replies request. Not sent: it is assigned none"/>
+    <field name="reportsSpread" id="30" type="BooleanType" presence="optional" sinceVersion="4" description="The extent manager sends ReportSpread, so stop checks wait for its count"/>
     <field name="failingCall" id="40" type="ApplicationCall" presence="optional" sinceVersion="5" description="A call that keeps failing or hangs"/>
     <field name="failingCallSubject" id="41" type="int64" presence="optional" sinceVersion="5" description="Id of the extent or chunk of that call"/>
     <field name="policyObstacle" id="42" type="PolicyObstacle" presence="optional" sinceVersion="5" description="Why it cannot apply some policies"/>
     <field name="policyExtents" id="43" type="uint32" presence="optional" sinceVersion="5" description="Extents with that obstacle"/>
-    <group name="quotas" id="4" dimensionType="groupSizeEncoding" description="Per chunk and kind, what it runs and would run; what is not named has not changed">
-      <field name="grantSeen" id="5" type="int64" description="Newest grant of this chunk and kind that it has taken over; 0: none"/>
+    <group name="quotas" id="4" dimensionType="groupSizeEncoding" description="Running and waiting commands per chunk and kind; omitted entries are unchanged">
+      <field name="grantSeen" id="5" type="int64" description="Newest grant for this chunk and kind that the extent manager has applied; 0: none"/>
       <field name="chunk" id="6" type="uint32" description="Chunk id; 0: the whole cluster"/>
       <field name="executing" id="7" type="uint16" description="Running commands, those of earlier incarnations too"/>
       <field name="waiting" id="8" type="uint16" description="Commands that wait for a slot"/>
       <field name="kind" id="9" type="CommandKind" description="Kind"/>
-      <field name="allowed" id="13" type="uint16" presence="optional" sinceVersion="2" description="Commands that it may run as far as it knows, less what it gives back for want of work"/>
+      <field name="allowed" id="13" type="uint16" presence="optional" sinceVersion="2" description="The allowance known to the extent manager, minus what it returns for lack of work"/>
     </group>
-    <group name="unusable" id="10" dimensionType="groupSizeEncoding" description="Not read: the server sees each refusal itself">
+    <group name="unusable" id="10" dimensionType="groupSizeEncoding" description="Ignored: the server sees each refusal itself">
       <field name="bytes" id="11" type="uint64" description="Bytes"/>
       <field name="source" id="12" type="uint32" description="Chunk id"/>
       <field name="destination" id="13" type="uint32" description="Chunk id"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="ReserveForAllocation" id="53" description="Asks for locations of new segments and reserves their space under a space version">
+  <sbe:message name="ReserveForAllocation" id="53" description="Requests locations for new segments and reserves their space under a space version">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
-    <group name="items" id="3" dimensionType="groupSizeEncoding" description="What is asked for, item by item">
+    <group name="items" id="3" dimensionType="groupSizeEncoding" description="The requested allocations">
       <field name="extents" id="4" type="uint32" description="How many extents"/>
-      <field name="segmentBytes" id="5" type="uint64" description="Nominal size of a segment, bytes; 0: by extent size and resiliency"/>
+      <field name="segmentBytes" id="5" type="uint64" description="Nominal size of a segment, bytes; 0: derived from extent size and resiliency"/>
       <field name="prefer" id="6" type="uint32" description="Chunk for the first segment, if its load and the spread allow; 0: none"/>
       <field name="preferZone" id="7" type="uint32" description="Zone for the majority of the segments, or one of two, as long as it has chunks below the high-water mark; 0: none"/>
       <field name="pool" id="8" type="uint32" description="Pool id; 0: the default pool"/>
-      <field name="replicas" id="9" type="uint8" description="Replicas an extent; 0: erasure coded"/>
+      <field name="replicas" id="9" type="uint8" description="Replicas per extent; 0: erasure coded"/>
       <field name="ecData" id="10" type="uint8" description="k of EC(k,m); 0: replicated"/>
       <field name="ecParity" id="11" type="uint8" description="m of EC(k,m)"/>
       <field name="purpose" id="12" type="Purpose" description="Why"/>
@@ -716,8 +716,8 @@
       <field name="provision" id="14" type="Provision" description="Provision"/>
       <field name="priority" id="15" type="Priority" description="Priority"/>
       <field name="partial" id="16" type="BooleanType" description="Grant what fits instead of refusing the item"/>
-      <field name="strictSpread" id="17" type="BooleanType" description="Refuse rather than put two segments into one zone while the pool has a zone without a segment of the extent; the same for racks, then bricks. The pool has the domains of all its registered chunks, whatever their state, space and tiers; where a zone is preferred, zones may be shared. Refused so: NO_DOMAIN"/>
-      <field name="localNode" id="22" type="uint32" presence="optional" sinceVersion="4" description="Node where the volume is attached. Unless a chunk is preferred, its emptiest chunk is; 0: none"/>
+      <field name="strictSpread" id="17" type="BooleanType" description="Refuse with NO_DOMAIN rather than put two segments into one zone while the pool has a zone without a segment of the extent; likewise for racks, then bricks. The domains of all registered chunks of the pool count, regardless of their state, space and tiers. If a zone is preferred, segments may share zones"/>
+      <field name="localNode" id="22" type="uint32" presence="optional" sinceVersion="4" description="Node where the volume is attached. Its emptiest chunk is preferred, unless prefer is set; 0: none"/>
       <group name="exclude" id="18" dimensionType="groupSizeEncoding" description="Chunks not to be used">
         <field name="chunk" id="19" type="uint32" description="Chunk id"/>
       </group>
@@ -727,26 +727,26 @@
     </group>
   </sbe:message>
 
-  <sbe:message name="FreeForAllocation" id="54" description="Gives back (part of) a reservation of the same space version">
+  <sbe:message name="FreeForAllocation" id="54" description="Releases all or part of a reservation of the same space version">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
     <field name="segmentBytes" id="3" type="uint64" description="Nominal size of each segment, bytes"/>
     <field name="tier" id="4" type="Tier" description="Tier"/>
     <field name="provision" id="5" type="Provision" description="Provision"/>
     <field name="priority" id="6" type="Priority" description="Priority"/>
-    <group name="chunks" id="7" dimensionType="groupSizeEncoding" description="One entry a segment">
+    <group name="chunks" id="7" dimensionType="groupSizeEncoding" description="One entry per segment">
       <field name="chunk" id="8" type="uint32" description="Chunk id"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="ReserveForReposition" id="55" description="Asks for source and destination of segments to rebuild or move; reserves rx at the destination">
+  <sbe:message name="ReserveForReposition" id="55" description="Requests a source and a destination for segments to rebuild or move, and reserves incoming (rx) space at the destination">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
     <field name="kind" id="3" type="RepositionKind" description="Why"/>
     <field name="takesSlots" id="21" type="BooleanType" presence="optional" sinceVersion="2" description="Each reposition takes a slot at its destination and at each source that is read, or is refused with NO_SLOT; the sender reports when it ends. Not sent: it takes none"/>
-    <group name="items" id="4" dimensionType="groupSizeEncoding" description="One segment each">
-      <field name="segmentBytes" id="5" type="uint64" description="Nominal size, bytes; 0: by extent size and resiliency"/>
-      <field name="replace" id="6" type="uint32" description="Chunk whose segment is missing, or is to be moved away. A missing one is rebuilt elsewhere, or there where no other chunk can take it and the chunk takes new segments: its disk was swapped. To keep away from it, exclude it"/>
+    <group name="items" id="4" dimensionType="groupSizeEncoding" description="One entry per segment">
+      <field name="segmentBytes" id="5" type="uint64" description="Nominal size, bytes; 0: derived from extent size and resiliency"/>
+      <field name="replace" id="6" type="uint32" description="Chunk whose segment is missing, or is to be moved away. A missing segment is rebuilt elsewhere if possible, and otherwise on this chunk if it accepts new segments, as after a disk swap. To prevent that, exclude the chunk"/>
       <field name="prefer" id="7" type="uint32" description="Destination to take first; 0: none"/>
       <field name="replicas" id="8" type="uint8" description="Replicas of the extent; 0: erasure coded"/>
       <field name="ecData" id="9" type="uint8" description="k of EC(k,m); 0: replicated"/>
@@ -756,11 +756,11 @@
       <field name="provision" id="13" type="Provision" description="Provision"/>
       <field name="priority" id="14" type="Priority" description="Priority"/>
       <field name="preferZone" id="19" type="uint32" description="Zone that the extent prefers, as when it was allocated; 0: none"/>
-      <field name="volumePriority" id="20" type="uint8" presence="optional" sinceVersion="2" description="Among extents that may lose as many segments, those of a higher number go first; not sent: 0"/>
-      <field name="forBalance" id="22" type="BooleanType" presence="optional" sinceVersion="3" description="The move is one of those that a heartbeat's reply asked for: it is granted only towards a chunk that should gain"/>
-      <field name="goal" id="23" type="MoveGoal" presence="optional" sinceVersion="4" description="What a move has to achieve, or be refused. Not sent: NONE"/>
-      <field name="localNode" id="24" type="uint32" presence="optional" sinceVersion="4" description="Node where the volume is attached: a replica there stays, and a rebuild or drain goes there if it has none; 0: none. Not read for erasure codes"/>
-      <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, unresponsive ones too. A replica needs one that keeps alive, a shard k">
+      <field name="volumePriority" id="20" type="uint8" presence="optional" sinceVersion="2" description="Among extents with equal remaining redundancy, higher numbers go first; not sent: 0"/>
+      <field name="forBalance" id="22" type="BooleanType" presence="optional" sinceVersion="3" description="A heartbeat reply requested this move: it is granted only to a chunk that should receive data"/>
+      <field name="goal" id="23" type="MoveGoal" presence="optional" sinceVersion="4" description="The move is refused unless it achieves this goal. Not sent: NONE"/>
+      <field name="localNode" id="24" type="uint32" presence="optional" sinceVersion="4" description="Node where the volume is attached: a replica there stays, and a rebuild or drain goes there if it has none; 0: none. Ignored for erasure codes"/>
+      <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, including unresponsive ones. A replica needs one responsive source, and a shard needs k">
         <field name="chunk" id="16" type="uint32" description="Chunk id"/>
       </group>
       <group name="exclude" id="17" dimensionType="groupSizeEncoding" description="Chunks not to be used">
@@ -769,14 +769,14 @@
     </group>
   </sbe:message>
 
-  <sbe:message name="FreeForReposition" id="56" description="Gives back rx reserved under the same space version">
+  <sbe:message name="FreeForReposition" id="56" description="Releases incoming (rx) space that was reserved under the same space version">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
     <field name="segmentBytes" id="3" type="uint64" description="Nominal size of each segment, bytes"/>
     <field name="tier" id="4" type="Tier" description="Tier"/>
     <field name="provision" id="5" type="Provision" description="Provision"/>
     <field name="priority" id="6" type="Priority" description="Priority"/>
-    <group name="chunks" id="7" dimensionType="groupSizeEncoding" description="Destinations, one entry a segment">
+    <group name="chunks" id="7" dimensionType="groupSizeEncoding" description="Destinations, one entry per segment">
       <field name="chunk" id="8" type="uint32" description="Chunk id"/>
     </group>
   </sbe:message>
@@ -789,7 +789,7 @@
   <sbe:message name="ReportSpaceRows" id="58" description="Rows of the open report, in any number of fragments">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk and space class">
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per chunk and space class">
       <field name="bytes" id="4" type="uint64" description="Nominal bytes of the segments"/>
       <field name="rxBytes" id="5" type="uint64" description="Nominal bytes of reposition destinations"/>
       <field name="chunk" id="6" type="uint32" description="Chunk id"/>
@@ -800,19 +800,19 @@
       <field name="priority" id="11" type="Priority" description="Priority"/>
       <field name="localBytes" id="12" type="uint64" presence="optional" sinceVersion="4" description="Of these bytes, replicas on the node where their volume is attached. Balance leaves them there. Not part of the checksum"/>
       <field name="prefetchedBytes" id="13" type="uint64" presence="optional" sinceVersion="4" description="Nominal bytes of segments that are reserved for future extents; not included in bytes. Needs feature level 4"/>
-      <field name="prefetchedSegments" id="14" type="uint32" presence="optional" sinceVersion="4" description="Their number. Unless it is 0, the two add a second word to the checksum: that of a row whose segments and bytes are 0, and whose rxSegments and rxBytes are these two, negated"/>
+      <field name="prefetchedSegments" id="14" type="uint32" presence="optional" sinceVersion="4" description="Number of prefetched segments. Unless it is 0, the checksum gets a second word: that of a row whose segments and bytes are 0, and whose rxSegments and rxBytes are prefetchedSegments and prefetchedBytes, negated"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="ReportSpaceEnd" id="59" description="Ends the report: it takes effect now, whole, if count and checksum fit">
+  <sbe:message name="ReportSpaceEnd" id="59" description="Ends the report, which takes effect atomically if the row count and checksum match">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
     <field name="checksum" id="3" type="uint64" description="Sum over the rows, modulo 2^64, of the row mixer that the protocol page defines"/>
     <field name="rowCount" id="4" type="uint32" description="Rows sent"/>
-    <field name="widths" id="5" type="uint64" presence="optional" sinceVersion="3" description="How many segments the extents have, temporary ones not counted: bit n is set where there are extents of n; 0: not reported"/>
+    <field name="widths" id="5" type="uint64" presence="optional" sinceVersion="3" description="Extent widths in use, excluding temporary segments: bit n is set if there are extents of n segments; 0: not reported"/>
   </sbe:message>
 
-  <sbe:message name="SpaceDelta" id="60" description="Changes since the last report that must be seen soon; they only lower or move what it said">
+  <sbe:message name="SpaceDelta" id="60" description="Urgent changes since the last report; they only reduce or move the reported space">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
     <group name="rows" id="3" dimensionType="groupSizeEncoding" description="Signed changes; all of them or none take effect">
@@ -830,7 +830,7 @@
   <sbe:message name="UpdateProvision" id="61" description="THICK segments became THIN">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk">
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per chunk">
       <field name="bytes" id="4" type="uint64" description="Nominal bytes"/>
       <field name="chunk" id="5" type="uint32" description="Chunk id"/>
       <field name="segments" id="6" type="uint32" description="Segments"/>
@@ -842,7 +842,7 @@
   <sbe:message name="RemoveExtents" id="62" description="Segments of removed extents are gone">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="version" id="2" type="int64" description="Space version of the extent manager"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk and space class">
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per chunk and space class">
       <field name="bytes" id="4" type="uint64" description="Nominal bytes"/>
       <field name="chunk" id="5" type="uint32" description="Chunk id"/>
       <field name="segments" id="6" type="uint32" description="Segments"/>
@@ -852,36 +852,36 @@
     </group>
   </sbe:message>
 
-  <sbe:message name="EndRepositions" id="63" sinceVersion="2" description="Repositions ended, whether they succeeded or not: their slots are free. What is not known, or ended before, does not matter">
+  <sbe:message name="EndRepositions" id="63" sinceVersion="2" description="Reports that repositions have ended, successfully or not, and frees their slots. Unknown or already ended repositions are ignored">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="version" id="2" type="int64" description="Only those that were reserved under a lower space version ended; 0: whatever the version"/>
-    <group name="ended" id="3" dimensionType="groupSizeEncoding" description="By their numbers, from the highest down">
+    <field name="version" id="2" type="int64" description="Ends only repositions that were reserved under a lower space version; 0: any version"/>
+    <group name="ended" id="3" dimensionType="groupSizeEncoding" description="Ranges of reposition numbers, in descending order">
       <field name="first" id="4" type="int64" description="Lowest number that ended"/>
-      <field name="last" id="5" type="int64" description="Highest number; the same for a single one"/>
+      <field name="last" id="5" type="int64" description="Highest number that ended; equal to first for a single reposition"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="ReportSpread" id="64" sinceVersion="4" description="What the extents of an extent manager survive, and its answers to the stop checks. Replaces its previous report; send one at least every minute">
+  <sbe:message name="ReportSpread" id="64" sinceVersion="4" description="Reports how many failures an extent manager's extents survive, and answers the stop checks. Replaces the previous report; send one at least every minute">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="safetyVersion" id="2" type="int64" description="From the first page of the chunk listing that the counts rest on"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a pool and tier with extents; pool 0 is the default pool">
+    <field name="safetyVersion" id="2" type="int64" description="Safety version from the first page of the chunk listing on which the counts are based"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per pool and tier with extents; pool 0 is the default pool">
       <field name="pool" id="4" type="uint32" description="Pool id"/>
-      <field name="chunks" id="5" type="Survival" description="Extents by the chunks that they can lose. Only segments that are current and reachable count"/>
-      <field name="nodes" id="6" type="Survival" description="The same for nodes"/>
-      <field name="bricks" id="7" type="Survival" description="The same for bricks; a node without a brick counts as one"/>
-      <field name="racks" id="8" type="Survival" description="The same for racks"/>
-      <field name="zones" id="9" type="Survival" description="The same for zones"/>
-      <field name="unreadable" id="10" type="uint32" description="Extents with too few such segments to be read; they also count as surviving nothing"/>
+      <field name="chunks" id="5" type="Survival" description="Extents by how many chunk failures they survive. Only segments that are current and reachable count"/>
+      <field name="nodes" id="6" type="Survival" description="Extents by how many node failures they survive"/>
+      <field name="bricks" id="7" type="Survival" description="Extents by how many brick failures they survive; a node without a brick counts as one"/>
+      <field name="racks" id="8" type="Survival" description="Extents by how many rack failures they survive"/>
+      <field name="zones" id="9" type="Survival" description="Extents by how many zone failures they survive"/>
+      <field name="unreadable" id="10" type="uint32" description="Extents with too few current, reachable segments to be read; they also count as surviving no failure"/>
       <field name="degraded" id="11" type="uint32" description="Extents with a segment that is stale or unreachable"/>
-      <field name="movesWaiting" id="12" type="uint32" description="Extents that a move would spread better, and that wait for it"/>
+      <field name="movesWaiting" id="12" type="uint32" description="Extents that are waiting for a move to improve their spread"/>
       <field name="movesRefused" id="13" type="uint32" description="Extents that a move would spread better, and whose last move was refused or failed"/>
       <field name="movesDone" id="14" type="uint32" description="Segments moved for spread since the present repair began"/>
-      <field name="rebuilds" id="15" type="uint32" description="Segments whose rebuild runs or only waits for its turn"/>
+      <field name="rebuilds" id="15" type="uint32" description="Segments whose rebuild is running or queued"/>
       <field name="tier" id="16" type="Tier" description="Tier"/>
-      <field name="local" id="23" type="uint32" description="Replicated extents of attached volumes with a replica on that node"/>
-      <field name="remote" id="24" type="uint32" description="The same without one"/>
-      <field name="localityWaiting" id="25" type="uint32" description="Of these, extents that wait for a move there"/>
-      <field name="localityRefused" id="26" type="uint32" description="Of these, extents whose last move there was refused or failed"/>
+      <field name="local" id="23" type="uint32" description="Replicated extents of attached volumes with a replica on the volume's node"/>
+      <field name="remote" id="24" type="uint32" description="Replicated extents of attached volumes without a replica on the volume's node"/>
+      <field name="localityWaiting" id="25" type="uint32" description="Remote extents that are waiting for a move to the volume's node"/>
+      <field name="localityRefused" id="26" type="uint32" description="Remote extents whose last move to the volume's node was refused or failed"/>
       <field name="sinkBytes" id="27" type="uint64" description="PERFORMANCE only: nominal bytes of all segments of the extents that are due to sink"/>
       <field name="sinksRefused" id="28" type="uint32" description="PERFORMANCE only: extents that are due to sink, and whose last reservation for that was refused"/>
       <field name="pinsRefused" id="29" type="uint32" description="PERFORMANCE only: extents that should be pinned, and whose last reservation for that was refused"/>
@@ -889,7 +889,7 @@
     <group name="checks" id="17" dimensionType="groupSizeEncoding" description="One entry for each stop check that this listing showed">
       <field name="example" id="18" type="int64" description="Id of one extent that would become unreadable"/>
       <field name="unreadable" id="19" type="uint32" description="Readable extents with a segment in the set that would become unreadable. Stale segments, and those on unreachable chunks or in maintenance, do not count as copies"/>
-      <field name="unverified" id="20" type="uint32" description="Further extents that stay readable only if disks are intact that were not compared with the table since their restart"/>
+      <field name="unverified" id="20" type="uint32" description="Further extents whose readability depends on disks that have not been compared with the table since their restart"/>
       <field name="lastCopy" id="21" type="uint32" description="Extents that would stay readable without any redundancy"/>
       <field name="check" id="22" type="uint8" description="Number of the check, 0 to 7"/>
     </group>
@@ -899,61 +899,61 @@
 
   <sbe:message name="PauseRebalance" id="80" description="Stops or resumes migration for balance">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="on" id="2" type="BooleanType" description="Pause or resume"/>
+    <field name="on" id="2" type="BooleanType" description="TRUE pauses, FALSE resumes"/>
   </sbe:message>
 
   <sbe:message name="RebalanceWindow" id="81" description="Hours of the day in which balance may run">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="startMinute" id="2" type="uint16" description="First minute of the day; UTC, unless an offset is sent"/>
-    <field name="endMinute" id="3" type="uint16" description="Minute after the last; equal to the start: 24 hours"/>
-    <field name="days" id="4" type="uint8" presence="optional" sinceVersion="3" description="Days on which the window opens, a bit each from Monday as the lowest; 0: all"/>
-    <field name="offsetMinutes" id="5" type="int16" presence="optional" sinceVersion="3" description="By how much the time of day is ahead of UTC"/>
+    <field name="endMinute" id="3" type="uint16" description="End minute, exclusive; equal to the start: 24 hours"/>
+    <field name="days" id="4" type="uint8" presence="optional" sinceVersion="3" description="Days on which the window opens, one bit per day, with Monday as the lowest; 0: all"/>
+    <field name="offsetMinutes" id="5" type="int16" presence="optional" sinceVersion="3" description="Offset of the window's times ahead of UTC, minutes"/>
   </sbe:message>
 
-  <sbe:message name="DeclareLost" id="82" description="An operator says that an unresponsive chunk is lost, though the guard against mass failure holds it">
+  <sbe:message name="DeclareLost" id="82" description="Lets an operator declare an unresponsive chunk LOST, overriding the mass-failure hold">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
   </sbe:message>
 
-  <sbe:message name="HoldCapability" id="83" description="Holds a capability back, or lets it go">
+  <sbe:message name="HoldCapability" id="83" description="Prevents a capability from being enabled, or releases that hold">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="capabilities" id="2" type="uint64" description="Bits"/>
-    <field name="on" id="3" type="BooleanType" description="Hold or let go"/>
+    <field name="capabilities" id="2" type="uint64" description="Capability bits"/>
+    <field name="on" id="3" type="BooleanType" description="TRUE holds, FALSE releases"/>
     <field name="ofExtentManagers" id="4" type="BooleanType" presence="optional" sinceVersion="2" description="Capabilities of extent managers; not sent: of chunks"/>
   </sbe:message>
 
   <sbe:message name="SetLicence" id="84" description="The service manager sets the licence">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="maxNodes" id="2" type="uint32" description="Nodes; 0: without limit"/>
-    <field name="maxChunks" id="3" type="uint32" description="Chunks; 0: without limit"/>
-    <field name="maxRawBytes" id="4" type="uint64" description="Raw capacity, bytes; 0: without limit"/>
+    <field name="maxNodes" id="2" type="uint32" description="Nodes; 0: unlimited"/>
+    <field name="maxChunks" id="3" type="uint32" description="Chunks; 0: unlimited"/>
+    <field name="maxRawBytes" id="4" type="uint64" description="Raw capacity, bytes; 0: unlimited"/>
     <field name="expiry" id="5" type="int64" description="Expiry, milliseconds of the log's clock; 0: never"/>
   </sbe:message>
 
-  <sbe:message name="SetMemberList" id="85" description="Sets where the members of the cluster shall run: a member whose host changes stops, and is started there; its port stays. Idempotent; a list older than the one known is refused">
+  <sbe:message name="SetMemberList" id="85" description="Sets the hosts on which the cluster's members run. A member whose host changes stops, and is started on the new host with the same port. Idempotent; a list older than the current one is refused">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="generation" id="5" type="int64" description="Generation of the list, above 0; higher than that of the list known, or the same list again"/>
+    <field name="generation" id="5" type="int64" description="Generation of the list, above 0. Must exceed the current generation, unless the same list is repeated"/>
     <group name="members" id="2" dimensionType="groupSizeEncoding" description="One entry for each member of the cluster">
       <field name="member" id="3" type="int32" description="Member id"/>
-      <field name="host" id="4" type="Text128" description="Where the member's name leads: a name or an address, no port; not given: to where the name itself leads"/>
+      <field name="host" id="4" type="Text128" description="Host to which the member's name is mapped: a name or an address, without a port; not given: the name is resolved as usual"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="SetConfig" id="86" description="Changes what the cluster must agree on">
+  <sbe:message name="SetConfig" id="86" description="Changes a cluster setting">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="value" id="2" type="int64" description="New value, in the unit of the key"/>
     <field name="key" id="3" type="ConfigKey" description="Key"/>
   </sbe:message>
 
-  <sbe:message name="LeaveOutOfBalance" id="87" sinceVersion="3" description="Balance takes nothing from a chunk and gives nothing to it; new data, rebuilds and drains still may">
+  <sbe:message name="LeaveOutOfBalance" id="87" sinceVersion="3" description="Excludes a chunk from balance, as source and as destination. New data, rebuilds and drains may still use it">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
-    <field name="on" id="3" type="BooleanType" description="Leave it out, or take it in again"/>
+    <field name="on" id="3" type="BooleanType" description="TRUE excludes the chunk, FALSE includes it again"/>
   </sbe:message>
 
   <sbe:message name="CheckStop" id="88" sinceVersion="4" description="Asks the extent managers whether a set of nodes may stop. Idempotent: send it again to read the answer, and to renew the check. Only operators may take the lock">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="owner" id="2" type="int64" description="Any number but 0 that the caller has chosen, the same in all its commands"/>
+    <field name="owner" id="2" type="int64" description="A non-zero number chosen by the caller, the same in all its commands"/>
     <field name="durationMs" id="3" type="int64" description="How long from now the check, the lock and the maintenance last, milliseconds; at most 7 days, and without the lock one minute"/>
     <field name="domain" id="4" type="uint32" description="All nodes of this zone, rack or brick belong to the set; 0: none"/>
     <field name="mode" id="5" type="StopMode" description="What to do"/>
@@ -963,7 +963,7 @@
     </group>
   </sbe:message>
 
-  <!-- Members of a cluster: in its replicated log, but in no state and no journal. -->
+  <!-- Members of a cluster: in its replicated log, but not in the state or the journal. -->
 
   <sbe:message name="MemberStateHash" id="140" description="Sends the other members the hash of a member's state at a position of the log">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
@@ -976,26 +976,26 @@
 
   <sbe:message name="MemberControl" id="141" description="An instruction to a member of a cluster">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="member" id="2" type="uint32" description="Member; HAND_OVER: the one that leads"/>
-    <field name="action" id="3" type="MemberAction" description="What it is to do"/>
+    <field name="member" id="2" type="uint32" description="Member id; for HAND_OVER, the leader"/>
+    <field name="action" id="3" type="MemberAction" description="The action to perform"/>
   </sbe:message>
 
   <sbe:message name="RaiseMembers" id="142" sinceVersion="2" description="Raises the feature level, once every member has agreed to it">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="release" id="2" type="uint32" description="First version that knows the level: major x 65,536 + minor"/>
+    <field name="release" id="2" type="uint32" description="First version that supports the level: major x 65,536 + minor"/>
     <field name="level" id="3" type="uint16" description="Feature level from here on"/>
   </sbe:message>
 
-  <sbe:message name="ChunkFrames" id="143" sinceVersion="2" description="What chunks sent to the leader in datagrams, many at a time: each frame counts as if its session had sent it">
+  <sbe:message name="ChunkFrames" id="143" sinceVersion="2" description="A batch of frames that chunks sent to the leader in datagrams. Each is processed as if its session had sent it">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <group name="frames" id="2" dimensionType="groupSizeEncoding" description="In the order of their arrival">
       <field name="sessionId" id="3" type="int64" description="Session at the leader's listener; 0: the leader itself, which reports the chunks that have contacted it"/>
-      <field name="sender" id="4" type="uint32" description="Chunk that the session speaks for; 0: it has no id yet"/>
+      <field name="sender" id="4" type="uint32" description="Chunk that owns the session; 0: it has no id yet"/>
       <data name="frame" id="5" type="varDataEncoding" description="The message, its header first"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="MemberCredentialStatus" id="149" sinceVersion="4" description="What needs attention among the sender's certificates and secrets. No part of the state: it is repeated while it lasts">
+  <sbe:message name="MemberCredentialStatus" id="149" sinceVersion="4" description="Problems with the sender's certificates and secrets. Not part of the state: the message is repeated while they persist">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="certificateExpiryMs" id="2" type="int64" description="Expiry of its certificate, ms since 1970; 0: not soon"/>
     <field name="caExpiryMs" id="3" type="int64" description="Earliest expiry of its CAs, ms since 1970; 0: not soon"/>
@@ -1005,39 +1005,39 @@
 
   <!-- Queries: answered from the state, never logged. Listings come in pages: ask again with after = next until next is 0. -->
 
-  <sbe:message name="SpaceQuery" id="150" description="Space by term, per chunk and tier">
+  <sbe:message name="SpaceQuery" id="150" description="Space usage by accounting term, per chunk and tier">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="One chunk only; 0: all"/>
-    <field name="after" id="3" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
-    <field name="pageSize" id="4" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="3" type="uint32" description="Return the entries after this id; 0: from the start"/>
+    <field name="pageSize" id="4" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
 
   <sbe:message name="ChunksQuery" id="151" description="Lists the chunks">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this id; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
 
   <sbe:message name="NodesQuery" id="152" description="Lists the nodes">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this id; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
 
   <sbe:message name="EmsQuery" id="153" description="Lists the extent managers">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
-    <field name="ofChunk" id="4" type="uint32" sinceVersion="3" description="List what each has on this chunk; 0: of none"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this id; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
+    <field name="ofChunk" id="4" type="uint32" sinceVersion="3" description="Also return each extent manager's usage of this chunk; 0: none"/>
   </sbe:message>
 
   <sbe:message name="PoolsQuery" id="154" description="Lists the storage pools">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this id; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
 
-  <sbe:message name="StatusQuery" id="155" description="Health and sums of the cluster">
+  <sbe:message name="StatusQuery" id="155" description="Health and totals of the cluster">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
 
@@ -1051,11 +1051,11 @@
 
   <sbe:message name="TopologyQuery" id="158" description="Lists zones, racks and bricks">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this id; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this id; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
 
-  <sbe:message name="LicenceQuery" id="159" description="The licence and what is used of it">
+  <sbe:message name="LicenceQuery" id="159" description="The licence and its usage">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
 
@@ -1066,7 +1066,7 @@
     </group>
   </sbe:message>
 
-  <sbe:message name="RemovalQuery" id="161" description="What the removal of a chunk would take: the drain contract">
+  <sbe:message name="RemovalQuery" id="161" description="How much data the removal of a chunk would move, and whether it fits elsewhere">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
   </sbe:message>
@@ -1076,54 +1076,54 @@
     <field name="em" id="2" type="uint32" description="Extent manager id"/>
   </sbe:message>
 
-  <sbe:message name="HeadroomQuery" id="163" description="What each pool could lose and still rebuild, and what is kept for it">
+  <sbe:message name="HeadroomQuery" id="163" description="Which failures each pool has the space to rebuild, and how much space is reserved for that">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
     <field name="ignoreLicence" id="4" type="BooleanType" sinceVersion="4" description="Answer as if the licence had not expired. Otherwise newBytes, extentsOfTwo and extentsOfThree are 0 after its expiry"/>
   </sbe:message>
 
-  <sbe:message name="MemberListQuery" id="164" description="Where the members of the cluster shall run, as set by SetMemberList">
+  <sbe:message name="MemberListQuery" id="164" description="The hosts of the cluster's members, as set by SetMemberList">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
 
-  <sbe:message name="TroublesQuery" id="165" sinceVersion="3" description="What chunks and extent managers cannot settle by themselves">
+  <sbe:message name="TroublesQuery" id="165" sinceVersion="3" description="Lists problems that chunks and extent managers cannot resolve by themselves">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
 
   <sbe:message name="RebalanceQuery" id="166" sinceVersion="3" description="How uneven each pool is, what balance would move, and why it runs or not">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
 
   <sbe:message name="TargetsQuery" id="167" sinceVersion="3" description="What each chunk of a pool holds and should hold">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
     <field name="pool" id="4" type="uint32" description="Pool id"/>
     <field name="tier" id="5" type="Tier" description="Tier"/>
   </sbe:message>
 
-  <sbe:message name="DrainQuery" id="168" sinceVersion="3" description="Whether a set of chunks can be emptied, how far that is, and what is left afterwards. Chunks that are REMOVING leave in any case">
+  <sbe:message name="DrainQuery" id="168" sinceVersion="3" description="Whether a set of chunks can be drained, the progress, and the capacity left afterwards. Chunks that are REMOVING always count as leaving">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
-    <group name="chunks" id="4" dimensionType="groupSizeEncoding" description="The set; none: the chunks that are REMOVING">
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
+    <group name="chunks" id="4" dimensionType="groupSizeEncoding" description="The set of chunks; empty: those that are REMOVING">
       <field name="chunk" id="5" type="uint32" description="Chunk id"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksQuery" id="169" sinceVersion="3" description="What chunks report about their disks and links, and their health scores">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
-    <field name="onlyAiling" id="4" type="BooleanType" description="Leave out those that are well"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
+    <field name="onlyAiling" id="4" type="BooleanType" description="Omit healthy disks"/>
   </sbe:message>
 
-  <sbe:message name="SpreadQuery" id="170" sinceVersion="4" description="What the data of each pool survives, by the current reports of the extent managers">
+  <sbe:message name="SpreadQuery" id="170" sinceVersion="4" description="How many failures the data of each pool survives, according to the current reports of the extent managers">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="after" id="2" type="uint32" description="Answer the entries behind this one; 0: from the start"/>
-    <field name="pageSize" id="3" type="uint32" description="At most so many entries; 0: as many as fit"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
 
   <sbe:message name="StopLockQuery" id="171" sinceVersion="4" description="Who holds the stop lock">
@@ -1142,7 +1142,7 @@
     <field name="tier" id="7" type="Tier" description="Tier"/>
     <field name="provision" id="8" type="Provision" description="Provision"/>
     <field name="priority" id="9" type="Priority" description="Priority"/>
-    <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="The chunks of one placement after the other; at most 1,024">
+    <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="The chunks of all placements, concatenated; at most 1,024">
       <field name="chunk" id="11" type="uint32" description="Chunk id"/>
     </group>
   </sbe:message>
@@ -1161,22 +1161,22 @@
 
   <sbe:message name="CommandReply" id="200" description="Reply to every command that has no reply of its own">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
   </sbe:message>
 
   <sbe:message name="RegisterNodeReply" id="201" description="Reply to RegisterNode">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
     <field name="topologyVersion" id="4" type="int64" description="Topology version"/>
     <field name="node" id="5" type="uint32" description="Node id"/>
   </sbe:message>
 
   <sbe:message name="RegisterChunkReply" id="202" description="Reply to RegisterChunk">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
     <field name="topologyVersion" id="4" type="int64" description="Topology version"/>
     <field name="enabledCapabilities" id="5" type="uint64" description="Bits of the capabilities enabled in the cluster"/>
     <field name="chunk" id="6" type="uint32" description="Chunk id"/>
@@ -1185,8 +1185,8 @@
 
   <sbe:message name="KeepAliveReply" id="203" description="Reply to KeepAlive; carries the fence">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
     <field name="fence" id="4" type="int64" description="To be returned by the first keepalive whose measurement was taken after this ack arrived; a log position"/>
     <field name="topologyVersion" id="5" type="int64" description="Topology version"/>
     <field name="nodeMapVersion" id="6" type="int64" description="Node map version"/>
@@ -1198,35 +1198,35 @@
 
   <sbe:message name="ConnectEmReply" id="204" description="Reply to ConnectEm">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
     <field name="lastVersion" id="4" type="int64" description="Space version of its last report; 0: none"/>
     <field name="topologyVersion" id="5" type="int64" description="Topology version"/>
     <field name="nodeMapVersion" id="6" type="int64" description="Node map version"/>
     <field name="extentBytes" id="7" type="uint64" description="Extent size, bytes"/>
     <field name="thinBlockBytes" id="8" type="uint64" description="Thin block, bytes"/>
     <field name="enabledCapabilities" id="9" type="uint64" description="Bits of the enabled capabilities of extent managers"/>
-    <field name="reportWanted" id="10" type="BooleanType" description="A full report is wanted at once"/>
-    <field name="repositions" id="11" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots, as the server counts them"/>
-    <field name="sessionTimeoutMs" id="12" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS: so long after it sent the last command that was answered, it stops what holds slots; 0: slots are held for ever"/>
-    <field name="expiredReposition" id="13" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was unresponsive: those that still run must stop; 0: none"/>
+    <field name="reportWanted" id="10" type="BooleanType" description="The extent manager should send a full report at once"/>
+    <field name="repositions" id="11" type="uint32" presence="optional" sinceVersion="2" description="The extent manager's repositions that hold slots, as counted by the server"/>
+    <field name="sessionTimeoutMs" id="12" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS. The extent manager must stop all work that holds slots this long after sending its last answered command; 0: slots never expire"/>
+    <field name="expiredReposition" id="13" type="int64" presence="optional" sinceVersion="3" description="Repositions up to this number lost their slots because the extent manager was unresponsive, and must stop if still running; 0: none"/>
     <field name="enabledChunkCapabilities" id="14" type="uint64" sinceVersion="4" description="Bits of the enabled capabilities of chunks"/>
   </sbe:message>
 
   <sbe:message name="EmHeartbeatReply" id="205" description="Reply to EmHeartbeat: modes and quotas">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
     <field name="topologyVersion" id="4" type="int64" description="Topology version"/>
     <field name="nodeMapVersion" id="5" type="int64" description="Node map version"/>
     <field name="migrate" id="6" type="MigrateStrategy" description="What to migrate"/>
-    <field name="drain" id="7" type="DrainMode" description="How hard to drain"/>
+    <field name="drain" id="7" type="DrainMode" description="How aggressively to sink"/>
     <field name="elevate" id="8" type="BooleanType" description="Elevating is allowed"/>
-    <field name="reportWanted" id="9" type="BooleanType" description="A full report is wanted"/>
-    <field name="repositions" id="19" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots, as the server counts them"/>
-    <field name="sessionTimeoutMs" id="20" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS: so long after it sent the last command that was answered, it stops what holds slots; 0: slots are held for ever"/>
-    <field name="expiredReposition" id="21" type="int64" presence="optional" sinceVersion="3" description="Its repositions up to this number hold no slots any more, because it was unresponsive: those that still run must stop; 0: none"/>
-    <field name="plan" id="22" type="int64" presence="optional" sinceVersion="3" description="Number of the plan that the moves belong to. When it changes, what is left of earlier moves is void; 0: none"/>
+    <field name="reportWanted" id="9" type="BooleanType" description="The extent manager should send a full report"/>
+    <field name="repositions" id="19" type="uint32" presence="optional" sinceVersion="2" description="The extent manager's repositions that hold slots, as counted by the server"/>
+    <field name="sessionTimeoutMs" id="20" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS. The extent manager must stop all work that holds slots this long after sending its last answered command; 0: slots never expire"/>
+    <field name="expiredReposition" id="21" type="int64" presence="optional" sinceVersion="3" description="Repositions up to this number lost their slots because the extent manager was unresponsive, and must stop if still running; 0: none"/>
+    <field name="plan" id="22" type="int64" presence="optional" sinceVersion="3" description="Number of the plan that the moves belong to. When it changes, discard the remaining moves of earlier plans; 0: none"/>
     <field name="performanceLoadPpm" id="23" type="uint32" presence="optional" sinceVersion="3" description="How full the PERFORMANCE tier is, parts per million"/>
     <field name="safetyVersion" id="25" type="int64" sinceVersion="4" description="As in SafetyChanged; 0: below feature level 4"/>
     <field name="modesVersion" id="26" type="int64" sinceVersion="4" description="Changes whenever the modes of a pool do, which PoolsReply lists; 0: below feature level 4"/>
@@ -1234,10 +1234,10 @@
     <group name="quotas" id="10" dimensionType="groupSizeEncoding" description="Slots per chunk and kind">
       <field name="grant" id="11" type="int64" description="Number of this grant, to be confirmed"/>
       <field name="chunk" id="12" type="uint32" description="Chunk id; 0: the whole cluster"/>
-      <field name="allowed" id="13" type="uint16" description="Commands that it may run"/>
+      <field name="allowed" id="13" type="uint16" description="Commands that the extent manager may run"/>
       <field name="kind" id="14" type="CommandKind" description="Kind"/>
     </group>
-    <group name="moves" id="15" dimensionType="groupSizeEncoding" description="What should leave which chunk; each is sent once, and adds to those of the same plan">
+    <group name="moves" id="15" dimensionType="groupSizeEncoding" description="Data to move off each chunk. Each entry is sent once, and adds to earlier entries of the same plan">
       <field name="bytes" id="16" type="uint64" description="Nominal bytes"/>
       <field name="source" id="17" type="uint32" description="Chunk id"/>
       <field name="destination" id="18" type="uint32" description="0: the server picks it for each segment"/>
@@ -1247,15 +1247,15 @@
 
   <sbe:message name="ReserveForAllocationReply" id="206" description="Locations, item by item in the order of the request">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
-    <group name="items" id="4" dimensionType="groupSizeEncoding" description="One entry an item">
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
+    <group name="items" id="4" dimensionType="groupSizeEncoding" description="One entry per item">
       <field name="segmentBytes" id="5" type="uint64" description="Nominal bytes reserved for each segment"/>
       <field name="extents" id="6" type="uint32" description="Extents granted"/>
-      <field name="funnel" id="7" type="Funnel" description="Where it was not granted in full: chunks left after each filter"/>
+      <field name="funnel" id="7" type="Funnel" description="If not granted in full: chunks left after each filter"/>
       <field name="segmentsPerExtent" id="8" type="uint8" description="Segments of each extent"/>
       <field name="result" id="9" type="ResultCode" description="OK, PARTIAL, NO_SPACE, NO_DOMAIN or MALFORMED"/>
-      <field name="reason" id="12" type="Reason" presence="optional" sinceVersion="3" description="Where it was not granted in full: why, and so whether waiting helps"/>
+      <field name="reason" id="12" type="Reason" presence="optional" sinceVersion="3" description="If not granted in full: the reason, which also shows whether to retry later"/>
       <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="Extent by extent, the segments of each in order">
         <field name="chunk" id="11" type="uint32" description="Chunk id"/>
       </group>
@@ -1264,15 +1264,15 @@
 
   <sbe:message name="ReserveForRepositionReply" id="207" description="Source and destination, item by item">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
-    <group name="items" id="4" dimensionType="groupSizeEncoding" description="One entry an item">
-      <field name="segmentBytes" id="5" type="uint64" description="Nominal bytes of rx reserved"/>
-      <field name="source" id="6" type="uint32" description="Chunk to read from; the best of the ranked"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
+    <group name="items" id="4" dimensionType="groupSizeEncoding" description="One entry per item">
+      <field name="segmentBytes" id="5" type="uint64" description="Nominal bytes reserved at the destination"/>
+      <field name="source" id="6" type="uint32" description="Chunk to read from: the best of the ranked sources"/>
       <field name="destination" id="7" type="uint32" description="Chunk to write to"/>
-      <field name="funnel" id="8" type="Funnel" description="Where refused: chunks left after each filter"/>
+      <field name="funnel" id="8" type="Funnel" description="If refused: chunks left after each filter"/>
       <field name="result" id="9" type="ResultCode" description="OK, NO_SPACE, NO_DOMAIN, NO_SLOT or NO_SOURCE"/>
-      <field name="reposition" id="12" type="int64" presence="optional" sinceVersion="2" description="Number of the reposition, by which EndRepositions names it; 0: it takes no slots"/>
+      <field name="reposition" id="12" type="int64" presence="optional" sinceVersion="2" description="Number that identifies the reposition in EndRepositions; 0: it takes no slots"/>
       <field name="reason" id="13" type="Reason" presence="optional" sinceVersion="3" description="The reason for the result"/>
       <group name="ranked" id="10" dimensionType="groupSizeEncoding" description="Sources, best first">
         <field name="chunk" id="11" type="uint32" description="Chunk id"/>
@@ -1282,27 +1282,27 @@
 
   <sbe:message name="ReportSpaceReply" id="208" description="Reply to ReportSpaceBegin, ReportSpaceRows and ReportSpaceEnd">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
     <field name="version" id="4" type="int64" description="Space version of the extent manager"/>
     <field name="rows" id="5" type="uint32" description="Rows of the report so far"/>
   </sbe:message>
 
   <sbe:message name="FindPeersReply" id="210" sinceVersion="2" description="Reply to FindPeers">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <group name="peers" id="2" dimensionType="groupSizeEncoding" description="One entry a node">
-      <field name="ip" id="3" type="IpAddress" description="Its data IP"/>
-      <field name="chunk" id="4" type="uint32" description="The chunk that speaks for it, to name it by"/>
-      <field name="port" id="7" type="uint16" description="UDP port at which it answers: the number of that chunk's port"/>
-      <field name="complained" id="5" type="BooleanType" description="The asking node has complained of it lately"/>
-      <field name="complains" id="6" type="BooleanType" description="It has complained of the asking node lately"/>
+    <group name="peers" id="2" dimensionType="groupSizeEncoding" description="One entry per node">
+      <field name="ip" id="3" type="IpAddress" description="Data IP of the peer node"/>
+      <field name="chunk" id="4" type="uint32" description="The chunk that represents the peer node in reports"/>
+      <field name="port" id="7" type="uint16" description="UDP port on which the peer answers probes: the same number as that chunk's port"/>
+      <field name="complained" id="5" type="BooleanType" description="The requesting node recently reported a degraded connection to this peer"/>
+      <field name="complains" id="6" type="BooleanType" description="This peer recently reported a degraded connection to the requesting node"/>
     </group>
   </sbe:message>
 
   <sbe:message name="PoolReply" id="209" description="Reply to CreatePool">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="expected" id="2" type="int64" description="Figure of the reason: a limit, or what is known"/>
-    <field name="found" id="3" type="int64" description="Figure of the reason: what was sent or is there"/>
+    <field name="expected" id="2" type="int64" description="Depends on the reason: the limit or expected value"/>
+    <field name="found" id="3" type="int64" description="Depends on the reason: the sent or actual value"/>
     <field name="pool" id="4" type="uint32" description="Pool id"/>
   </sbe:message>
 
@@ -1316,7 +1316,7 @@
       <field name="unreadable" id="7" type="uint32" description="As in ReportSpread; 0 unless COUNTED"/>
       <field name="unverified" id="8" type="uint32" description="As in ReportSpread"/>
       <field name="lastCopy" id="9" type="uint32" description="As in ReportSpread"/>
-      <field name="basis" id="10" type="StopBasis" description="What is known"/>
+      <field name="basis" id="10" type="StopBasis" description="The basis of the answer for this extent manager"/>
     </group>
   </sbe:message>
 
@@ -1324,19 +1324,19 @@
 
   <sbe:message name="SpaceReply" id="250" description="Reply to SpaceQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this id; 0: that was all"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk and tier that it offers or has space counted on">
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per chunk and tier that it offers or has space counted on">
       <field name="capacity" id="4" type="uint64" description="Valid capacity: total less failed, bytes"/>
       <field name="total" id="5" type="uint64" description="Total capacity, bytes"/>
       <field name="failed" id="6" type="uint64" description="Failed capacity, bytes"/>
-      <field name="allocated" id="7" type="uint64" description="Sum of the terms, bytes"/>
+      <field name="allocated" id="7" type="uint64" description="Sum of the accounting terms, bytes"/>
       <field name="free" id="8" type="uint64" description="Capacity less allocated, never below 0, bytes"/>
       <field name="thick" id="9" type="uint64" description="Bytes: thick segments of the last reports"/>
       <field name="thickPending" id="10" type="uint64" description="Bytes: thick reservations not yet covered by a report"/>
       <field name="thickRx" id="11" type="uint64" description="Bytes: thick reposition destinations"/>
       <field name="thinUsed" id="12" type="uint64" description="Bytes: thin bytes measured by the chunk"/>
       <field name="thinNewFresh" id="13" type="uint64" description="Bytes: thin segments that became live since the last keepalive"/>
-      <field name="thinNewAging" id="14" type="uint64" description="Bytes: thin segments that became live before it and are not yet measured"/>
+      <field name="thinNewAging" id="14" type="uint64" description="Bytes: thin segments that became live before the last keepalive and are not yet measured"/>
       <field name="thinPending" id="15" type="uint64" description="Bytes: thin reservations not yet covered by a report"/>
       <field name="thinRx" id="16" type="uint64" description="Bytes: thin reposition destinations"/>
       <field name="thinNominal" id="17" type="uint64" description="Bytes: nominal size of all live thin segments"/>
@@ -1359,17 +1359,17 @@
 
   <sbe:message name="ChunksReply" id="251" description="Reply to ChunksQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this id; 0: that was all"/>
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
     <field name="safetyVersion" id="27" type="int64" sinceVersion="4" description="As in SafetyChanged; 0: below feature level 4"/>
     <field name="topologyVersion" id="28" type="int64" sinceVersion="4" description="Topology version"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk">
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per chunk">
       <field name="ip" id="4" type="IpAddress" description="Data IP"/>
       <field name="incarnation" id="5" type="int64" description="Known incarnation"/>
       <field name="lastKeepAlive" id="6" type="int64" description="Time of the last keepalive, milliseconds of the log's clock; 0: none"/>
       <field name="capacityBytes" id="7" type="uint64" description="Valid capacity of the CAPACITY tier, bytes"/>
-      <field name="capacityAllocated" id="8" type="uint64" description="Allocated there, bytes"/>
+      <field name="capacityAllocated" id="8" type="uint64" description="Allocated in that tier, bytes"/>
       <field name="performanceBytes" id="9" type="uint64" description="Valid capacity of the PERFORMANCE tier, bytes"/>
-      <field name="performanceAllocated" id="10" type="uint64" description="Allocated there, bytes"/>
+      <field name="performanceAllocated" id="10" type="uint64" description="Allocated in that tier, bytes"/>
       <field name="capabilities" id="11" type="uint64" description="Bits of its capabilities"/>
       <field name="chunk" id="12" type="uint32" description="Chunk id"/>
       <field name="node" id="13" type="uint32" description="Node id"/>
@@ -1378,26 +1378,26 @@
       <field name="adminState" id="16" type="AdminState" description="Admin state"/>
       <field name="health" id="17" type="Health" description="Health"/>
       <field name="isolation" id="18" type="Isolation" description="Isolation"/>
-      <field name="hold" id="19" type="SilenceHold" presence="optional" sinceVersion="2" description="What keeps it from being LOST while it is unresponsive"/>
-      <field name="lostAt" id="20" type="int64" presence="optional" sinceVersion="2" description="When it becomes LOST if nothing changes, milliseconds of the log's clock; 0: not by itself"/>
+      <field name="hold" id="19" type="SilenceHold" presence="optional" sinceVersion="2" description="Why the chunk is not declared LOST while it is unresponsive"/>
+      <field name="lostAt" id="20" type="int64" presence="optional" sinceVersion="2" description="When the chunk becomes LOST if nothing changes, milliseconds of the log's clock; 0: not automatically"/>
       <field name="slots" id="21" type="uint32" presence="optional" sinceVersion="2" description="Slots that repositions hold there"/>
       <field name="readIops" id="22" type="uint32" presence="optional" sinceVersion="2" description="Reads per second, as last reported"/>
       <field name="writeIops" id="23" type="uint32" presence="optional" sinceVersion="2" description="Writes per second, as last reported"/>
       <field name="readBytesPerSecond" id="24" type="uint64" presence="optional" sinceVersion="2" description="Read bandwidth, as last reported"/>
       <field name="writeBytesPerSecond" id="25" type="uint64" presence="optional" sinceVersion="2" description="Write bandwidth, as last reported"/>
-      <field name="running" id="26" type="uint32" presence="optional" sinceVersion="2" description="Recovers, migrates, sinks and elevates that it runs, with those it was given since it reported them"/>
+      <field name="running" id="26" type="uint32" presence="optional" sinceVersion="2" description="Running recovers, migrates, sinks and elevates, including those assigned since the chunk last reported them"/>
       <field name="zone" id="29" type="uint32" sinceVersion="4" description="Domain id of its zone"/>
       <field name="rack" id="30" type="uint32" sinceVersion="4" description="Domain id of its rack"/>
       <field name="brick" id="31" type="uint32" sinceVersion="4" description="Domain id of its brick; 0: none"/>
-      <field name="stopping" id="32" type="uint8" sinceVersion="4" description="The stop checks whose set has its node: bit n for check n. Check 0 is that of the stop lock"/>
+      <field name="stopping" id="32" type="uint8" sinceVersion="4" description="The stop checks that include the chunk's node: bit n for check n. Check 0 belongs to the stop lock"/>
       <field name="loadKnown" id="33" type="BooleanType" sinceVersion="4" description="IOPS and bandwidth are current. If not, they are 0: the chunk is unresponsive or does not measure them"/>
     </group>
   </sbe:message>
 
   <sbe:message name="NodesReply" id="252" description="Reply to NodesQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this id; 0: that was all"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a node">
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per node">
       <field name="dataIp" id="4" type="IpAddress" description="Data IP"/>
       <field name="maintenanceUntil" id="5" type="int64" description="End of the maintenance, milliseconds; 0: until ended by an operator"/>
       <field name="node" id="6" type="uint32" description="Node id"/>
@@ -1412,8 +1412,8 @@
 
   <sbe:message name="EmsReply" id="253" description="Reply to EmsQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this id; 0: that was all"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry an extent manager">
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per extent manager">
       <field name="incarnation" id="4" type="int64" description="Known incarnation"/>
       <field name="lastVersion" id="5" type="int64" description="Space version of its last report"/>
       <field name="lastSeen" id="6" type="int64" description="Time of its last command, milliseconds"/>
@@ -1422,31 +1422,31 @@
       <field name="em" id="9" type="uint32" description="Extent manager id"/>
       <field name="rows" id="10" type="uint32" description="Rows of its last report"/>
       <field name="versions" id="11" type="uint16" description="Space versions with open reservations"/>
-      <field name="owesReport" id="12" type="BooleanType" presence="optional" sinceVersion="2" description="Nothing is placed before it has reported, or was removed"/>
+      <field name="owesReport" id="12" type="BooleanType" presence="optional" sinceVersion="2" description="Nothing is placed until this extent manager reports or is removed"/>
       <field name="capabilities" id="13" type="uint64" presence="optional" sinceVersion="2" description="Bits of its capabilities"/>
-      <field name="repositions" id="14" type="uint32" presence="optional" sinceVersion="2" description="Repositions of it that hold slots"/>
-      <field name="missingAtRisk" id="15" type="uint32" presence="optional" sinceVersion="2" description="Segments that it misses of extents that may lose no other one"/>
-      <field name="missingOneLeft" id="16" type="uint32" presence="optional" sinceVersion="2" description="The same of extents that may lose one more"/>
-      <field name="missingMoreLeft" id="17" type="uint32" presence="optional" sinceVersion="2" description="The same of extents that may lose several more"/>
-      <field name="waitingForSlot" id="18" type="uint32" presence="optional" sinceVersion="2" description="of all these waiting for a slot"/>
-      <field name="waitingForSpace" id="19" type="uint32" presence="optional" sinceVersion="2" description="of all these refused for want of space, a domain or a source"/>
-      <field name="slotsNeeded" id="20" type="uint64" presence="optional" sinceVersion="2" description="Slots that all of these take together"/>
-      <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that it may be running; from feature level 3 on, more than a lowered limit only where it reported that"/>
-      <field name="elevates" id="22" type="uint32" presence="optional" sinceVersion="2" description="The same of elevates"/>
+      <field name="repositions" id="14" type="uint32" presence="optional" sinceVersion="2" description="The extent manager's repositions that hold slots"/>
+      <field name="missingAtRisk" id="15" type="uint32" presence="optional" sinceVersion="2" description="Missing segments of extents that cannot tolerate another loss"/>
+      <field name="missingOneLeft" id="16" type="uint32" presence="optional" sinceVersion="2" description="Missing segments of extents that tolerate one more loss"/>
+      <field name="missingMoreLeft" id="17" type="uint32" presence="optional" sinceVersion="2" description="Missing segments of extents that tolerate several more losses"/>
+      <field name="waitingForSlot" id="18" type="uint32" presence="optional" sinceVersion="2" description="Missing segments that are waiting for a slot"/>
+      <field name="waitingForSpace" id="19" type="uint32" presence="optional" sinceVersion="2" description="Missing segments whose rebuild was refused for lack of space, a domain or a source"/>
+      <field name="slotsNeeded" id="20" type="uint64" presence="optional" sinceVersion="2" description="Slots needed to rebuild all missing segments"/>
+      <field name="sinks" id="21" type="uint32" presence="optional" sinceVersion="2" description="Sinks that the extent manager may be running. From feature level 3 on, this exceeds a lowered limit only if it reported that many"/>
+      <field name="elevates" id="22" type="uint32" presence="optional" sinceVersion="2" description="Elevates that the extent manager may be running, counted like sinks"/>
       <field name="unrecoverable" id="23" type="uint32" presence="optional" sinceVersion="3" description="Segments that it cannot rebuild, because too few sources are left"/>
       <field name="segmentsOnLost" id="26" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reported on chunks that are LOST"/>
-      <field name="segmentsOnRemoving" id="27" type="uint64" presence="optional" sinceVersion="3" description="The same on chunks that are REMOVING and not LOST"/>
-      <field name="reservedOnLeaving" id="28" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reserved on chunks of either kind, and not yet reported as stored"/>
+      <field name="segmentsOnRemoving" id="27" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reported on chunks that are REMOVING and not LOST"/>
+      <field name="reservedOnLeaving" id="28" type="uint64" presence="optional" sinceVersion="3" description="Segments that it has reserved on LOST or REMOVING chunks, and not yet reported as stored"/>
       <field name="silentMs" id="24" type="int64" presence="optional" sinceVersion="3" description="How long it has been unresponsive, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS"/>
-      <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of an unresponsive one come back, milliseconds; 0: it is not unresponsive, or holds none; -1: not by themselves, below feature level 3"/>
-      <field name="chunkSegments" id="40" type="uint32" presence="optional" sinceVersion="3" description="Segments that it has reported on the chunk that was asked for"/>
+      <field name="slotsBackInMs" id="25" type="int64" presence="optional" sinceVersion="3" description="Time until the slots of an unresponsive extent manager are released, milliseconds; 0: it is responsive, or holds none; -1: not automatically (below feature level 3)"/>
+      <field name="chunkSegments" id="40" type="uint32" presence="optional" sinceVersion="3" description="Segments that it has reported on the queried chunk"/>
       <field name="chunkReservedBytes" id="41" type="int64" presence="optional" sinceVersion="3" description="Reserved on that chunk and not yet reported, bytes"/>
       <field name="takesMoves" id="42" type="BooleanType" presence="optional" sinceVersion="3" description="It takes part in balance"/>
       <field name="refusedMs" id="43" type="int64" presence="optional" sinceVersion="3" description="How long ago a move off a REMOVING chunk was last refused, milliseconds; -1: never"/>
       <field name="refusedChunk" id="44" type="uint32" presence="optional" sinceVersion="3" description="The chunk of that segment"/>
-      <field name="refusedResult" id="45" type="ResultCode" presence="optional" sinceVersion="3" description="The refusal"/>
-      <field name="refusedReason" id="46" type="Reason" presence="optional" sinceVersion="3" description="Its reason"/>
-      <field name="chunkNarrowest" id="47" type="uint8" presence="optional" sinceVersion="3" description="Segments of the narrowest extent that it may have on the chunk that was asked for; 0: not known, or it has none"/>
+      <field name="refusedResult" id="45" type="ResultCode" presence="optional" sinceVersion="3" description="Result code of that refusal"/>
+      <field name="refusedReason" id="46" type="Reason" presence="optional" sinceVersion="3" description="Reason for that refusal"/>
+      <field name="chunkNarrowest" id="47" type="uint8" presence="optional" sinceVersion="3" description="Segments of the narrowest extent that it may have on the queried chunk; 0: not known, or it has none"/>
       <field name="spreadReport" id="48" type="SpreadReportState" presence="optional" sinceVersion="4" description="Whether its spread report can be relied on"/>
       <field name="spreadReportAgeMs" id="49" type="int64" presence="optional" sinceVersion="4" description="Age of that report, milliseconds; -1: there is none"/>
       <field name="prefetchedBytes" id="65" type="uint64" presence="optional" sinceVersion="4" description="Nominal bytes that it holds in stock for future extents, as of its last report"/>
@@ -1456,8 +1456,8 @@
 
   <sbe:message name="PoolsReply" id="254" description="Reply to PoolsQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this id; 0: that was all"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a pool">
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per pool">
       <field name="pool" id="4" type="uint32" description="Pool id"/>
       <field name="chunks" id="5" type="uint32" description="Chunks in it"/>
       <field name="name" id="6" type="Name" description="Name"/>
@@ -1467,25 +1467,25 @@
       <field name="performanceAllocatedBytes" id="10" type="uint64" sinceVersion="4" description="Allocated there, reservations included"/>
       <field name="pinnedBytes" id="11" type="uint64" sinceVersion="4" description="Of that, PRIORITIZED data"/>
       <field name="migrate" id="12" type="MigrateStrategy" sinceVersion="4" description="Order of moves in its CAPACITY tier. Below feature level 4 all three modes are those of the cluster"/>
-      <field name="drain" id="13" type="DrainMode" sinceVersion="4" description="How hard to sink"/>
+      <field name="drain" id="13" type="DrainMode" sinceVersion="4" description="How aggressively to sink"/>
       <field name="elevate" id="14" type="BooleanType" sinceVersion="4" description="Elevating is allowed"/>
-      <field name="capacityUsableBytes" id="15" type="uint64" presence="optional" sinceVersion="5" description="The part of capacityBytes that extents can use, which the modes follow. Below feature level 5, all of it"/>
-      <field name="performanceUsableBytes" id="16" type="uint64" presence="optional" sinceVersion="5" description="The same of performanceBytes"/>
+      <field name="capacityUsableBytes" id="15" type="uint64" presence="optional" sinceVersion="5" description="The part of capacityBytes that extents can use, which determines the modes. Below feature level 5, all of it"/>
+      <field name="performanceUsableBytes" id="16" type="uint64" presence="optional" sinceVersion="5" description="The part of performanceBytes that extents can use; see capacityUsableBytes"/>
     </group>
   </sbe:message>
 
   <sbe:message name="StatusReply" id="255" description="Reply to StatusQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <field name="clusterHigh" id="2" type="int64" description="High half of the cluster UUID"/>
-    <field name="clusterLow" id="3" type="int64" description="Low half"/>
+    <field name="clusterLow" id="3" type="int64" description="Low half of the cluster UUID"/>
     <field name="time" id="4" type="int64" description="Time of the newest log entry, milliseconds"/>
     <field name="commands" id="5" type="int64" description="Commands applied since the log began"/>
     <field name="topologyVersion" id="6" type="int64" description="Topology version"/>
     <field name="nodeMapVersion" id="7" type="int64" description="Node map version"/>
     <field name="capacityBytes" id="8" type="uint64" description="Valid capacity of the CAPACITY tier, bytes"/>
-    <field name="capacityAllocated" id="9" type="uint64" description="Allocated there, bytes"/>
+    <field name="capacityAllocated" id="9" type="uint64" description="Allocated in that tier, bytes"/>
     <field name="performanceBytes" id="10" type="uint64" description="Valid capacity of the PERFORMANCE tier, bytes"/>
-    <field name="performanceAllocated" id="11" type="uint64" description="Allocated there, bytes"/>
+    <field name="performanceAllocated" id="11" type="uint64" description="Allocated in that tier, bytes"/>
     <field name="nodes" id="12" type="uint32" description="Nodes"/>
     <field name="chunks" id="13" type="uint32" description="Chunks"/>
     <field name="healthy" id="14" type="uint32" description="of these HEALTHY or WARNING"/>
@@ -1499,18 +1499,18 @@
     <field name="zones" id="22" type="uint32" description="Zones"/>
     <field name="racks" id="23" type="uint32" description="Racks"/>
     <field name="topologyStable" id="24" type="BooleanType" description="Unchanged for the configured time"/>
-    <field name="level" id="25" type="uint16" presence="optional" sinceVersion="2" description="Feature level in force"/>
-    <field name="newestLevel" id="26" type="uint16" presence="optional" sinceVersion="2" description="Newest level that the program which answers knows"/>
-    <field name="levelHeldBy" id="27" type="uint64" presence="optional" sinceVersion="2" description="Who has not agreed to the newest level: a bit for each member, from the lowest in the order of their numbers; a standalone server: the highest bit"/>
-    <field name="reportsOwed" id="28" type="uint32" presence="optional" sinceVersion="2" description="Extent managers that owe a report since the state was started afresh: until then nothing is placed"/>
+    <field name="level" id="25" type="uint16" presence="optional" sinceVersion="2" description="Active feature level"/>
+    <field name="newestLevel" id="26" type="uint16" presence="optional" sinceVersion="2" description="Newest feature level that the responding server supports"/>
+    <field name="levelHeldBy" id="27" type="uint64" presence="optional" sinceVersion="2" description="Members that have not agreed to the newest level: one bit each, in order of member id from the lowest bit. A standalone server uses the highest bit"/>
+    <field name="reportsOwed" id="28" type="uint32" presence="optional" sinceVersion="2" description="Extent managers that have not reported since the state was started afresh. Nothing is placed until they do"/>
     <field name="enabledCapabilities" id="29" type="uint64" presence="optional" sinceVersion="2" description="Bits of the capabilities of chunks that are enabled"/>
     <field name="heldCapabilities" id="30" type="uint64" presence="optional" sinceVersion="2" description="Bits of those that an operator holds back"/>
     <field name="enabledEmCapabilities" id="31" type="uint64" presence="optional" sinceVersion="2" description="Bits of the capabilities of extent managers that are enabled"/>
     <field name="heldEmCapabilities" id="32" type="uint64" presence="optional" sinceVersion="2" description="Bits of those that an operator holds back"/>
-    <field name="poorNodes" id="33" type="uint32" presence="optional" sinceVersion="2" description="Nodes with a poor network that are too many to be isolated: it is the network itself"/>
-    <field name="nodesBehindUplinks" id="34" type="uint32" presence="optional" sinceVersion="2" description="Nodes of racks that are fine inside and hardly reached from outside"/>
+    <field name="poorNodes" id="33" type="uint32" presence="optional" sinceVersion="2" description="Nodes with a degraded network that are too many to isolate, which indicates a fault of the network itself"/>
+    <field name="nodesBehindUplinks" id="34" type="uint32" presence="optional" sinceVersion="2" description="Nodes in racks with good internal connectivity but poor connectivity from outside"/>
     <field name="repositions" id="35" type="uint32" presence="optional" sinceVersion="2" description="Repositions that hold slots"/>
-    <field name="repositionMs" id="36" type="uint32" presence="optional" sinceVersion="2" description="How long one takes, on average, milliseconds; 0: not known"/>
+    <field name="repositionMs" id="36" type="uint32" presence="optional" sinceVersion="2" description="Average duration of a reposition, milliseconds; 0: unknown"/>
   </sbe:message>
 
   <sbe:message name="StateHashReply" id="256" description="Reply to StateHashQuery">
@@ -1520,8 +1520,8 @@
 
   <sbe:message name="ConfigReply" id="257" description="Reply to ConfigQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="One entry a key">
-      <field name="value" id="3" type="int64" description="Value in force"/>
+    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="One entry per key">
+      <field name="value" id="3" type="int64" description="Current value"/>
       <field name="minimum" id="4" type="int64" description="Smallest value allowed"/>
       <field name="maximum" id="5" type="int64" description="Largest value allowed"/>
       <field name="key" id="6" type="ConfigKey" description="Key"/>
@@ -1531,12 +1531,12 @@
 
   <sbe:message name="TopologyReply" id="258" description="Reply to TopologyQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this id; 0: that was all"/>
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
     <field name="topologyVersion" id="3" type="int64" description="Topology version"/>
-    <group name="rows" id="4" dimensionType="groupSizeEncoding" description="One entry a domain">
+    <group name="rows" id="4" dimensionType="groupSizeEncoding" description="One entry per domain">
       <field name="domain" id="5" type="uint32" description="Domain id"/>
       <field name="parent" id="6" type="uint32" description="Domain id of the parent; 0: the cluster"/>
-      <field name="nodes" id="7" type="uint32" description="Nodes below"/>
+      <field name="nodes" id="7" type="uint32" description="Nodes in the domain"/>
       <field name="level" id="8" type="DomainLevel" description="Level"/>
       <field name="name" id="9" type="Name" description="Name"/>
     </group>
@@ -1544,11 +1544,11 @@
 
   <sbe:message name="LicenceReply" id="259" description="Reply to LicenceQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="maxRawBytes" id="2" type="uint64" description="Raw capacity, bytes; 0: without limit"/>
+    <field name="maxRawBytes" id="2" type="uint64" description="Raw capacity, bytes; 0: unlimited"/>
     <field name="usedRawBytes" id="3" type="uint64" description="Raw capacity registered, bytes"/>
     <field name="expiry" id="4" type="int64" description="Expiry, milliseconds; 0: never"/>
-    <field name="maxNodes" id="5" type="uint32" description="Nodes; 0: without limit"/>
-    <field name="maxChunks" id="6" type="uint32" description="Chunks; 0: without limit"/>
+    <field name="maxNodes" id="5" type="uint32" description="Nodes; 0: unlimited"/>
+    <field name="maxChunks" id="6" type="uint32" description="Chunks; 0: unlimited"/>
     <field name="nodes" id="7" type="uint32" description="Nodes registered"/>
     <field name="chunks" id="8" type="uint32" description="Chunks registered"/>
   </sbe:message>
@@ -1571,7 +1571,7 @@
 
   <sbe:message name="ReservationsReply" id="262" description="Reply to ReservationsQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="One entry a space version">
+    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="One entry per space version">
       <field name="version" id="3" type="int64" description="Space version"/>
       <field name="since" id="4" type="int64" description="Time of its first reservation, milliseconds"/>
       <field name="bytes" id="5" type="uint64" description="Reserved for allocation, bytes"/>
@@ -1582,39 +1582,39 @@
 
   <sbe:message name="HeadroomReply" id="263" description="Reply to HeadroomQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this one; 0: that was all"/>
-    <field name="configured" id="3" type="FailureDomain" description="Domain whose loss new data must leave space to rebuild (REBUILD_HEADROOM)"/>
-    <group name="rows" id="4" dimensionType="groupSizeEncoding" description="One entry a pool and tier that has capacity">
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <field name="configured" id="3" type="FailureDomain" description="Failure domain for whose rebuild new data must leave space (REBUILD_HEADROOM)"/>
+    <group name="rows" id="4" dimensionType="groupSizeEncoding" description="One entry per pool and tier that has capacity">
       <field name="capacityBytes" id="5" type="uint64" description="Valid capacity, bytes"/>
       <field name="allocatedBytes" id="6" type="uint64" description="Allocated, bytes"/>
-      <field name="roomBytes" id="7" type="uint64" description="What the chunks that take segments could still take of protecting data, bytes"/>
+      <field name="roomBytes" id="7" type="uint64" description="Space left for rebuilds and temporary replicas on the chunks that accept segments, bytes"/>
       <field name="keptBytes" id="8" type="uint64" description="Space that new data leaves free for a rebuild, bytes; 0: none"/>
-      <field name="newBytes" id="9" type="uint64" description="What new data may still take, within the headroom and the limit of each chunk, bytes"/>
+      <field name="newBytes" id="9" type="uint64" description="Space left for new data, within the headroom and the limit of each chunk, bytes"/>
       <field name="pool" id="10" type="uint32" description="Pool id"/>
-      <field name="chunks" id="11" type="uint32" description="Chunks that take segments"/>
+      <field name="chunks" id="11" type="uint32" description="Chunks that accept segments"/>
       <field name="nodes" id="12" type="uint32" description="Nodes with such a chunk"/>
       <field name="bricks" id="13" type="uint32" description="Bricks with such a chunk, a node without one counted as one"/>
       <field name="racks" id="14" type="uint32" description="Racks with such a chunk"/>
       <field name="zones" id="15" type="uint32" description="Zones with such a chunk"/>
-      <field name="losableChunks" id="16" type="uint32" description="Chunks, the largest ones, that may be lost one after the other: all that the pool holds can still be rebuilt elsewhere"/>
-      <field name="losableNodes" id="17" type="uint32" description="Nodes, in the same way"/>
-      <field name="losableBricks" id="18" type="uint32" description="Bricks, in the same way"/>
-      <field name="losableRacks" id="19" type="uint32" description="Racks, in the same way"/>
-      <field name="losableZones" id="20" type="uint32" description="Zones, in the same way"/>
+      <field name="losableChunks" id="16" type="uint32" description="How many chunks, largest first, can fail one after another with enough space left to rebuild all data of the pool"/>
+      <field name="losableNodes" id="17" type="uint32" description="Like losableChunks, for nodes"/>
+      <field name="losableBricks" id="18" type="uint32" description="Like losableChunks, for bricks"/>
+      <field name="losableRacks" id="19" type="uint32" description="Like losableChunks, for racks"/>
+      <field name="losableZones" id="20" type="uint32" description="Like losableChunks, for zones"/>
       <field name="tier" id="21" type="Tier" description="Tier"/>
-      <field name="kept" id="22" type="FailureDomain" description="Domain that space is left for; NONE: none is"/>
+      <field name="kept" id="22" type="FailureDomain" description="Failure domain for which space is reserved; NONE: no space is reserved"/>
       <field name="name" id="23" type="Name" description="Name of the pool"/>
       <field name="extentsOfTwo" id="24" type="uint64" presence="optional" sinceVersion="2" description="Extents of two replicas that still fit, within the headroom"/>
-      <field name="extentsOfThree" id="25" type="uint64" presence="optional" sinceVersion="2" description="Extents of three replicas, in the same way"/>
-      <field name="strandedBytes" id="26" type="uint64" presence="optional" sinceVersion="2" description="Free space of no use to the widest extents: nodes have more of it than the others can match, bytes"/>
-      <field name="strandedThere" id="27" type="uint64" presence="optional" sinceVersion="2" description="of this on the node that has most of it, bytes"/>
-      <field name="missingBytes" id="28" type="uint64" presence="optional" sinceVersion="2" description="Space on other nodes that would make that useful, bytes"/>
-      <field name="strandedNode" id="29" type="uint32" presence="optional" sinceVersion="2" description="The node that has most of it; 0: none"/>
-      <field name="lossHeldBytes" id="30" type="uint64" presence="optional" sinceVersion="3" description="What the domain holds whose loss would be the worst, bytes"/>
-      <field name="lossRebuiltBytes" id="31" type="uint64" presence="optional" sinceVersion="3" description="of this about so much could be rebuilt elsewhere, bytes"/>
-      <field name="lossMissingBytes" id="32" type="uint64" presence="optional" sinceVersion="3" description="Space on other nodes that would have all of it rebuilt, about, bytes"/>
+      <field name="extentsOfThree" id="25" type="uint64" presence="optional" sinceVersion="2" description="Extents of three replicas that still fit, within the headroom"/>
+      <field name="strandedBytes" id="26" type="uint64" presence="optional" sinceVersion="2" description="Free space that the widest extents cannot use, because other nodes lack matching space, bytes"/>
+      <field name="strandedThere" id="27" type="uint64" presence="optional" sinceVersion="2" description="Stranded space on strandedNode, bytes"/>
+      <field name="missingBytes" id="28" type="uint64" presence="optional" sinceVersion="2" description="Additional space on other nodes that would make the stranded space usable, bytes"/>
+      <field name="strandedNode" id="29" type="uint32" presence="optional" sinceVersion="2" description="The node with the most stranded space; 0: none"/>
+      <field name="lossHeldBytes" id="30" type="uint64" presence="optional" sinceVersion="3" description="Data in the domain whose loss would be the worst, bytes"/>
+      <field name="lossRebuiltBytes" id="31" type="uint64" presence="optional" sinceVersion="3" description="Estimated part of lossHeldBytes that could be rebuilt elsewhere, bytes"/>
+      <field name="lossMissingBytes" id="32" type="uint64" presence="optional" sinceVersion="3" description="Estimated additional space that other nodes need to rebuild all of lossHeldBytes, bytes"/>
       <field name="lossChunk" id="33" type="uint32" presence="optional" sinceVersion="3" description="Id of a chunk in that domain; 0: no chunk holds anything"/>
-      <field name="lossDomain" id="34" type="FailureDomain" presence="optional" sinceVersion="3" description="What would be lost: as configured, and a chunk where that is nothing"/>
+      <field name="lossDomain" id="34" type="FailureDomain" presence="optional" sinceVersion="3" description="Level of that domain: as configured, or CHUNK if NONE is configured"/>
       <field name="widest" id="35" type="uint8" presence="optional" sinceVersion="3" description="Segments of the widest extent; 0: none is known"/>
       <field name="widths" id="36" type="uint64" presence="optional" sinceVersion="3" description="Widths of the extents in use: bit w stands for extents of w segments; 0: none is known, as below feature level 3"/>
     </group>
@@ -1625,156 +1625,156 @@
     <field name="generation" id="2" type="int64" description="Generation of the list; 0: none was set"/>
     <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry for each member; without a list: those that are configured">
       <field name="member" id="4" type="int32" description="Member id"/>
-      <field name="host" id="5" type="Text128" description="Where its name leads; not given: to where the name itself leads"/>
-      <field name="endpoint" id="6" type="Text128" description="Name and port by which the cluster's configuration has it; not given in a state that is read without its cluster"/>
+      <field name="host" id="5" type="Text128" description="Host to which the member's name is mapped; not given: the name is resolved as usual"/>
+      <field name="endpoint" id="6" type="Text128" description="The member's name and port in the cluster's configuration; not given if the state is read outside its cluster"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="TroublesReply" id="265" sinceVersion="3" description="Reply to TroublesQuery. No part of the state: a server that has just started knows them once they are reported again">
+  <sbe:message name="TroublesReply" id="265" sinceVersion="3" description="Reply to TroublesQuery. Not part of the state: after a restart, the server lists a problem once it is reported again">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="The newest 128 at most, and then those of the host that answers">
-      <field name="expected" id="3" type="int64" description="Figure of the reason"/>
-      <field name="found" id="4" type="int64" description="Figure of the reason"/>
+    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="Up to 128 of the newest problems, followed by those of the responding server">
+      <field name="expected" id="3" type="int64" description="A value whose meaning depends on the kind and the reason"/>
+      <field name="found" id="4" type="int64" description="A value whose meaning depends on the kind and the reason"/>
       <field name="ip" id="5" type="IpAddress" description="Where a refused registration came from"/>
       <field name="subject" id="6" type="uint32" description="Id of the chunk, extent manager or node"/>
       <field name="port" id="7" type="uint16" description="Port of a refused registration"/>
       <field name="reason" id="8" type="Reason" description="Why it was refused"/>
-      <field name="kind" id="9" type="TroubleKind" description="What it is"/>
-      <field name="text" id="10" type="Text128" description="What the daemon says of a disk that is gone"/>
+      <field name="kind" id="9" type="TroubleKind" description="Kind of problem"/>
+      <field name="text" id="10" type="Text128" description="The daemon's description of a missing disk; see TroubleKind for other uses"/>
     </group>
   </sbe:message>
 
   <sbe:message name="RebalanceReply" id="266" sinceVersion="3" description="Reply to RebalanceQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
     <field name="plan" id="3" type="int64" description="Number of the newest plan"/>
     <field name="performanceLoadPpm" id="4" type="uint32" description="How full the PERFORMANCE tier is, parts per million"/>
     <field name="startMinute" id="5" type="uint16" description="First minute of the window"/>
-    <field name="endMinute" id="6" type="uint16" description="Minute after its last; equal to the start: 24 hours"/>
-    <field name="offsetMinutes" id="7" type="int16" description="By how much these are ahead of UTC"/>
-    <field name="days" id="8" type="uint8" description="Days on which it opens, a bit each from Monday as the lowest; 0: all"/>
+    <field name="endMinute" id="6" type="uint16" description="End minute of the window, exclusive; equal to the start: 24 hours"/>
+    <field name="offsetMinutes" id="7" type="int16" description="Offset of the window's times ahead of UTC, minutes"/>
+    <field name="days" id="8" type="uint8" description="Days on which the window opens, one bit per day, with Monday as the lowest; 0: all"/>
     <field name="paused" id="9" type="BooleanType" description="An operator has paused balance"/>
     <field name="inWindow" id="10" type="BooleanType" description="The window is open now"/>
     <field name="migrate" id="11" type="MigrateStrategy" description="What to migrate first"/>
-    <field name="drain" id="12" type="DrainMode" description="How hard to sink"/>
+    <field name="drain" id="12" type="DrainMode" description="How aggressively to sink"/>
     <field name="elevate" id="13" type="BooleanType" description="Elevating is allowed"/>
-    <group name="rows" id="14" dimensionType="groupSizeEncoding" description="One entry a pool and tier that has capacity">
-      <field name="toMoveBytes" id="15" type="uint64" description="What chunks that stay hold beyond their targets: the least that must move, bytes as stored"/>
+    <group name="rows" id="14" dimensionType="groupSizeEncoding" description="One entry per pool and tier that has capacity">
+      <field name="toMoveBytes" id="15" type="uint64" description="Data above target on the remaining chunks, which is the minimum that must move, bytes as stored"/>
       <field name="underWayBytes" id="16" type="uint64" description="Moves that were granted and are not yet reported, bytes as stored"/>
       <field name="movedBytes" id="17" type="uint64" description="Moved since the last start, bytes as stored"/>
       <field name="busiestBytes" id="18" type="uint64" description="What the busiest chunk has yet to read and write, bytes"/>
-      <field name="runningMs" id="19" type="int64" description="For how long it has run, milliseconds; 0: it has not begun"/>
+      <field name="runningMs" id="19" type="int64" description="How long balance has been running, milliseconds; 0: not started"/>
       <field name="idleMs" id="20" type="int64" description="For how long nothing has moved, milliseconds"/>
-      <field name="soonestMs" id="21" type="int64" description="It ends no sooner than in so many milliseconds, if nothing else happens"/>
-      <field name="latestMs" id="22" type="int64" description="And no later; 0: nothing is left, or no copy has been timed yet"/>
+      <field name="soonestMs" id="21" type="int64" description="Lower estimate of the remaining time if nothing else changes, milliseconds"/>
+      <field name="latestMs" id="22" type="int64" description="Upper estimate of the remaining time, milliseconds; 0: nothing is left, or no copy has been timed yet"/>
       <field name="pool" id="23" type="uint32" description="Pool id"/>
       <field name="fullestPpm" id="24" type="uint32" description="Fill of the fullest chunk that takes part, parts per million"/>
-      <field name="emptiestPpm" id="25" type="uint32" description="The same of the emptiest"/>
+      <field name="emptiestPpm" id="25" type="uint32" description="Fill of the emptiest chunk that takes part, parts per million"/>
       <field name="fullestAfterPpm" id="26" type="uint32" description="Highest target, parts per million of its chunk"/>
       <field name="emptiestAfterPpm" id="27" type="uint32" description="Lowest target"/>
-      <field name="offPpm" id="28" type="uint32" description="The most that a chunk is off its target, parts per million of its capacity"/>
-      <field name="boundChunks" id="29" type="uint32" description="Chunks in domains that spread keeps fuller or emptier than the others"/>
-      <field name="leftOutChunks" id="30" type="uint32" description="Chunks that an operator has left out"/>
+      <field name="offPpm" id="28" type="uint32" description="Largest deviation of a chunk from its target, parts per million of its capacity"/>
+      <field name="boundChunks" id="29" type="uint32" description="Chunks in domains that must stay fuller or emptier than the others to preserve spread"/>
+      <field name="leftOutChunks" id="30" type="uint32" description="Chunks that an operator has excluded from balance"/>
       <field name="tier" id="31" type="Tier" description="Tier"/>
-      <field name="state" id="32" type="BalanceState" description="Whether it runs, or why not"/>
+      <field name="state" id="32" type="BalanceState" description="Whether balance is running, or why not"/>
     </group>
   </sbe:message>
 
   <sbe:message name="TargetsReply" id="267" sinceVersion="3" description="Reply to TargetsQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a chunk that has the tier">
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per chunk that has the tier">
       <field name="capacityBytes" id="4" type="uint64" description="Valid capacity"/>
-      <field name="loadBytes" id="5" type="uint64" description="What it holds once all moves under way are done; thin data as stored"/>
-      <field name="targetBytes" id="6" type="uint64" description="What it should hold"/>
+      <field name="loadBytes" id="5" type="uint64" description="Bytes on the chunk once all running moves complete; thin data as stored"/>
+      <field name="targetBytes" id="6" type="uint64" description="Bytes that the chunk should hold"/>
       <field name="chunk" id="7" type="uint32" description="Chunk id"/>
-      <field name="refusals" id="8" type="uint32" description="Moves off it that were refused for another reason than a slot, since balance or its removal began"/>
-      <field name="refusedReason" id="9" type="Reason" description="Reason of the last one"/>
-      <field name="refusedResult" id="10" type="ResultCode" description="Its result; OK: there was none"/>
-      <field name="role" id="11" type="BalanceRole" description="What the plan wants of it"/>
+      <field name="refusals" id="8" type="uint32" description="Moves off the chunk that were refused, other than for lack of a slot, since balance or its removal began"/>
+      <field name="refusedReason" id="9" type="Reason" description="Reason for the last refusal"/>
+      <field name="refusedResult" id="10" type="ResultCode" description="Result code of the last refusal; OK: there was none"/>
+      <field name="role" id="11" type="BalanceRole" description="The chunk's role in the balance plan"/>
     </group>
   </sbe:message>
 
   <sbe:message name="DrainReply" id="268" sinceVersion="3" description="Reply to DrainQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a pool and tier in which the set has capacity or data">
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per pool and tier in which the set has capacity or data">
       <field name="leftBytes" id="4" type="uint64" description="Nominal bytes that extent managers have reported on the set"/>
-      <field name="startBytes" id="5" type="uint64" description="The same when its removal began; of a chunk that is not REMOVING, what it has now"/>
-      <field name="storedBytes" id="6" type="uint64" description="What is left, with thin data as stored"/>
+      <field name="startBytes" id="5" type="uint64" description="Nominal bytes on the set when its removal began; a chunk that is not REMOVING counts with its current bytes"/>
+      <field name="storedBytes" id="6" type="uint64" description="Bytes left on the set, with thin data as stored"/>
       <field name="segments" id="7" type="uint64" description="Segments that are left"/>
-      <field name="missingBytes" id="8" type="uint64" description="Space that the chunks which stay lack, up to the limit of protecting data and one segment of an extent a node"/>
-      <field name="roomAfterBytes" id="9" type="uint64" description="Space for protecting data that they have afterwards"/>
+      <field name="missingBytes" id="8" type="uint64" description="Space that the remaining chunks lack, if filled to the limit for rebuilds and with at most one segment of an extent per node"/>
+      <field name="roomAfterBytes" id="9" type="uint64" description="Space for rebuilds and temporary replicas on the remaining chunks after the drain"/>
       <field name="busiestBytes" id="12" type="uint64" description="What the busiest chunk has yet to read and write, bytes"/>
-      <field name="runningMs" id="13" type="int64" description="For how long it has run, milliseconds; 0: it has not begun"/>
+      <field name="runningMs" id="13" type="int64" description="How long balance has been running, milliseconds; 0: not started"/>
       <field name="idleMs" id="14" type="int64" description="For how long nothing has moved, milliseconds"/>
-      <field name="soonestMs" id="15" type="int64" description="It ends no sooner than in so many milliseconds, if nothing else happens"/>
-      <field name="latestMs" id="16" type="int64" description="And no later; 0: nothing is left, or no copy has been timed yet"/>
+      <field name="soonestMs" id="15" type="int64" description="Lower estimate of the remaining time if nothing else changes, milliseconds"/>
+      <field name="latestMs" id="16" type="int64" description="Upper estimate of the remaining time, milliseconds; 0: nothing is left, or no copy has been timed yet"/>
       <field name="pool" id="17" type="uint32" description="Pool id"/>
-      <field name="places" id="18" type="uint32" description="Nodes that take segments afterwards; chunks, with MIN_SPREAD = CHUNK"/>
-      <field name="racks" id="19" type="uint32" description="Racks that take segments afterwards"/>
-      <field name="zones" id="20" type="uint32" description="Zones that do"/>
-      <field name="losableChunks" id="21" type="uint32" description="Afterwards: chunks that may be lost one after the other, the largest first"/>
-      <field name="losableNodes" id="22" type="uint32" description="The same of nodes"/>
-      <field name="losableRacks" id="23" type="uint32" description="The same of racks"/>
-      <field name="losableZones" id="24" type="uint32" description="The same of zones"/>
+      <field name="places" id="18" type="uint32" description="Nodes that accept segments after the drain; chunks, with MIN_SPREAD = CHUNK"/>
+      <field name="racks" id="19" type="uint32" description="Racks that accept segments after the drain"/>
+      <field name="zones" id="20" type="uint32" description="Zones that accept segments after the drain"/>
+      <field name="losableChunks" id="21" type="uint32" description="How many chunks, largest first, can fail one after another and be rebuilt after the drain"/>
+      <field name="losableNodes" id="22" type="uint32" description="Like losableChunks, for nodes"/>
+      <field name="losableRacks" id="23" type="uint32" description="Like losableChunks, for racks"/>
+      <field name="losableZones" id="24" type="uint32" description="Like losableChunks, for zones"/>
       <field name="fullestAfterPpm" id="25" type="uint32" description="Highest target of a chunk that stays, parts per million"/>
       <field name="widest" id="26" type="uint8" description="Segments of the widest extent; 0: none is known"/>
       <field name="tier" id="28" type="Tier" description="Tier"/>
-      <field name="feasible" id="29" type="BooleanType" description="From level 4: the feasibility is YES. Below it: nothing is missing, and there are as many places as the widest extent has segments"/>
+      <field name="feasible" id="29" type="BooleanType" description="From feature level 4: feasibility is YES. Below it: no space is missing, and places is at least the width of the widest extent"/>
       <field name="lessSpread" id="30" type="BooleanType" description="Extents will be in fewer zones or racks than now: too few remain, or (from level 4) those that remain lack the free space"/>
       <field name="spreadMissingBytes" id="31" type="uint64" presence="optional" sinceVersion="4" description="Estimate of the free space that the set's zones or racks lack to keep the spread, bytes as stored; 0: none, too few of them remain, or the drain is not feasible"/>
-      <field name="feasibility" id="32" type="Feasibility" presence="optional" sinceVersion="4" description="Distinguishes a drain that cannot end from one that may; below level 4 never NOT_KNOWN"/>
-      <field name="fitsBySums" id="33" type="BooleanType" presence="optional" sinceVersion="4" description="What feasible means at feature level 3: by the sums nothing is missing, rebuilds included, though the last segments may find no place"/>
+      <field name="feasibility" id="32" type="Feasibility" presence="optional" sinceVersion="4" description="Distinguishes a drain that cannot complete from one that might; below level 4 never NOT_KNOWN"/>
+      <field name="fitsBySums" id="33" type="BooleanType" presence="optional" sinceVersion="4" description="The meaning of feasible at feature level 3: the total space suffices, rebuilds included, although the last segments may find no destination"/>
       <field name="fullestAtMostPpm" id="34" type="uint32" presence="optional" sinceVersion="5" description="Upper bound on the fill of a chunk after the drain, rebuilds and balance, parts per million; null: not known"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
     <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry for each chunk that reports anything">
       <field name="chunk" id="4" type="uint32" description="Chunk id"/>
-      <field name="peersLatencyMicros" id="5" type="uint32" description="Geometric mean of its like that are at least as busy, microseconds; 0: too few to compare with"/>
-      <field name="diskLatencyMicros" id="6" type="uint32" description="Median time of a small read past the page cache, microseconds; 0: not measured"/>
-      <field name="diskModel" id="7" type="uint32" description="Any number that disks share whose latencies may be compared: the same model, measured the same way"/>
-      <field name="diskMediaErrors" id="8" type="uint32" description="Media errors in the life of the disk"/>
+      <field name="peersLatencyMicros" id="5" type="uint32" description="Geometric mean latency of comparable disks that are at least as busy, microseconds; 0: too few to compare with"/>
+      <field name="diskLatencyMicros" id="6" type="uint32" description="Median time of a small read that bypasses the page cache, microseconds; 0: not measured"/>
+      <field name="diskModel" id="7" type="uint32" description="An arbitrary number shared by disks with comparable latencies: the same model, measured the same way"/>
+      <field name="diskMediaErrors" id="8" type="uint32" description="Media errors over the disk's lifetime"/>
       <field name="linkMegabits" id="9" type="uint32" description="Speed of its node's link, Mb/s; 0: not known"/>
       <field name="linkBestMegabits" id="10" type="uint32" description="The highest speed that this link has had, Mb/s"/>
       <field name="diskKelvin" id="11" type="uint16" description="Temperature of the disk; 0: not known"/>
-      <field name="diskWarnings" id="12" type="uint8" description="NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also ATA's verdict), 8 read-only, 16 power-loss protection failed; and 64 the 4 is ATA's verdict, 128 reads or writes fail"/>
-      <field name="diskSpareUsedPercent" id="13" type="uint8" description="100 less the spare that is left"/>
+      <field name="diskWarnings" id="12" type="uint8" description="NVMe critical warning bits: 1 spare low, 2 temperature, 4 reliability degraded (also a failed ATA health check), 8 read-only, 16 power-loss protection failed. Additional bits: 64 the value 4 comes from ATA, 128 reads or writes fail"/>
+      <field name="diskSpareUsedPercent" id="13" type="uint8" description="100 minus the percentage of spare capacity that is left"/>
       <field name="diskWearPercent" id="14" type="uint8" description="Share of the rated endurance that is used; may exceed 100"/>
-      <field name="diskName" id="15" type="DeviceName" description="What the node calls the disk, as in nvme3n1"/>
-      <field name="score" id="16" type="uint8" description="Health score in force, 0 to 100: the share of its capacity by which it is weighed; at 0 its data is moved away"/>
-      <field name="deservedScore" id="17" type="uint8" description="What it would have if DISK_HEALTH_SHARE_PPM allowed"/>
-      <field name="ailment" id="18" type="Ailment" description="Why that is below 100"/>
+      <field name="diskName" id="15" type="DeviceName" description="Device name on the node, such as nvme3n1"/>
+      <field name="score" id="16" type="uint8" description="Effective health score, 0 to 100: the percentage of the chunk's capacity that is used as its weight; at 0 its data is moved away"/>
+      <field name="deservedScore" id="17" type="uint8" description="The score without the limit of DISK_HEALTH_SHARE_PPM"/>
+      <field name="ailment" id="18" type="Ailment" description="Why deservedScore is below 100"/>
     </group>
   </sbe:message>
 
   <sbe:message name="SpreadReply" id="270" sinceVersion="4" description="Reply to SpreadQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
-    <field name="next" id="2" type="uint32" description="Ask again behind this; 0: that was all"/>
-    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry a pool and tier that has capacity or data: the sums of the current reports">
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per pool and tier that has capacity or data: the sums of the current reports">
       <field name="ageMs" id="4" type="int64" description="Age of the oldest of these reports, milliseconds"/>
       <field name="pool" id="5" type="uint32" description="Pool id"/>
-      <field name="chunks" id="6" type="Survival" description="Extents by the chunks that they can lose. Only segments that are current and reachable count"/>
-      <field name="nodes" id="7" type="Survival" description="The same for nodes"/>
-      <field name="bricks" id="8" type="Survival" description="The same for bricks; a node without a brick counts as one"/>
-      <field name="racks" id="9" type="Survival" description="The same for racks"/>
-      <field name="zones" id="10" type="Survival" description="The same for zones"/>
-      <field name="unreadable" id="11" type="uint32" description="Extents with too few such segments to be read; they also count as surviving nothing"/>
+      <field name="chunks" id="6" type="Survival" description="Extents by how many chunk failures they survive. Only segments that are current and reachable count"/>
+      <field name="nodes" id="7" type="Survival" description="Extents by how many node failures they survive"/>
+      <field name="bricks" id="8" type="Survival" description="Extents by how many brick failures they survive; a node without a brick counts as one"/>
+      <field name="racks" id="9" type="Survival" description="Extents by how many rack failures they survive"/>
+      <field name="zones" id="10" type="Survival" description="Extents by how many zone failures they survive"/>
+      <field name="unreadable" id="11" type="uint32" description="Extents with too few current, reachable segments to be read; they also count as surviving no failure"/>
       <field name="degraded" id="12" type="uint32" description="Extents with a segment that is stale or unreachable"/>
-      <field name="movesWaiting" id="13" type="uint32" description="Extents that a move would spread better, and that wait for it"/>
+      <field name="movesWaiting" id="13" type="uint32" description="Extents that are waiting for a move to improve their spread"/>
       <field name="movesRefused" id="14" type="uint32" description="Extents that a move would spread better, and whose last move was refused or failed"/>
       <field name="movesDone" id="15" type="uint32" description="Segments moved for spread since the present repair began"/>
-      <field name="rebuilds" id="16" type="uint32" description="Segments whose rebuild runs or only waits for its turn"/>
+      <field name="rebuilds" id="16" type="uint32" description="Segments whose rebuild is running or queued"/>
       <field name="tier" id="17" type="Tier" description="Tier"/>
       <field name="known" id="18" type="BooleanType" description="Every extent manager with data there has a current report. Otherwise other extents may survive less"/>
       <field name="repair" id="19" type="BalanceState" description="Whether poor spread is being repaired, or why not. EVEN: no report counts any; BLOCKED: all moves were refused"/>
-      <field name="local" id="20" type="uint32" description="Replicated extents of attached volumes with a replica on that node"/>
-      <field name="remote" id="21" type="uint32" description="The same without one"/>
-      <field name="localityWaiting" id="22" type="uint32" description="Of these, extents that wait for a move there"/>
-      <field name="localityRefused" id="23" type="uint32" description="Of these, extents whose last move there was refused or failed"/>
+      <field name="local" id="20" type="uint32" description="Replicated extents of attached volumes with a replica on the volume's node"/>
+      <field name="remote" id="21" type="uint32" description="Replicated extents of attached volumes without a replica on the volume's node"/>
+      <field name="localityWaiting" id="22" type="uint32" description="Remote extents that are waiting for a move to the volume's node"/>
+      <field name="localityRefused" id="23" type="uint32" description="Remote extents whose last move to the volume's node was refused or failed"/>
       <field name="sinkBytes" id="24" type="uint64" description="PERFORMANCE only: nominal bytes of all segments of the extents that are due to sink"/>
       <field name="sinksRefused" id="25" type="uint32" description="PERFORMANCE only: extents that are due to sink, and whose last reservation for that was refused"/>
       <field name="pinsRefused" id="26" type="uint32" description="PERFORMANCE only: extents that should be pinned, and whose last reservation for that was refused"/>
@@ -1787,13 +1787,13 @@
     <field name="owner" id="2" type="int64" description="Owner of the lock; 0: it is free"/>
     <field name="leftMs" id="3" type="int64" description="Time until it expires, milliseconds"/>
     <field name="nodes" id="4" type="uint32" description="Nodes that it keeps in maintenance"/>
-    <field name="holder" id="5" type="Name" description="Who took it"/>
+    <field name="holder" id="5" type="Name" description="Who took the lock"/>
   </sbe:message>
-  <sbe:message name="MemberStatusReply" id="272" sinceVersion="5" description="Reply to MemberStatusQuery. No part of the state">
+  <sbe:message name="MemberStatusReply" id="272" sinceVersion="5" description="Reply to MemberStatusQuery. Not part of the state">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <group name="rows" id="2" dimensionType="groupSizeEncoding" description="One entry for each member that has reported in the last 3 s; none for a standalone server">
       <field name="logPosition" id="3" type="int64" description="Position up to which it has applied the replicated log"/>
-      <field name="lagBytes" id="4" type="int64" description="Log that another member had applied before this report, and this one had not"/>
+      <field name="lagBytes" id="4" type="int64" description="Bytes of log that another member had applied before this report, and this one had not"/>
       <field name="lagMs" id="5" type="int64" description="For how long, at least, the oldest of these bytes had been applied elsewhere"/>
       <field name="freeBytes" id="6" type="int64" description="Free space on the disk of its data directory"/>
       <field name="minFreeBytes" id="7" type="int64" description="Its journal.min-free-bytes: with less free space, the disk is nearly full"/>
@@ -1801,7 +1801,7 @@
       <field name="certificateExpiryMs" id="9" type="int64" description="Expiry of its TLS certificate, ms since 1970; 0: it has no TLS listener"/>
       <field name="possibleLossMs" id="10" type="int64" description="When the cluster restarted although a majority may have lost log entries, ms since 1970; 0: not in the last 24 hours"/>
       <field name="member" id="11" type="int32" description="Member id"/>
-      <field name="joined" id="12" type="BooleanType" description="Whether it leads or follows; false during an election or a leadership transfer"/>
+      <field name="joined" id="12" type="BooleanType" description="Whether the member is leader or follower; false during an election or a leadership transfer"/>
       <field name="diskSlow" id="13" type="BooleanType" description="Whether its flushes have been slow for several seconds"/>
       <field name="certificateLacksName" id="14" type="BooleanType" description="Whether its certificate is not valid for its host name"/>
     </group>
@@ -1819,9 +1819,9 @@
     <field name="fingerprint" id="3" type="uint32" presence="optional" sinceVersion="5" description="Hash of the conditions that decide a PlacementCheckQuery for this kind: check the stock again when it changes. 0 or absent: no check is available"/>
   </sbe:message>
 
-  <!-- Events: pushed to sessions that they concern -->
+  <!-- Events: pushed to the affected sessions -->
 
-  <sbe:message name="TopologyChanged" id="300" description="Pull the new map">
+  <sbe:message name="TopologyChanged" id="300" description="The topology has changed; fetch it again">
     <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
     <field name="topologyVersion" id="2" type="int64" description="Topology version"/>
     <field name="nodeMapVersion" id="3" type="int64" description="Node map version"/>
@@ -1836,17 +1836,17 @@
     <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
     <field name="grant" id="2" type="int64" description="Number of this grant"/>
     <field name="chunk" id="3" type="uint32" description="Chunk id; 0: the whole cluster"/>
-    <field name="allowed" id="4" type="uint16" description="Commands that it may run now"/>
+    <field name="allowed" id="4" type="uint16" description="Commands that the extent manager may now run"/>
     <field name="kind" id="5" type="CommandKind" description="Kind"/>
   </sbe:message>
 
   <sbe:message name="ModeChanged" id="303" description="To extent managers: modes of migrate, drain and elevate changed">
     <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
     <field name="migrate" id="2" type="MigrateStrategy" description="What to migrate"/>
-    <field name="drain" id="3" type="DrainMode" description="How hard to drain"/>
+    <field name="drain" id="3" type="DrainMode" description="How aggressively to sink"/>
     <field name="elevate" id="4" type="BooleanType" description="Elevating is allowed"/>
     <field name="capacityLoadPpm" id="5" type="uint32" presence="optional" sinceVersion="3" description="How full the CAPACITY tier is, which decides migrate, parts per million"/>
-    <field name="performanceLoadPpm" id="6" type="uint32" presence="optional" sinceVersion="3" description="The same of PERFORMANCE, which decides drain and elevate"/>
+    <field name="performanceLoadPpm" id="6" type="uint32" presence="optional" sinceVersion="3" description="How full the PERFORMANCE tier is, which decides drain and elevate, parts per million"/>
     <field name="modesVersion" id="7" type="int64" sinceVersion="4" description="As in EmHeartbeatReply"/>
   </sbe:message>
 
@@ -1863,7 +1863,7 @@
     <field name="capabilities" id="2" type="uint64" description="Bits of all enabled capabilities"/>
   </sbe:message>
 
-  <sbe:message name="LeaseOwnerHint" id="306" description="A chunk should lose or may take leases">
+  <sbe:message name="LeaseOwnerHint" id="306" description="A chunk should give up its leases, or may take leases">
     <field name="position" id="1" type="int64" description="Log position of the cause, bytes"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
     <field name="preferred" id="3" type="uint32" description="Chunk to take over; 0: any; the chunk itself: it may take leases again"/>
@@ -1892,52 +1892,52 @@
     <field name="nodeMapVersion" id="3" type="int64" description="Node map version"/>
   </sbe:message>
 
-  <!-- Entries that the host itself writes into the log -->
+  <!-- Log entries written by the server -->
 
   <sbe:message name="ClusterStart" id="400" description="First entry of a log: identity of the cluster and what its decisions depend on">
     <field name="clusterHigh" id="1" type="int64" description="High half of the cluster UUID"/>
-    <field name="clusterLow" id="2" type="int64" description="Low half"/>
+    <field name="clusterLow" id="2" type="int64" description="Low half of the cluster UUID"/>
     <field name="seed" id="3" type="int64" description="Seed of the generator that varies placement"/>
   </sbe:message>
 
   <sbe:message name="Tick" id="401" description="Time passes; the time is that of the log entry">
-    <field name="sequence" id="1" type="int64" description="Counts ticks of this host"/>
+    <field name="sequence" id="1" type="int64" description="Sequence number of the tick on this server"/>
   </sbe:message>
 
-  <sbe:message name="SessionClosed" id="402" description="A session ended: its half-done reports are discarded">
+  <sbe:message name="SessionClosed" id="402" description="A session ended: its unfinished reports are discarded">
     <field name="sessionId" id="1" type="int64" description="Session"/>
   </sbe:message>
 
-  <sbe:message name="StartAfresh" id="403" description="The state of a cluster that existed before starts empty: nothing is placed until each extent manager named has reported or was removed">
-    <field name="firstNewChunk" id="3" type="uint32" description="Ids of chunks that are new begin here: above all that the cluster has ever given; chunks that had an id keep it"/>
+  <sbe:message name="StartAfresh" id="403" description="Restarts an existing cluster with an empty state. Nothing is placed until each listed extent manager has reported or been removed">
+    <field name="firstNewChunk" id="3" type="uint32" description="First id for new chunks, above every id that the cluster has assigned; existing chunks keep their ids"/>
     <group name="ems" id="1" dimensionType="groupSizeEncoding" description="Extent managers that the cluster had">
       <field name="em" id="2" type="uint32" description="Extent manager"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="SessionPrincipal" id="404" description="Who a session of a cluster is, as its leader found it: travels in the cluster's log with the opening of the session, and is never an entry of its own">
+  <sbe:message name="SessionPrincipal" id="404" description="The identity of a cluster session, as authenticated by the leader. It is logged with the opening of the session, never as a separate entry">
     <field name="clusterHigh" id="1" type="int64" description="High half of the cluster UUID of the leader"/>
-    <field name="clusterLow" id="2" type="int64" description="Low half"/>
-    <field name="seed" id="3" type="int64" description="Seed of the cluster, should this be its first session"/>
+    <field name="clusterLow" id="2" type="int64" description="Low half of the cluster UUID"/>
+    <field name="seed" id="3" type="int64" description="Seed of the cluster, used if this is its first session"/>
     <field name="rulesHash" id="4" type="int64" description="Hash over the settings of the leader that decide what is refused; all members must have the same"/>
     <field name="sender" id="5" type="uint32" description="Id of the extent manager or chunk, 0 for the others"/>
-    <field name="role" id="6" type="Role" description="Role that was proved"/>
-    <field name="started" id="7" type="BooleanType" sinceVersion="2" description="Whether the leader had a state when the session was asked for: a member without one has not what the cluster began with"/>
+    <field name="role" id="6" type="Role" description="The authenticated role"/>
+    <field name="started" id="7" type="BooleanType" sinceVersion="2" description="Whether the leader had a state when the session was requested. If so, a member without one is missing the cluster's initial state"/>
   </sbe:message>
 
-  <sbe:message name="RaiseLevel" id="405" sinceVersion="2" description="From here on the log is decided by a higher feature level">
-    <field name="release" id="1" type="uint32" description="First version that knows the level: major x 65,536 + minor"/>
+  <sbe:message name="RaiseLevel" id="405" sinceVersion="2" description="Later log entries are processed at a higher feature level">
+    <field name="release" id="1" type="uint32" description="First version that supports the level: major x 65,536 + minor"/>
     <field name="level" id="2" type="uint16" description="Feature level"/>
   </sbe:message>
 
-  <sbe:message name="ChunksHeard" id="406" sinceVersion="2" description="Chunks that kept alive since the entry like this before, and had nothing new to report">
-    <group name="words" id="1" dimensionType="groupSizeEncoding" description="64 chunks each, in the order of their rows">
-      <field name="chunks" id="2" type="uint64" description="A bit for each that was heard, from the lowest"/>
+  <sbe:message name="ChunksHeard" id="406" sinceVersion="2" description="Chunks that sent keepalives with no changes since the previous ChunksHeard entry">
+    <group name="words" id="1" dimensionType="groupSizeEncoding" description="64 chunks per entry, in row order">
+      <field name="chunks" id="2" type="uint64" description="One bit for each chunk that sent a keepalive, starting at the lowest bit"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="RaiseChunkIds" id="407" sinceVersion="3" description="The state is older than its cluster, for a copy was put back: chunks that joined since keep the ids that they were given, and new ones get others">
-    <field name="firstNewChunk" id="1" type="uint32" description="Ids of chunks that are new begin here: above all that the cluster has ever given"/>
+  <sbe:message name="RaiseChunkIds" id="407" sinceVersion="3" description="The state was restored from an older copy. Chunks that joined after the copy keep their ids, and new chunks get different ones">
+    <field name="firstNewChunk" id="1" type="uint32" description="First id for new chunks, above every id that the cluster has assigned"/>
   </sbe:message>
 
 </sbe:messageSchema>

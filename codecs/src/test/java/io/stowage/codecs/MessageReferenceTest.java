@@ -32,7 +32,7 @@ class MessageReferenceTest {
     private void write() {
         line("# Messages");
         line("");
-        line("Made from the schema `codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml`; do not edit.");
+        line("Generated from the schema `codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml`; do not edit.");
         line("");
         line("Schema id " + schema.attribute("id") + ", version " + schema.attribute("version")
                 + ", little endian. Every frame is an SBE message header (8 bytes: block length, template id, schema id,"
@@ -40,14 +40,14 @@ class MessageReferenceTest {
                 + " otherwise.");
         line("");
         section("Sessions", 1, 19);
-        section("Topology, pools and the life of chunks", 20, 49);
+        section("Topology, pools and chunk life cycle", 20, 49);
         section("Extent managers and space", 50, 79);
         section("Control, licence, configuration", 80, 149);
         section("Queries", 150, 199);
         section("Replies to commands", 200, 249);
         section("Replies to queries", 250, 299);
         section("Events", 300, 399);
-        section("Entries that the host writes into the log", 400, 499);
+        section("Log entries written by the server", 400, 499);
         line("## Composites");
         line("");
         for (final Element composite : schema.types("composite")) {
