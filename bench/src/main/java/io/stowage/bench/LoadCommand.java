@@ -1,11 +1,11 @@
 package io.stowage.bench;
 
 import io.stowage.bench.load.Demand;
-import io.stowage.bench.load.TransportBenchmark;
 import io.stowage.bench.load.DurableBenchmark;
 import io.stowage.bench.load.DurableReport;
 import io.stowage.bench.load.LoadBenchmark;
 import io.stowage.bench.load.LoadOptions;
+import io.stowage.bench.load.TransportBenchmark;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.placement.chart.DurableChart;
 import io.stowage.bench.placement.peer.PeerBuild;

@@ -52,7 +52,8 @@ public final class ChunkClient implements Agent, AutoCloseable {
         if (storedIdentity != null || directory != null) {
             protocol.register();
             if (storedIdentity != null
-                    && (storedIdentity.port() != registration.port() || !storedIdentity.ip().equals(registration.ip()))) {
+                    && (storedIdentity.port() != registration.port()
+                            || !storedIdentity.ip().equals(registration.ip()))) {
                 protocol.insistOnId();
             }
         }

@@ -37,7 +37,9 @@ final class DatagramEndpoints {
     private final List<Endpoint> endpoints;
 
     DatagramEndpoints(final String channel) {
-        endpoints = EndpointChannel.DATAGRAM.parse(channel).stream().map(Endpoint::new).toList();
+        endpoints = EndpointChannel.DATAGRAM.parse(channel).stream()
+                .map(Endpoint::new)
+                .toList();
     }
 
     int count() {
@@ -87,7 +89,8 @@ final class DatagramEndpoints {
     /** Returns whether any pending request is waiting for a DNS look-up. */
     boolean awaitsNameService() {
         return endpoints.stream()
-                .anyMatch(endpoint -> endpoint.lookup != null && Lookup.needsNameService(endpoint.name.getHostString()));
+                .anyMatch(
+                        endpoint -> endpoint.lookup != null && Lookup.needsNameService(endpoint.name.getHostString()));
     }
 
     /** Returns whether the last send failed for every endpoint. */

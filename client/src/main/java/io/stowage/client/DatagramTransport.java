@@ -141,7 +141,8 @@ final class DatagramTransport implements Transport {
         // Check the timeouts before reading the socket, so that a reply that arrives while this thread is paused does
         // not count as missing.
         final boolean isOverdue = unanswered > 0 && context.nanoClock().nanoTime() - lastSentNs >= RETRANSMIT_NS;
-        final boolean isUnresponsive = isOverdue && context.nanoClock().nanoTime() - lastReceivedNs >= responseTimeoutNs;
+        final boolean isUnresponsive =
+                isOverdue && context.nanoClock().nanoTime() - lastReceivedNs >= responseTimeoutNs;
         final int count = deliver(frames);
         if (isOverdue && count == 0 && unanswered > 0 && loss == null) {
             if (unanswered < LOST_AFTER_SENT) {

@@ -175,7 +175,9 @@ final class LeaderSearch implements AutoCloseable {
     private String nextEndpoints() {
         final boolean isReached = credentials.requests() > requestsBefore;
         requestsBefore = credentials.requests();
-        return isReached ? members.ingressEndpoint(firstMemberIndex + singleMemberAttempts++) : members.ingressEndpoints();
+        return isReached
+                ? members.ingressEndpoint(firstMemberIndex + singleMemberAttempts++)
+                : members.ingressEndpoints();
     }
 
     /**

@@ -83,9 +83,9 @@ final class Lookup {
         };
     }
 
-    private static <K, T> Future<T> startOrJoin(final Map<K, SharedLookup<T>> lookups, final K key, final Supplier<T> lookup) {
-        return lookups
-                .compute(
+    private static <K, T> Future<T> startOrJoin(
+            final Map<K, SharedLookup<T>> lookups, final K key, final Supplier<T> lookup) {
+        return lookups.compute(
                         key,
                         (same, last) -> last != null && last.isCurrent()
                                 ? last

@@ -184,8 +184,13 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long registerNode(
             final String ip, final String name, final String zone, final String rack, final String brick) {
-        return send(writeHeader(
-                registrations.node(buffer, IpAddresses.parse(ip), checkedName(name), checkedName(zone), checkedName(rack), checkedName(brick))));
+        return send(writeHeader(registrations.node(
+                buffer,
+                IpAddresses.parse(ip),
+                checkedName(name),
+                checkedName(zone),
+                checkedName(rack),
+                checkedName(brick))));
     }
 
     /**

@@ -118,12 +118,14 @@ final class OperatorReplies {
             case RegisterNodeReplyDecoder.TEMPLATE_ID -> {
                 registerNode.wrapAndApplyHeader(frame, offset, head);
                 final ReplyHeaderDecoder replyHeader = registerNode.header();
-                notifyReply(correlationId, replyHeader, registerNode.expected(), registerNode.found(), (int) registerNode.node());
+                notifyReply(correlationId, replyHeader, registerNode.expected(), registerNode.found(), (int)
+                        registerNode.node());
             }
             case RegisterChunkReplyDecoder.TEMPLATE_ID -> {
                 registerChunk.wrapAndApplyHeader(frame, offset, head);
                 final ReplyHeaderDecoder replyHeader = registerChunk.header();
-                notifyReply(correlationId, replyHeader, registerChunk.expected(), registerChunk.found(), (int) registerChunk.chunk());
+                notifyReply(correlationId, replyHeader, registerChunk.expected(), registerChunk.found(), (int)
+                        registerChunk.chunk());
             }
             case PoolReplyDecoder.TEMPLATE_ID -> {
                 pool.wrapAndApplyHeader(frame, offset, head);
@@ -177,6 +179,7 @@ final class OperatorReplies {
             final long expected,
             final long found,
             final int id) {
-        listener.onReply(correlationId, replyHeader.result(), replyHeader.reason(), expected, found, replyHeader.position(), id);
+        listener.onReply(
+                correlationId, replyHeader.result(), replyHeader.reason(), expected, found, replyHeader.position(), id);
     }
 }

@@ -27,7 +27,8 @@ final class OwnedAeronClient {
     private final @Nullable Object cncFileKey;
     private volatile String closedText = "the Aeron client was closed";
 
-    private OwnedAeronClient(final String directory, final DriverTime driver, final File cncFile, final ErrorHandler errors) {
+    private OwnedAeronClient(
+            final String directory, final DriverTime driver, final File cncFile, final ErrorHandler errors) {
         this.cncFile = cncFile;
         cncFileKey = keyOf(cncFile);
         aeron = Aeron.connect(new Aeron.Context()
@@ -41,7 +42,8 @@ final class OwnedAeronClient {
      * Connects to the media driver, waiting for it only until the deadline. Aeron by itself would wait for its whole
      * driver timeout.
      */
-    static OwnedAeronClient connect(final SessionContext context, final @Nullable String directory, final Deadline deadline) {
+    static OwnedAeronClient connect(
+            final SessionContext context, final @Nullable String directory, final Deadline deadline) {
         final String name = directory == null ? CommonContext.getAeronDirectoryName() : directory;
         final File cncFile = new File(name, CncFileDescriptor.CNC_FILE);
         final DriverTime driver = new DriverTime(name);

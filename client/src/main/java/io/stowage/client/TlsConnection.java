@@ -213,7 +213,8 @@ final class TlsConnection {
         while ((found = framing.read(inView, start, in.position() - start, MAX_FRAME_LENGTH))
                 == Framing.Found.MESSAGE) {
             final Stream stream = streams.get(framing.stream());
-            if (stream != null && (stream.isOverrun || (!stream.equals(polled) && stream.filling.size() > MAX_UNREAD))) {
+            if (stream != null
+                    && (stream.isOverrun || (!stream.equals(polled) && stream.filling.size() > MAX_UNREAD))) {
                 stream.isOverrun = true;
             } else if (stream != null) {
                 stream.filling.append(inView, start + framing.prefixLength(), framing.frameLength());
@@ -281,7 +282,8 @@ final class TlsConnection {
             return "its certificate does not match this host name (" + wrong.getMessage()
                     + "); connect with a name that the certificate lists";
         }
-        if (message.contains("Received fatal alert") && (message.contains("certificate") || message.contains("unknown_ca"))) {
+        if (message.contains("Received fatal alert")
+                && (message.contains("certificate") || message.contains("unknown_ca"))) {
             return "it does not accept this client's certificate (" + message
                     + "); use an unexpired one signed by the CA in its tls.client-ca";
         }

@@ -126,7 +126,8 @@ final class TlsTransport implements Transport {
 
     @Override
     public boolean keepAlive() {
-        return (identity.role() != Role.CHUNK || context.nanoClock().nanoTime() - sentNs >= CHUNK_PAUSE_NS) && sendKeepAlive();
+        return (identity.role() != Role.CHUNK || context.nanoClock().nanoTime() - sentNs >= CHUNK_PAUSE_NS)
+                && sendKeepAlive();
     }
 
     /**

@@ -149,8 +149,7 @@ final class TlsTransportConnect implements TransportConnect {
             notBeforeNs = nowNs + (identity.role() == Role.CHUNK ? CHUNK_PAUSE_NS : PAUSE_NS);
             // Once a follower has replied, keep retrying all members: any of them may be about to become the leader.
             shouldRetry = isFollower;
-            final boolean isElecting =
-                    attempts.stream().anyMatch(other -> other.failure != null && other.shouldRetry);
+            final boolean isElecting = attempts.stream().anyMatch(other -> other.failure != null && other.shouldRetry);
             attempts.forEach(other -> other.shouldRetry |= isElecting);
             if (attempts.stream().noneMatch(other -> other.isDueAt(nowNs))) {
                 attempts.stream()

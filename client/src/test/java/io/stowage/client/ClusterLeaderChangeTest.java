@@ -12,10 +12,10 @@ import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.client.clustered.TestCluster;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ReserveAction;
@@ -185,7 +185,8 @@ class ClusterLeaderChangeTest {
             stopTheLeader();
             dropsReplies = false;
             waiter.until(
-                    "the first is done, not only " + events, () -> client.poll() >= 0 && events.contains("done " + pool));
+                    "the first is done, not only " + events,
+                    () -> client.poll() >= 0 && events.contains("done " + pool));
 
             // then
             assertThat(events)

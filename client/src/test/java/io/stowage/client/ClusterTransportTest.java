@@ -8,10 +8,10 @@ import io.aeron.cluster.client.AeronCluster;
 import io.stowage.client.clustered.TestCluster;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemoveChunkDecoder;
@@ -148,8 +148,8 @@ class ClusterTransportTest {
     @Test
     void shouldListUnreachableMembers() {
         final long timeoutNs = TimeUnit.MILLISECONDS.toNanos(700);
-        assertThatThrownBy(() ->
-                        ForcedConnectTimeout.at(ConnectState.AWAIT_PUBLICATION, context().connectTimeoutNs(timeoutNs), waiter))
+        assertThatThrownBy(() -> ForcedConnectTimeout.at(
+                        ConnectState.AWAIT_PUBLICATION, context().connectTimeoutNs(timeoutNs), waiter))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("no session with " + cluster.channel()
                         + " within 700 ms (AWAIT_PUBLICATION): none of these members is reachable; start them, or"

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.aeron.CncFileDescriptor;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.chunk.ChunkRegistration;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.ScriptedNames;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
@@ -169,8 +169,9 @@ class ConnectTimeoutTest {
     void shouldReportALocalStallAsTheCause(final String channel) throws IOException {
         try (DatagramSocket unresponsive = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             // given
-            final SessionContext context =
-                    context(() -> {}, () -> false).role(Role.CHUNK).channel(channel.formatted(unresponsive.getLocalPort()));
+            final SessionContext context = context(() -> {}, () -> false)
+                    .role(Role.CHUNK)
+                    .channel(channel.formatted(unresponsive.getLocalPort()));
             try (AsyncConnect connect = StowageClient.asyncConnect(context)) {
                 if (!ServerChannel.isDatagram(channel)) {
                     final Future<String> lookup = context.findResponseChannel();
@@ -229,8 +230,8 @@ class ConnectTimeoutTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldTimeOutIfTheCncFileStaysIncomplete(
-            final ConnectMethod method, @TempDir final Path directory) throws IOException {
+    void shouldTimeOutIfTheCncFileStaysIncomplete(final ConnectMethod method, @TempDir final Path directory)
+            throws IOException {
         Files.createFile(directory.resolve(CncFileDescriptor.CNC_FILE));
         final SessionContext context = context(() -> {}, () -> true).aeronDirectoryName(directory.toString());
 

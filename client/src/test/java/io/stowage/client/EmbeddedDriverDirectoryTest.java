@@ -63,7 +63,8 @@ class EmbeddedDriverDirectoryTest {
     @Test
     void shouldKeepNewAndUnrelatedDirectories() throws IOException {
         final Path justMade = Files.createDirectory(parent.resolve(EmbeddedDriverDirectory.PREFIX + "1"));
-        final Path notYetLocked = createDirectory(EmbeddedDriverDirectory.PREFIX + "2", EmbeddedDriverDirectory.LOCK + ".new");
+        final Path notYetLocked =
+                createDirectory(EmbeddedDriverDirectory.PREFIX + "2", EmbeddedDriverDirectory.LOCK + ".new");
         final Path foreign = createDirectory("aeron-of-another-program", EmbeddedDriverDirectory.LOCK);
         final Path link = Files.createSymbolicLink(parent.resolve(EmbeddedDriverDirectory.PREFIX + "3"), foreign);
         final Path dead = createDirectory(EmbeddedDriverDirectory.PREFIX + "4", EmbeddedDriverDirectory.LOCK);

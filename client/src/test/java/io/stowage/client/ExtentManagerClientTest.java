@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.exceptions.ConductorServiceTimeoutException;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.RepositionRequest;

@@ -3,8 +3,8 @@ package io.stowage.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.clustered.TestCluster;
-import io.stowage.client.scripted.TestDriver;
 import io.stowage.client.scripted.PollingWaiter;
+import io.stowage.client.scripted.TestDriver;
 import io.stowage.codecs.wire.HostPort;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.ResultCode;

@@ -32,7 +32,8 @@ class MessageReferenceTest {
     private void write() {
         line("# Messages");
         line("");
-        line("Generated from the schema `codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml`; do not edit.");
+        line(
+                "Generated from the schema `codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml`; do not edit.");
         line("");
         line("Schema id " + schema.attribute("id") + ", version " + schema.attribute("version")
                 + ", little endian. Every frame is an SBE message header (8 bytes: block length, template id, schema id,"

@@ -70,9 +70,11 @@ class AllocationFreeTest {
             });
             final LoggedEngine.Entry end = fixture.log.getLast();
             fixture.send(buffer -> {
-                final EmHeartbeatEncoder heartbeat = Blank.message(new EmHeartbeatEncoder(), buffer, fixture.headerEncoder);
+                final EmHeartbeatEncoder heartbeat =
+                        Blank.message(new EmHeartbeatEncoder(), buffer, fixture.headerEncoder);
                 fixture.header(heartbeat.header(), Role.EXTENT_MANAGER, 1, 1);
-                heartbeat.quotasCount(1)
+                heartbeat
+                        .quotasCount(1)
                         .next()
                         .grantSeen(0)
                         .chunk(1)

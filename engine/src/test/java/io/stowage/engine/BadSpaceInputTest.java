@@ -178,7 +178,8 @@ class BadSpaceInputTest {
                 ResultCode.CONFLICT,
                 Reason.NOT_RESERVED,
                 () -> fixture.free(EM, VERSION + 1, Provision.THICK, EXTENT, chunk));
-        assertRefused(ResultCode.CONFLICT, Reason.NOT_RESERVED, () -> fixture.freeReposition(EM, VERSION, EXTENT, chunk));
+        assertRefused(
+                ResultCode.CONFLICT, Reason.NOT_RESERVED, () -> fixture.freeReposition(EM, VERSION, EXTENT, chunk));
         assertRefused(
                 ResultCode.UNKNOWN_CHUNK,
                 Reason.UNKNOWN_CHUNK_IN_ROW,

@@ -25,10 +25,12 @@ class CriticalHostChoiceTest {
             fleet.chunk("b", "r5", 40, 0);
             fleet.chunk("b", "r6", 40, 0);
 
-            assertThat(fleet.requestReposition(MoveFixture.EM, RepositionKind.RECOVER, item -> item.preferZone(1), 6, 1, 2)
+            assertThat(fleet.requestReposition(
+                                    MoveFixture.EM, RepositionKind.RECOVER, item -> item.preferZone(1), 6, 1, 2)
                             .destination())
                     .isEqualTo(destination);
-            assertThat(fleet.requestReposition(MoveFixture.EM, RepositionKind.RECOVER, item -> item.preferZone(1), 2, 1, 5)
+            assertThat(fleet.requestReposition(
+                                    MoveFixture.EM, RepositionKind.RECOVER, item -> item.preferZone(1), 2, 1, 5)
                             .destination())
                     .as("the preferred zone lacks its majority")
                     .isEqualTo(3);

@@ -29,7 +29,12 @@ class DeadHostTest {
         "2, 4,  2, 1, 0, 35"
     })
     void shouldDeclareDeadHostsLostAfterTheDelay(
-            final int level, final int nodes, final int disks, final int dead, final int inMaintenance, final int minutes) {
+            final int level,
+            final int nodes,
+            final int disks,
+            final int dead,
+            final int inMaintenance,
+            final int minutes) {
         try (EngineFixture fixture = new EngineFixture(level)) {
             for (int chunk = 0; chunk < nodes * disks; chunk++) {
                 fixture.registerChunk("10.0.0." + (1 + chunk / disks), 10_000 + chunk % disks);

@@ -81,8 +81,8 @@ class DiskWatchTest {
         assertThat(scores()).isEmpty();
 
         IntStream.of(4, 5, 6, 7)
-                .forEach(chunk ->
-                        reportDisk(chunk, disk -> disk.diskLatencyMicros(FAST_MICROS).readIops(6_000)));
+                .forEach(chunk -> reportDisk(
+                        chunk, disk -> disk.diskLatencyMicros(FAST_MICROS).readIops(6_000)));
         advancePeriods(3);
         assertThat(scores()).as("others do as much, and are fast").containsOnlyKeys(1, 2);
     }
@@ -198,7 +198,8 @@ class DiskWatchTest {
 
     @ParameterizedTest
     @CsvSource({"3, 2, 3, 5", "4, 2, 3, 5", "4, 1, 2, 3", "3, 4, 5, 9"})
-    void shouldEmptyAFailingDiskInASmallCluster(final int addNodes, final int disksEach, final int one, final int other) {
+    void shouldEmptyAFailingDiskInASmallCluster(
+            final int addNodes, final int disksEach, final int one, final int other) {
         addNodes(addNodes, disksEach, 12);
         reportFailing(1);
         advancePeriods(3);
@@ -326,9 +327,14 @@ class DiskWatchTest {
         switch (how) {
             case "unmeasured" -> reportDisk(1, disk -> disk.diskName("sda"));
             case "silent on its disk" -> reportLatency(1, 0);
-            case "busiest" -> reportDisk(1, disk -> disk.diskLatencyMicros(100 * FAST_MICROS).readIops(900));
+            case "busiest" ->
+                reportDisk(1, disk -> disk.diskLatencyMicros(100 * FAST_MICROS).readIops(900));
             case "busiest and worn" ->
-                reportDisk(1, disk -> disk.diskLatencyMicros(100 * FAST_MICROS).readIops(900).diskWearPercent((short) 100));
+                reportDisk(
+                        1,
+                        disk -> disk.diskLatencyMicros(100 * FAST_MICROS)
+                                .readIops(900)
+                                .diskWearPercent((short) 100));
             default -> IntStream.of(2, 3, 4).forEach(chunk -> reportLatency(chunk, 0));
         }
         advancePeriods(100);
@@ -455,8 +461,10 @@ class DiskWatchTest {
                 .isTrue();
         advancePeriods(1);
 
-        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS + 200))).isTrue();
-        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS - 150))).isTrue();
+        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS + 200)))
+                .isTrue();
+        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS - 150)))
+                .isTrue();
         assertThat(isUnlogged(disk -> disk.diskLatencyMicros(3 * FAST_MICROS))).isFalse();
         assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS).diskWarnings(SPARE_LOW)))
                 .isFalse();

@@ -112,7 +112,8 @@ class DrainSpreadTest {
     void shouldNotWaitForANeighbourThatWouldNotGetTheSegment() {
         threeRacks(30);
         fleet.maintenance(2, true);
-        assertThat(fleet.requestReposition(MoveFixture.EM, RepositionKind.MIGRATE, item -> item.segmentBytes(50 * EXTENT), 1, 3, 5))
+        assertThat(fleet.requestReposition(
+                        MoveFixture.EM, RepositionKind.MIGRATE, item -> item.segmentBytes(50 * EXTENT), 1, 3, 5))
                 .isEqualTo(WAITS);
 
         fleet.held.put(2, 90);

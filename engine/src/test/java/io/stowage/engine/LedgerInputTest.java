@@ -88,7 +88,8 @@ class LedgerInputTest {
         assertThat(commands.begin(EM, 1, 2)).isEqualTo(ResultCode.OK);
         assertThat(commands.rows(EM, 1, 2, rows, -1)).isEqualTo(result);
         checkReport(reason, expected, found, rows.size());
-        assertThat(commands.end(EM, 1, 2, rows.size(), SpaceCommandSender.checksum(rows))).isEqualTo(result);
+        assertThat(commands.end(EM, 1, 2, rows.size(), SpaceCommandSender.checksum(rows)))
+                .isEqualTo(result);
         checkReport(reason, expected, found, rows.size());
         assertThat(fixture.engine.stateHash()).isEqualTo(hash);
     }
@@ -149,7 +150,8 @@ class LedgerInputTest {
         assertDeltaRefused(
                 ResultCode.UNKNOWN_CHUNK, Reason.UNKNOWN_CHUNK_IN_ROW, 0, 77, List.of(row(77, THICK, -1, -EXTENT)));
         for (final long bytes : new long[] {MAX_BYTES + 1, -MAX_BYTES - 1}) {
-            assertDeltaRefused(ResultCode.MALFORMED, Reason.BAD_SIZE, MAX_BYTES, bytes, List.of(row(1, THICK, 1, bytes)));
+            assertDeltaRefused(
+                    ResultCode.MALFORMED, Reason.BAD_SIZE, MAX_BYTES, bytes, List.of(row(1, THICK, 1, bytes)));
             assertDeltaRefused(ResultCode.MALFORMED, Reason.BAD_SIZE, MAX_BYTES, bytes, List.of(rx(1, 1, bytes)));
         }
         assertDeltaRefused(
@@ -158,7 +160,8 @@ class LedgerInputTest {
                 MAX_SEGMENTS,
                 MAX_SEGMENTS + 1,
                 List.of(row(1, THICK, MAX_SEGMENTS + 1, 1)));
-        assertDeltaRefused(ResultCode.MALFORMED, Reason.BAD_SIZE, MAX_SEGMENTS, 0, List.of(rx(1, -MAX_SEGMENTS - 1, 1)));
+        assertDeltaRefused(
+                ResultCode.MALFORMED, Reason.BAD_SIZE, MAX_SEGMENTS, 0, List.of(rx(1, -MAX_SEGMENTS - 1, 1)));
         assertDeltaRefused(
                 ResultCode.LEDGER_MISMATCH,
                 Reason.NEGATIVE_RESULT,

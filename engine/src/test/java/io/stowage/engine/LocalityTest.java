@@ -82,8 +82,9 @@ class LocalityTest {
     }
 
     private static BalanceState state(final SafetyFixture cluster) {
-        cluster.local.submit(
-                cluster.local.begin(new RebalanceQueryEncoder(), cluster.operator()).encodedLength());
+        cluster.local.submit(cluster.local
+                .begin(new RebalanceQueryEncoder(), cluster.operator())
+                .encodedLength());
         return cluster.local.reply(new RebalanceReplyDecoder()).rows().next().state();
     }
 
@@ -161,7 +162,8 @@ class LocalityTest {
         fixture.local.require(fixture.local.removeChunk(fixture.operator(), 1));
 
         for (final RepositionKind kind : List.of(RepositionKind.RECOVER, RepositionKind.MIGRATE)) {
-            assertThat(requestReposition(fixture, kind, item -> item.localNode(2), 1, 3, 5).destination())
+            assertThat(requestReposition(fixture, kind, item -> item.localNode(2), 1, 3, 5)
+                            .destination())
                     .isEqualTo(2);
         }
     }

@@ -105,8 +105,10 @@ class LowerLimitsTest {
             for (int i = 1; i <= 3; i++) {
                 fixture.healthyChunk(i, 100 * GIB);
             }
-            assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, 1)).isEqualTo(ResultCode.OK);
-            assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, 1)).isEqualTo(ResultCode.OK);
+            assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, 1))
+                    .isEqualTo(ResultCode.OK);
+            assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, 1))
+                    .isEqualTo(ResultCode.OK);
 
             assertThatThrownBy(() -> loaded(fixture.engine, new Limits(2, 20, 2, 2, 2, 2, 2, 2)))
                     .isInstanceOf(TooManyRowsException.class)

@@ -102,7 +102,8 @@ class MemberListTest {
         assertRefused(ResultCode.MALFORMED, Reason.EMPTY, 0, 0, set(1));
         assertRefused(ResultCode.MALFORMED, Reason.BAD_VALUE, 1, 0, set(0, ZERO, ONE, TWO));
         assertRefused(ResultCode.MALFORMED, Reason.BAD_VALUE, 1, -3, set(-3, ZERO, ONE, TWO));
-        assertRefused(ResultCode.MALFORMED, Reason.DUPLICATE_MEMBER, 0, 1, set(1, ZERO, ONE, new Entry(1, "elsewhere")));
+        assertRefused(
+                ResultCode.MALFORMED, Reason.DUPLICATE_MEMBER, 0, 1, set(1, ZERO, ONE, new Entry(1, "elsewhere")));
         assertRefused(ResultCode.MALFORMED, Reason.UNKNOWN_MEMBER, 0, -1, set(1, ZERO, ONE, new Entry(-1, "")));
         assertRefused(
                 ResultCode.MALFORMED,

@@ -34,7 +34,8 @@ class MoveOrderTest {
 
     private static ReserveForRepositionReplyDecoder.ItemsDecoder move(
             final SafetyFixture cluster, final MoveGoal goal, final int from, final int... siblings) {
-        final ReserveForRepositionWriter request = cluster.local.reposition(cluster.em(EM, 1), 9, RepositionKind.MIGRATE);
+        final ReserveForRepositionWriter request =
+                cluster.local.reposition(cluster.em(EM, 1), 9, RepositionKind.MIGRATE);
         request.item(0, from)
                 .replicas((short) 3)
                 .goal(goal)
@@ -53,8 +54,9 @@ class MoveOrderTest {
     }
 
     private static BalanceState state(final SafetyFixture cluster) {
-        cluster.local.submit(
-                cluster.local.begin(new RebalanceQueryEncoder(), cluster.operator()).encodedLength());
+        cluster.local.submit(cluster.local
+                .begin(new RebalanceQueryEncoder(), cluster.operator())
+                .encodedLength());
         return cluster.local.reply(new RebalanceReplyDecoder()).rows().next().state();
     }
 
@@ -102,7 +104,8 @@ class MoveOrderTest {
         unbalance(fixture);
         fixture.connectEm(2, 1);
 
-        fixture.heartbeat(2, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(100));
+        fixture.heartbeat(
+                2, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(100));
 
         assertThat(state(fixture)).isEqualTo(BalanceState.WAITS_FOR_RECOVERY);
         assertThat(move(fixture, MoveGoal.NONE, 1, 3, 5).reason()).isEqualTo(Reason.NOTHING_TO_BALANCE);
@@ -117,20 +120,23 @@ class MoveOrderTest {
         unbalance(fixture);
         fixture.connectEm(2, 1);
         final int em = what.startsWith("are of") ? 2 : EM;
-        fixture.heartbeat(em, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(7));
+        fixture.heartbeat(
+                em, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(7));
         assertThat(state(fixture)).isEqualTo(BalanceState.WAITS_FOR_RECOVERY);
 
         switch (what) {
             case "lack space" ->
                 fixture.heartbeat(
                         em,
-                        heartbeat -> heartbeat.needsRecover(BooleanType.TRUE)
+                        heartbeat -> heartbeat
+                                .needsRecover(BooleanType.TRUE)
                                 .missingAtRisk(7)
                                 .waitingForSpace(7));
             case "fail" ->
                 fixture.heartbeat(
                         em,
-                        heartbeat -> heartbeat.needsRecover(BooleanType.TRUE)
+                        heartbeat -> heartbeat
+                                .needsRecover(BooleanType.TRUE)
                                 .missingAtRisk(7)
                                 .failingSegments(7));
             case "are reported to be elsewhere" -> fixture.reportSpread(row -> row.rebuilds(0));
@@ -192,7 +198,8 @@ class MoveOrderTest {
     void shouldNeitherOrderMovesNorCheckTheirGoalAtLevel3() {
         try (SafetyFixture old = new SafetyFixture(FeatureLevel.V0_3)) {
             unbalance(old);
-            old.heartbeat(EM, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(100));
+            old.heartbeat(
+                    EM, heartbeat -> heartbeat.needsRecover(BooleanType.TRUE).missingAtRisk(100));
 
             assertThat(move(old, MoveGoal.NONE, 1, 3, 5).result()).isEqualTo(ResultCode.OK);
             assertThat(move(old, MoveGoal.SPREAD, 1, 3, 5).result()).isEqualTo(ResultCode.OK);

@@ -134,18 +134,22 @@ class MoveTest {
         assertThat(fleet.move(1, 2).destination()).isEqualTo(5);
         fleet.maintenance(1, false);
 
-        assertThat(fleet.requestReposition(2, RepositionKind.MIGRATE, item -> {}, 2, 1).result())
+        assertThat(fleet.requestReposition(2, RepositionKind.MIGRATE, item -> {}, 2, 1)
+                        .result())
                 .isEqualTo(ResultCode.NO_SLOT);
-        assertThat(fleet.requestReposition(3, RepositionKind.MIGRATE, item -> {}, 3, 1, 2).result())
+        assertThat(fleet.requestReposition(3, RepositionKind.MIGRATE, item -> {}, 3, 1, 2)
+                        .result())
                 .isEqualTo(ResultCode.NO_SLOT);
-        assertThat(fleet.requestReposition(4, RepositionKind.RECOVER, item -> item.redundancyLeft((short) 254), 0, 3, 1, 2)
+        assertThat(fleet.requestReposition(
+                                4, RepositionKind.RECOVER, item -> item.redundancyLeft((short) 254), 0, 3, 1, 2)
                         .result())
                 .isEqualTo(ResultCode.NO_SLOT);
         fleet.endAll(MoveFixture.EM);
         assertThat(fleet.notifiedOfSlots).containsOnly(4);
 
         fleet.notifiedOfSlots.clear();
-        assertThat(fleet.requestReposition(4, RepositionKind.RECOVER, item -> {}, 0, 3, 1, 2).destination())
+        assertThat(fleet.requestReposition(4, RepositionKind.RECOVER, item -> {}, 0, 3, 1, 2)
+                        .destination())
                 .isEqualTo(5);
         fleet.endAll(4);
         assertThat(fleet.notifiedOfSlots).contains(3).doesNotContain(2);
@@ -172,7 +176,8 @@ class MoveTest {
 
     @ParameterizedTest
     @CsvSource({"3, 90, MOVE_UPHILL", "4, 90, NONE", "4, 91, MOVE_UPHILL"})
-    void shouldAllowADestinationExactlyFivePointsFullerFromLevel4(final int level, final int fuller, final Reason reason) {
+    void shouldAllowADestinationExactlyFivePointsFullerFromLevel4(
+            final int level, final int fuller, final Reason reason) {
         try (MoveFixture three = new MoveFixture(level)) {
             three.addChunks(85, "a");
             three.addChunks(10, "b");

@@ -202,18 +202,24 @@ class RegistrationTest {
         fixture.reserve(1, 1, Provision.THICK, 1, 2);
         fixture.report(1, 2, new Row(chunk, Provision.THICK, 2, 2 * EngineFixture.EXTENT));
 
-        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.CONFLICT);
+        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk))
+                .isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(Reason.NOT_REMOVING);
-        assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
-        assertThat(fixture.sendChunkCommand(CancelRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
-        assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, chunk))
+                .isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(CancelRemovalEncoder.TEMPLATE_ID, chunk))
+                .isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, chunk))
+                .isEqualTo(ResultCode.OK);
         assertThat(fixture.status().eligible()).isZero();
-        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.CONFLICT);
+        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk))
+                .isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(Reason.SEGMENTS_LEFT);
         assertThat(fixture.commandReply().found()).isEqualTo(2);
 
         fixture.report(1, 3);
-        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk)).isEqualTo(ResultCode.OK);
+        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, chunk))
+                .isEqualTo(ResultCode.OK);
         assertThat(fixture.status().chunks()).isZero();
         assertThat(fixture.status().capacityBytes()).isZero();
         assertThat(fixture.status().nodes()).isEqualTo(1);

@@ -161,11 +161,13 @@ class RepositionRankingTest {
         }
         final Item migrated = new Item(0);
         migrated.replace = FAR;
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, migrated)).isEqualTo(ResultCode.OK);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, migrated))
+                .isEqualTo(ResultCode.OK);
         assertThat(commands.moved().getFirst().destination()).isEqualTo(SAME_ZONE);
         final Item recovered = new Item(0);
         recovered.existing = new int[] {SAME_ZONE};
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, recovered)).isEqualTo(ResultCode.OK);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, recovered))
+                .isEqualTo(ResultCode.OK);
         assertThat(commands.moved().getFirst().destination()).isEqualTo(FAR);
         final Item known = new Item(0);
         known.replace = SAME_RACK;

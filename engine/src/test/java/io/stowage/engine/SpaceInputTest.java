@@ -70,16 +70,19 @@ class SpaceInputTest {
     @Test
     void shouldRefuseRequestsWithoutItemsOrWithTooMany() {
         commands.assertRefused(ResultCode.MALFORMED, Reason.EMPTY, 1, 0, () -> commands.reserve(EM, 1, 1));
-        commands.assertRefused(ResultCode.MALFORMED, Reason.EMPTY, 1, 0, () -> commands.reposition(EM, 1, 1, RepositionKind.MIGRATE));
+        commands.assertRefused(
+                ResultCode.MALFORMED, Reason.EMPTY, 1, 0, () -> commands.reposition(EM, 1, 1, RepositionKind.MIGRATE));
         final Item[] atLimit = Collections.nCopies(4_096, new Item(THICK)).toArray(Item[]::new);
         for (final Item item : atLimit) {
             item.bytes = MIB;
             item.replace = 1;
         }
         assertThat(commands.reserve(EM, 1, 1, atLimit)).isEqualTo(ResultCode.OK);
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, atLimit)).isEqualTo(ResultCode.OK);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, atLimit))
+                .isEqualTo(ResultCode.OK);
         final Item[] oneMore = Collections.nCopies(4_097, new Item(THICK)).toArray(Item[]::new);
-        commands.assertRefused(ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, 4_096, 4_097, () -> commands.reserve(EM, 1, 1, oneMore));
+        commands.assertRefused(
+                ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, 4_096, 4_097, () -> commands.reserve(EM, 1, 1, oneMore));
         commands.assertRefused(
                 ResultCode.MALFORMED,
                 Reason.TOO_MANY_ITEMS,
@@ -101,7 +104,8 @@ class SpaceInputTest {
         final Item[] atLimit = Collections.nCopies(4_096, item).toArray(Item[]::new);
 
         // when
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, atLimit)).isEqualTo(ResultCode.PARTIAL);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, atLimit))
+                .isEqualTo(ResultCode.PARTIAL);
 
         // then
         final List<SpaceCommandSender.Moved> moved = commands.moved();
@@ -119,7 +123,8 @@ class SpaceInputTest {
         }
         final Item move = new Item(THICK);
         move.replace = 1;
-        commands.assertRefused(ResultCode.BUSY, Reason.VERSIONS_IN_FLIGHT, 8, 9, () -> commands.reserve(EM, 1, 9, new Item(THICK)));
+        commands.assertRefused(
+                ResultCode.BUSY, Reason.VERSIONS_IN_FLIGHT, 8, 9, () -> commands.reserve(EM, 1, 9, new Item(THICK)));
         commands.assertRefused(
                 ResultCode.BUSY,
                 Reason.VERSIONS_IN_FLIGHT,
@@ -183,7 +188,8 @@ class SpaceInputTest {
                 coded(0, 1, 32))) {
             assertItemRefused(ResultCode.MALFORMED, Reason.BAD_RESILIENCY, item);
             final long hash = fixture.engine.stateHash();
-            assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, item)).isEqualTo(ResultCode.MALFORMED);
+            assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, item))
+                    .isEqualTo(ResultCode.MALFORMED);
             assertThat(fixture.reason()).isEqualTo(Reason.BAD_RESILIENCY);
             assertThat(fixture.engine.stateHash()).isEqualTo(hash);
         }
@@ -199,7 +205,8 @@ class SpaceInputTest {
             item.bytes = bytes;
             item.replace = 1;
             assertItemRefused(ResultCode.MALFORMED, Reason.BAD_SIZE, item);
-            assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, item)).isEqualTo(ResultCode.MALFORMED);
+            assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, item))
+                    .isEqualTo(ResultCode.MALFORMED);
             assertThat(fixture.reason()).isEqualTo(Reason.BAD_SIZE);
             commands.assertRefused(
                     ResultCode.MALFORMED,
@@ -212,7 +219,8 @@ class SpaceInputTest {
         largest.bytes = MAX_BYTES;
         largest.replace = 1;
         assertItemRefused(ResultCode.NO_SPACE, Reason.NONE, largest);
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, largest)).isEqualTo(ResultCode.NO_SPACE);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, largest))
+                .isEqualTo(ResultCode.NO_SPACE);
         commands.assertRefused(
                 ResultCode.CONFLICT,
                 Reason.NOT_RESERVED,
@@ -220,14 +228,19 @@ class SpaceInputTest {
                 MAX_BYTES,
                 () -> commands.free(EM, 1, 1, THICK, MAX_BYTES, List.of(1)));
         commands.assertRefused(
-                ResultCode.MALFORMED, Reason.BAD_SIZE, MAX_BYTES, 0, () -> commands.free(EM, 1, 1, THICK, 0, List.of(1)));
+                ResultCode.MALFORMED,
+                Reason.BAD_SIZE,
+                MAX_BYTES,
+                0,
+                () -> commands.free(EM, 1, 1, THICK, 0, List.of(1)));
         final Item smallest = new Item(THICK);
         smallest.bytes = 1;
         smallest.replace = 1;
         assertThat(commands.reserve(EM, 1, 1, smallest)).isEqualTo(ResultCode.OK);
         final List<Integer> chunks = commands.granted().getFirst().chunks();
         assertThat(commands.free(EM, 1, 1, THICK, 1, chunks)).isEqualTo(ResultCode.OK);
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, smallest)).isEqualTo(ResultCode.OK);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, smallest))
+                .isEqualTo(ResultCode.OK);
     }
 
     @Test
@@ -277,12 +290,15 @@ class SpaceInputTest {
         existing.existing = new int[] {77};
         existing.replace = 1;
         assertItemRefused(ResultCode.UNKNOWN_CHUNK, Reason.UNKNOWN_CHUNK_IN_ROW, existing);
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, existing)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, existing))
+                .isEqualTo(ResultCode.UNKNOWN_CHUNK);
         final Item replaced = new Item(THICK);
         replaced.replace = 77;
         replaced.existing = new int[] {1};
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, replaced)).isEqualTo(ResultCode.UNKNOWN_CHUNK);
-        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, replaced)).isEqualTo(ResultCode.OK);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, replaced))
+                .isEqualTo(ResultCode.UNKNOWN_CHUNK);
+        assertThat(commands.reposition(EM, 1, 1, RepositionKind.RECOVER, replaced))
+                .isEqualTo(ResultCode.OK);
     }
 
     @Test
@@ -358,7 +374,8 @@ class SpaceInputTest {
         item.exclude = new int[] {3};
         for (final int preferred : new int[] {1, 3}) {
             item.prefer = preferred;
-            assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, item)).isEqualTo(ResultCode.MALFORMED);
+            assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, item))
+                    .isEqualTo(ResultCode.MALFORMED);
             assertThat(fixture.reason()).isEqualTo(Reason.PREFERS_EXCLUDED);
         }
     }
@@ -385,7 +402,8 @@ class SpaceInputTest {
             final Item item = new Item(THICK);
             item.replace = 1;
             item.badField = field;
-            assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, item)).isEqualTo(ResultCode.MALFORMED);
+            assertThat(commands.reposition(EM, 1, 1, RepositionKind.MIGRATE, item))
+                    .isEqualTo(ResultCode.MALFORMED);
             assertThat(fixture.reason()).isEqualTo(Reason.BAD_ENUM);
         }
         for (final int field : new int[] {

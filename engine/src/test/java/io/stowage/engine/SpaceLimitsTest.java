@@ -62,7 +62,8 @@ class SpaceLimitsTest {
 
     /** Asserts that a segment of {@code bytes} is granted and that one byte more is refused. */
     private void assertLimit(final int spaceClass, final long bytes, final Purpose purpose) {
-        assertThat(commands.reserve(EM, 1, 9, item(spaceClass, bytes + 1, purpose))).isEqualTo(ResultCode.NO_SPACE);
+        assertThat(commands.reserve(EM, 1, 9, item(spaceClass, bytes + 1, purpose)))
+                .isEqualTo(ResultCode.NO_SPACE);
         assertThat(commands.reserve(EM, 1, 9, item(spaceClass, bytes, purpose))).isEqualTo(ResultCode.OK);
         assertThat(commands.free(EM, 1, 9, spaceClass, bytes, List.of(1))).isEqualTo(ResultCode.OK);
     }
@@ -113,8 +114,10 @@ class SpaceLimitsTest {
         assertThat(commands.end(EM, 1, 2, 2, SpaceCommandSender.checksum(rows))).isEqualTo(ResultCode.OK);
         commands.keepAlive(1, -1, 0, Map.of(0, tier(CAPACITY, 0), 1, tier(CAPACITY, 0)));
         commands.keepAlive(1, commands.fence(), 0, Map.of(0, tier(CAPACITY, 0), 1, tier(CAPACITY, 0)));
-        assertThat(commands.reserve(EM, 1, 2, item(THICK, 7 * GIB, Purpose.NEW))).isEqualTo(ResultCode.OK);
-        assertThat(commands.reserve(EM, 1, 2, item(THIN, 11 * GIB, Purpose.NEW))).isEqualTo(ResultCode.OK);
+        assertThat(commands.reserve(EM, 1, 2, item(THICK, 7 * GIB, Purpose.NEW)))
+                .isEqualTo(ResultCode.OK);
+        assertThat(commands.reserve(EM, 1, 2, item(THIN, 11 * GIB, Purpose.NEW)))
+                .isEqualTo(ResultCode.OK);
         assertThat(commands.reposition(EM, 1, 2, RepositionKind.MIGRATE, item(THICK, 2 * GIB, Purpose.NEW)))
                 .isEqualTo(ResultCode.OK);
         assertThat(commands.reposition(EM, 1, 2, RepositionKind.MIGRATE, item(THIN, 4 * GIB, Purpose.NEW)))

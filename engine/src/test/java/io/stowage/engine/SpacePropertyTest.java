@@ -89,7 +89,8 @@ class SpacePropertyTest {
         for (int i = 1; i <= CHUNKS; i++) {
             assertThat(commands.fixture.healthyChunk(i, 1)).isEqualTo(i);
             fences.add(new ArrayList<>(List.of(-1L)));
-            keepAlive(commands, i, -1, Map.of(0, new long[] {6_000 * MIB, 0, 0, 0}, 1, new long[] {4_000 * MIB, 0, 0, 0}));
+            keepAlive(commands, i, -1, Map.of(0, new long[] {6_000 * MIB, 0, 0, 0}, 1, new long[] {4_000 * MIB, 0, 0, 0
+            }));
         }
         for (int em = 1; em <= EMS; em++) {
             connect(commands, em);
@@ -172,7 +173,8 @@ class SpacePropertyTest {
             assertThat(granted.bytes()).isEqualTo(item.bytes);
             final int chunk = granted.chunks().getFirst();
             assertThat(fitting).contains(chunk);
-            model.reserve(em, version[em], key(new SpaceKey(chunk, preferred.spaceClass())), new Amount(1, item.bytes, 0, 0));
+            model.reserve(
+                    em, version[em], key(new SpaceKey(chunk, preferred.spaceClass())), new Amount(1, item.bytes, 0, 0));
         }
     }
 
@@ -318,7 +320,8 @@ class SpacePropertyTest {
      * Returns whether a delta is valid: each change, applied in order, leaves its row consistent, and thick plus thin
      * bytes do not grow.
      */
-    private static boolean isValidDelta(final Map<SpaceKey, Amount> reported, final List<Map.Entry<SpaceKey, Amount>> changes) {
+    private static boolean isValidDelta(
+            final Map<SpaceKey, Amount> reported, final List<Map.Entry<SpaceKey, Amount>> changes) {
         final Map<SpaceKey, Amount> rows = new HashMap<>(reported);
         final Map<SpaceKey, Long> growth = new HashMap<>();
         for (final Map.Entry<SpaceKey, Amount> change : changes) {
@@ -373,7 +376,8 @@ class SpacePropertyTest {
         keepAlive(commands, chunk, fence, tiers);
     }
 
-    private void keepAlive(final SpaceCommandSender commands, final int chunk, final long fence, final Map<Integer, long[]> tiers) {
+    private void keepAlive(
+            final SpaceCommandSender commands, final int chunk, final long fence, final Map<Integer, long[]> tiers) {
         assertThat(commands.keepAlive(chunk, fence, 0, tiers)).isEqualTo(ResultCode.OK);
         final long position = commands.fixture.engine.position();
         assertThat(commands.fence()).isEqualTo(position);

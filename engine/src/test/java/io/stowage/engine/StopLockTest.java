@@ -129,7 +129,9 @@ class StopLockTest {
         assertThat(lock().holder()).isEqualTo("alice");
         assertThat(lock().nodes()).isEqualTo(2);
         assertThat(checkStop(BOB, StopMode.CHECK, 3)).as("asking needs no lock").isEqualTo(StopAnswer.PENDING);
-        assertThat(checkStop(ALICE, StopMode.HOLD, 1, 2)).as("and disturbs no hold").isEqualTo(StopAnswer.YES);
+        assertThat(checkStop(ALICE, StopMode.HOLD, 1, 2))
+                .as("and disturbs no hold")
+                .isEqualTo(StopAnswer.YES);
 
         fixture.tick(10 * MINUTE_MS);
 

@@ -113,7 +113,11 @@ class TableLimitsTest {
         assertThat(report(1, 1, rows(SPACE_ROWS, 1))).isEqualTo(ResultCode.OK);
         final List<Map.Entry<SpaceKey, Amount>> one = rows(1, 1);
         commands.assertRefused(
-                ResultCode.BUSY, Reason.LIMIT_REACHED, SPACE_ROWS, SPACE_ROWS, () -> commands.becomeThin(1, 1, 1, one, -1));
+                ResultCode.BUSY,
+                Reason.LIMIT_REACHED,
+                SPACE_ROWS,
+                SPACE_ROWS,
+                () -> commands.becomeThin(1, 1, 1, one, -1));
         assertThat(report(1, 2, rows(SPACE_ROWS - 1, 1))).isEqualTo(ResultCode.OK);
         assertThat(commands.becomeThin(1, 1, 2, one, -1)).isEqualTo(ResultCode.OK);
         assertThat(fixture.space(1).thinNominal()).isEqualTo(EXTENT);
@@ -138,8 +142,10 @@ class TableLimitsTest {
         commands.begin(1, 1, 1);
         assertThat(commands.rows(1, 1, 1, rows(3, 1), -1)).isEqualTo(ResultCode.OK);
         assertThat(fixture.sendChunkCommand(RemoveChunkEncoder.TEMPLATE_ID, 3)).isEqualTo(ResultCode.OK);
-        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, 3)).isEqualTo(ResultCode.OK);
-        assertThat(commands.end(1, 1, 1, 3, SpaceCommandSender.checksum(rows(3, 1)))).isEqualTo(ResultCode.UNKNOWN_CHUNK);
+        assertThat(fixture.sendChunkCommand(CompleteRemovalEncoder.TEMPLATE_ID, 3))
+                .isEqualTo(ResultCode.OK);
+        assertThat(commands.end(1, 1, 1, 3, SpaceCommandSender.checksum(rows(3, 1))))
+                .isEqualTo(ResultCode.UNKNOWN_CHUNK);
         assertThat(fixture.reason()).isEqualTo(Reason.UNKNOWN_CHUNK_IN_ROW);
         assertThat(commands.reportReply().found()).isEqualTo(3);
         assertThat(report(2, 1, rows(2, 1))).isEqualTo(ResultCode.OK);

@@ -92,7 +92,8 @@ final class TierFixture extends EngineFixture {
     /** Sends a heartbeat with the running and waiting commands of one quota, and returns the reply. */
     EmHeartbeatReplyDecoder heartbeat(final CommandKind kind, final int chunk, final int running, final int waiting) {
         final EmHeartbeatEncoder heartbeat = local.begin(new EmHeartbeatEncoder(), em(EM, 1));
-        heartbeat.quotasCount(1)
+        heartbeat
+                .quotasCount(1)
                 .next()
                 .grantSeen(0)
                 .chunk(chunk)

@@ -256,12 +256,14 @@ class TieringTest {
     private static long sinksAfterALoweredLimit(final TierFixture cluster) {
         cluster.heartbeat(CommandKind.SINK, 1, 5, 1);
         cluster.setConfig(ConfigKey.SINK_LIMIT_PER_CHUNK, 0);
-        cluster.local.submit(cluster.local.begin(new EmsQueryEncoder(), cluster.operator()).encodedLength());
+        cluster.local.submit(
+                cluster.local.begin(new EmsQueryEncoder(), cluster.operator()).encodedLength());
         return cluster.local.reply(new EmsReplyDecoder()).rows().next().sinks();
     }
 
     private static List<Integer> owners(final TierFixture cluster) {
-        final LeaseOwnerQueryEncoder query = cluster.local.begin(new LeaseOwnerQueryEncoder(), cluster.em(TierFixture.EM, 1));
+        final LeaseOwnerQueryEncoder query =
+                cluster.local.begin(new LeaseOwnerQueryEncoder(), cluster.em(TierFixture.EM, 1));
         query.segmentsCount(3).next().chunk(1).next().chunk(2).next().chunk(3);
         cluster.local.submit(query.encodedLength());
         final List<Integer> ranked = new ArrayList<>();

@@ -130,7 +130,8 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
     }
 
     @Override
-    public void onAck(final long fence, final Health newHealth, final AdminState adminState, final Isolation isolation) {
+    public void onAck(
+            final long fence, final Health newHealth, final AdminState adminState, final Isolation isolation) {
         if (newHealth != health) {
             health = newHealth;
             System.out.println("chunk " + client.chunk() + " is " + newHealth);

@@ -81,7 +81,8 @@ public final class BlockDeviceProbe {
                     + fileSystem.type() + " (" + fileSystem.device() + ")");
         }
         return ReadingSource.readingOf(() -> {
-            final Path directory = roots.sys().resolve("dev/block").resolve(number).toRealPath();
+            final Path directory =
+                    roots.sys().resolve("dev/block").resolve(number).toRealPath();
             final Path parent = directory.getParent();
             final boolean partition = Files.exists(directory.resolve("partition"));
             final Path disk = partition && parent != null ? parent : directory;

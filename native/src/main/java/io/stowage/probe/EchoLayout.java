@@ -27,6 +27,7 @@ final class EchoLayout {
 
     /** "STWE". */
     static final int MAGIC = 0x53545745;
+
     static final byte VERSION = 1;
     /** The kind of a packet that is to be echoed. */
     static final byte REQUEST = 1;

@@ -159,8 +159,8 @@ final class DiskHealthProbeTest {
 
     @ParameterizedTest
     @CsvSource({"100, 100, 0, false", "99, 100, 0, true", "100, 60, 0, true", "100, 100, 1, true"})
-    void shouldDistinguishWornFromFailingNvmeDrive(final int wear, final int spare, final int errors, final boolean fails)
-            throws IOException {
+    void shouldDistinguishWornFromFailingNvmeDrive(
+            final int wear, final int spare, final int errors, final boolean fails) throws IOException {
         final RecordedDrives drives = new RecordedDrives("watched")
                 .withLog("nvme0n1", 0, DiskHealthReport.RELIABILITY_DEGRADED)
                 .withLog("nvme0n1", 3, spare)

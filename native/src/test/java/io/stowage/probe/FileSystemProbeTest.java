@@ -159,7 +159,8 @@ final class FileSystemProbeTest {
                 ScratchMount overmount = ScratchMount.of("tmpfs", "size=1m", disk.mountPoint())) {
             // when / then
             assertThat(reportsOf(loop.node())).isEmpty();
-            assertThat(probe.of(overmount.mountPoint()).map(FileSystemReport::type)).isEqualTo(Reading.measured("tmpfs"));
+            assertThat(probe.of(overmount.mountPoint()).map(FileSystemReport::type))
+                    .isEqualTo(Reading.measured("tmpfs"));
         }
     }
 

@@ -21,7 +21,9 @@ final class NetworkRatesTest {
 
     @Test
     void shouldNotCountOldErrorsAgainWhenBytesAndPacketsWrapTogether() {
-        assertThat(rate(new NetworkTraffic(WRAP_32_BIT - 400, WRAP_32_BIT - 10, 50, 0), new NetworkTraffic(600, 10, 50, 0))
+        assertThat(rate(
+                                new NetworkTraffic(WRAP_32_BIT - 400, WRAP_32_BIT - 10, 50, 0),
+                                new NetworkTraffic(600, 10, 50, 0))
                         .errors())
                 .isZero();
     }

@@ -36,7 +36,8 @@ final class PathProbeNetworkTest {
                       }
                     }
                     """);
-            final Command nft = Command.run("ip", "netns", "exec", hosts.remote().name(), "nft", "-f", rules.toString());
+            final Command nft =
+                    Command.run("ip", "netns", "exec", hosts.remote().name(), "nft", "-f", rules.toString());
             assumeTrue(nft.exitCode() == 0, "this kernel drops no packets by rule: " + nft.output());
 
             // when

@@ -96,7 +96,8 @@ class AdminPortTest {
             final Map<String, Double> after = metrics(server);
             assertThat(hasWaited).isTrue();
             assertThat(Arrays.stream(ServerCounter.values())
-                            .filter(counter -> !TESTED_ELSEWHERE.contains(counter) && counter != ServerCounter.REPLIES_WAITING)
+                            .filter(counter ->
+                                    !TESTED_ELSEWHERE.contains(counter) && counter != ServerCounter.REPLIES_WAITING)
                             .map(counter -> exposedName(counter.metric())))
                     .allSatisfy(name -> {
                         // The longest batch may have been the first one of all.

@@ -195,7 +195,11 @@ class FlippedByteTest {
     }
 
     private DamageOutcome snapshotOutcome(
-            final DataImage image, final Path file, final byte[] bytes, final DataImage.StartupResult intact, final int at)
+            final DataImage image,
+            final Path file,
+            final byte[] bytes,
+            final DataImage.StartupResult intact,
+            final int at)
             throws IOException {
         final List<String> warnings;
         if (at % FULL_STARTUP_STEP == 0) {
@@ -215,7 +219,8 @@ class FlippedByteTest {
         return DamageOutcome.SKIPPED;
     }
 
-    private DataImage.StartupResult start(final DataImage image, final Path file, final byte[] bytes) throws IOException {
+    private DataImage.StartupResult start(final DataImage image, final Path file, final byte[] bytes)
+            throws IOException {
         image.restore(directory, file, bytes);
         return DataImage.start(directory);
     }

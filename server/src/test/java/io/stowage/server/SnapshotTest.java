@@ -283,7 +283,8 @@ class SnapshotTest {
         for (int i = 0; i < 3; i++) {
             serve(TestServers.context(directory), 1);
         }
-        final Path deadProcessFile = directory.resolve("snapshots").resolve("snapshot-0000000000000000001.bin-999999999.tmp");
+        final Path deadProcessFile =
+                directory.resolve("snapshots").resolve("snapshot-0000000000000000001.bin-999999999.tmp");
         final Path liveProcessFile = directory
                 .resolve("snapshots")
                 .resolve("snapshot-0000000000000000001.bin-"

@@ -151,8 +151,8 @@ class TlsListenerTest {
 
     @Test
     void shouldGrantOnlyTheRolesInTheCertificate() throws IOException {
-        final SSLContext certified =
-                withClientCertificate(authority.client("Extent_Manager", "agent", "member")).read();
+        final SSLContext certified = withClientCertificate(authority.client("Extent_Manager", "agent", "member"))
+                .read();
         for (final Role role : List.of(Role.EXTENT_MANAGER, Role.CHUNK, Role.OPERATOR, Role.SERVICE_MANAGER)) {
             try (RawTlsClient client = new RawTlsClient(certified, server.tlsPort())) {
                 assertThat(client.open(server.clusterId(), role, 7, new byte[32])
@@ -205,7 +205,10 @@ class TlsListenerTest {
     @Test
     void shouldRejectCertificateFromOtherCaWithSameName() {
         final Authority sameNameCa = new Authority(scratch.resolve("forged/ours"));
-        assertRefused(server, withClientCertificate(sameNameCa.client("operator")), "does not accept this client's certificate");
+        assertRefused(
+                server,
+                withClientCertificate(sameNameCa.client("operator")),
+                "does not accept this client's certificate");
     }
 
     @Test
@@ -298,8 +301,8 @@ class TlsListenerTest {
     void shouldDisconnectClientThatDoesNotRead() throws IOException {
         for (final boolean isQuery : List.of(true, false)) {
             try (RawTlsClient nonReader = open(Role.OPERATOR, 0)) {
-                final byte[] one =
-                        RawTlsClient.framed(isQuery ? nonReader.frames.statusQuery() : nonReader.frames.sessionKeepAlive(1));
+                final byte[] one = RawTlsClient.framed(
+                        isQuery ? nonReader.frames.statusQuery() : nonReader.frames.sessionKeepAlive(1));
                 final ByteBuffer many = ByteBuffer.allocate(one.length * 256);
                 while (many.hasRemaining()) {
                     many.put(one);

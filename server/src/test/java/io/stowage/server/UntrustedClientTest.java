@@ -64,7 +64,8 @@ class UntrustedClientTest {
             unauthenticated.send(new UnsafeBuffer(new byte[60 << 10]));
 
             // then: each fragment is dropped on arrival, without reassembly
-            unauthenticated.awaitUntil(() -> unauthenticated.counter(ServerCounter.DROPPED) > 1, "the pieces were kept");
+            unauthenticated.awaitUntil(
+                    () -> unauthenticated.counter(ServerCounter.DROPPED) > 1, "the pieces were kept");
         }
     }
 

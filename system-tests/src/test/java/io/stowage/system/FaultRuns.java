@@ -156,7 +156,10 @@ final class FaultRuns {
                         new ServerClockSteps(scratch.resolve("server"), clock, seed, System.out::println).run(steps)
                                 + " requests answered, none lost");
             case "members" ->
-                runFault(MemberFleet.withWrapper(clock.prefix(), scratch), MemberFault.stepClocks(clock, new Random(seed)), args);
+                runFault(
+                        MemberFleet.withWrapper(clock.prefix(), scratch),
+                        MemberFault.stepClocks(clock, new Random(seed)),
+                        args);
             default -> throw new IllegalArgumentException(USAGE);
         }
     }
@@ -181,8 +184,8 @@ final class FaultRuns {
         final long seed = args.length > at + 1 ? Long.parseLong(args[at + 1]) : System.nanoTime();
         System.out.println("seed " + seed + ", directory " + fault.directory());
         try (fault) {
-            System.out.println(
-                    String.join(" ", args) + ": " + new CrashCampaign(fault, sync, seed, System.out::println).run(faultCount));
+            System.out.println(String.join(" ", args) + ": "
+                    + new CrashCampaign(fault, sync, seed, System.out::println).run(faultCount));
         }
     }
 }

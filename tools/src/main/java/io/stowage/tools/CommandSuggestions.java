@@ -118,6 +118,7 @@ final class CommandSuggestions {
         if (suggestion.isEmpty()) {
             return "";
         }
-        return "did you mean '" + (suggestion.startsWith("-") || path.indexOf(' ') < 0 ? "" : path + ' ') + suggestion + "'?";
+        return "did you mean '" + (suggestion.startsWith("-") || path.indexOf(' ') < 0 ? "" : path + ' ') + suggestion
+                + "'?";
     }
 }

@@ -82,7 +82,8 @@ final class Commands {
             Map.entry("completion", Stowage.Completion::new));
 
     /** The default subcommand of each command group that has one. */
-    private static final Map<String, String> DEFAULT_SUBCOMMANDS = Map.of("topology", "show", "recover", "status", "licence", "show");
+    private static final Map<String, String> DEFAULT_SUBCOMMANDS =
+            Map.of("topology", "show", "recover", "status", "licence", "show");
 
     private static final List<String> HELP_OPTIONS = List.of("-h", "--help", "-V", "--version");
 

@@ -36,8 +36,8 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
         final String what = exception instanceof UnmatchedArgumentException unmatched
                 ? unknown(unmatched, command)
                 : firstLine(String.valueOf(exception.getMessage())).replaceFirst("^Error: ", "");
-        terminal.error(
-                "stowage: " + truncate(what) + " (try '" + command.getCommandSpec().qualifiedName() + " --help')");
+        terminal.error("stowage: " + truncate(what) + " (try '"
+                + command.getCommandSpec().qualifiedName() + " --help')");
         return ExitCode.USAGE;
     }
 
@@ -95,7 +95,8 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
         final String words = LONG_WORD.matcher(text).replaceAll("$1...");
         return words.length() <= MAX_MESSAGE_LENGTH
                 ? words
-                : words.substring(0, MAX_MESSAGE_LENGTH - KEPT_TAIL_LENGTH) + " ... " + words.substring(words.length() - KEPT_TAIL_LENGTH);
+                : words.substring(0, MAX_MESSAGE_LENGTH - KEPT_TAIL_LENGTH) + " ... "
+                        + words.substring(words.length() - KEPT_TAIL_LENGTH);
     }
 
     private static boolean isStowageException(final Exception exception) {

@@ -53,7 +53,8 @@ class AddSecretsTest {
 
             // then: the command line and the server's in-process clients can still connect
             assertThat(run("health")).doesNotContain("NO_SECRETS", "SECRET_REFUSED");
-            BlockingOperator.connect(inProcess.newSession(Role.OPERATOR), TIMEOUT_NS).close();
+            BlockingOperator.connect(inProcess.newSession(Role.OPERATOR), TIMEOUT_NS)
+                    .close();
             assertThatThrownBy(() -> connectWithoutASecret(inProcess)).isInstanceOf(StowageException.class);
             assertThat(run("health"))
                     .contains(

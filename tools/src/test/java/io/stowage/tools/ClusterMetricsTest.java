@@ -65,7 +65,10 @@ class ClusterMetricsTest {
         status.leadsWhen(() -> true);
         final Map<String, Set<String>> seen = new HashMap<>();
         int level =
-                FeatureLevel.V0_1; // Only the first scenario, which needs no newer feature, runs at the old level. That is enough to vary the feature level metric.
+                FeatureLevel
+                        .V0_1; // Only the first scenario, which needs no newer feature, runs at the old level. That is
+        // enough
+        // to vary the feature level metric.
         for (final Path scenario : scenarios()) {
             // Use a new admin listener each time: it caches the pool metrics for 100 times as long as they took to
             // compute.

@@ -92,7 +92,8 @@ class ExplainCommandTest {
         return Cli.run(args.toArray(String[]::new));
     }
 
-    private void assertMatchesGoldenFile(final String name, final String scenario, final String... options) throws IOException {
+    private void assertMatchesGoldenFile(final String name, final String scenario, final String... options)
+            throws IOException {
         final String text = explain(scenario, options).text();
         final Path file = GOLDEN.resolve(name + ".txt");
         if ("yes".equals(System.getenv("WRITE_GOLDEN"))) {
@@ -120,7 +121,8 @@ class ExplainCommandTest {
 
     @Test
     void shouldExplainThePlacementOfEachSegment() throws IOException {
-        assertMatchesGoldenFile("granted", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")) + reserve(2, item(3, 1, 16, "")));
+        assertMatchesGoldenFile(
+                "granted", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")) + reserve(2, item(3, 1, 16, "")));
     }
 
     @Test
@@ -131,7 +133,8 @@ class ExplainCommandTest {
 
     @Test
     void shouldExplainAPreferredChunkAndZone() throws IOException {
-        assertMatchesGoldenFile("preferred", cluster(4, GIB) + reserve(1, item(3, 1, 16, ",\"prefer\":5,\"preferZone\":4")));
+        assertMatchesGoldenFile(
+                "preferred", cluster(4, GIB) + reserve(1, item(3, 1, 16, ",\"prefer\":5,\"preferZone\":4")));
     }
 
     @Test
@@ -387,10 +390,12 @@ class ExplainCommandTest {
 
         assertThat(errorAt(log.lastPosition()))
                 .isEqualTo("stowage: position " + log.lastPosition()
-                        + " holds a SetConfig, not a reservation; the last one before it is at " + log.positionFromEnd(1));
+                        + " holds a SetConfig, not a reservation; the last one before it is at "
+                        + log.positionFromEnd(1));
         assertThat(errorAt(log.lastPosition() - 1))
                 .isEqualTo("stowage: there is no entry at position " + (log.lastPosition() - 1) + "; the nearest are "
-                        + log.positionFromEnd(1) + " (ReserveForAllocation) and " + log.lastPosition() + " (SetConfig)");
+                        + log.positionFromEnd(1) + " (ReserveForAllocation) and " + log.lastPosition()
+                        + " (SetConfig)");
         assertThat(errorAt(99_999))
                 .isEqualTo("stowage: there is no entry at position 99999; the journal ends with " + log.lastPosition()
                         + " (SetConfig)");

@@ -105,7 +105,8 @@ class FullDiskHealthTest {
         }
     }
 
-    private void assertFullDiskReported(final @Nullable String admin, final String address, final String effect, final String freeSpaceText)
+    private void assertFullDiskReported(
+            final @Nullable String admin, final String address, final String effect, final String freeSpaceText)
             throws IOException {
         final String finding = "stowage_finding{code=\"SERVER_DISK_FULL\",level=\"error\"} ";
         assertThat(Cli.run("status", "--timeout", "60", "--connect", address).text())

@@ -101,7 +101,8 @@ class JournalCommandTest {
 
     @Test
     void shouldDumpSpreadReportsAndStopChecks() throws IOException {
-        ScenarioJournal.writeAtNewestLevel(directory, Files.readString(Path.of("src/test/resources/metrics/poor-spread.jsonl")));
+        ScenarioJournal.writeAtNewestLevel(
+                directory, Files.readString(Path.of("src/test/resources/metrics/poor-spread.jsonl")));
 
         assertThat(Cli.run("journal", "dump", directory.toString(), "--command", "ReportSpread")
                         .json()

@@ -43,7 +43,8 @@ class LoadCommandTest {
                     .text();
             server.run("pool", "create", "other").text();
             server.run("chunk", "move", "2", "--pool", "other").text();
-            server.runWithInput(KEEP_ALIVES, "scenario", "-", "--connect", "ipc").text();
+            server.runWithInput(KEEP_ALIVES, "scenario", "-", "--connect", "ipc")
+                    .text();
 
             assertThat(reads(server, "chunk")).containsExactly("900 0/1", "300 0/1", "null 1/1");
             assertThat(reads(server, "node")).containsExactly("900 0/1", "300 0/1", "null 1/1");

@@ -28,7 +28,8 @@ class OptionConvertersTest {
             sim     | --steps   | 20,000     | 20000
             alloc   | --count   | \uFF11\uFF10 | 10
             """)
-    void shouldParseNumbersAndDurations(final String command, final String option, final String text, final String value) {
+    void shouldParseNumbersAndDurations(
+            final String command, final String option, final String text, final String value) {
         final PrintWriter discarded = new PrintWriter(Writer.nullWriter());
         final Terminal terminal = new Terminal(discarded, discarded, Reader.nullReader(), false, false, false);
 

@@ -240,8 +240,8 @@ class ReturningMembersTest {
         final Path directory = directory("old", id);
         final Map<String, String> overrides = small();
         overrides.put("admin.endpoint", "127.0.0.1:0");
-        return ClusterMember.launch(
-                ServerSettings.memberContext(Settings.load(directory.resolve("stowage.conf"), overrides), directory, id));
+        return ClusterMember.launch(ServerSettings.memberContext(
+                Settings.load(directory.resolve("stowage.conf"), overrides), directory, id));
     }
 
     private static Map<String, String> small() {

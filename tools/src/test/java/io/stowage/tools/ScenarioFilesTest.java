@@ -47,7 +47,8 @@ class ScenarioFilesTest {
 
     @Test
     void shouldNameTheLineWithAnUnknownCommand() {
-        assertThat(Cli.runWithInput("\n{\"command\":\"statu\"}\n", "scenario", "-").errorLine(ExitCode.FAILED))
+        assertThat(Cli.runWithInput("\n{\"command\":\"statu\"}\n", "scenario", "-")
+                        .errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: line 2: unknown command 'statu'; did you mean 'status'?");
     }
 

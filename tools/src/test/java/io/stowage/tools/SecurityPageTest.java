@@ -24,7 +24,8 @@ class SecurityPageTest {
 
     @Test
     void shouldNameTestsThatExist() throws IOException {
-        final Set<String> missing = new HashSet<>(TEST_REFERENCE.matcher(Files.readString(PAGE))
+        final Set<String> missing = new HashSet<>(TEST_REFERENCE
+                .matcher(Files.readString(PAGE))
                 .results()
                 .map(found -> found.group(1))
                 .toList());

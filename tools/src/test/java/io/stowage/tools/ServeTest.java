@@ -158,7 +158,8 @@ class ServeTest {
             // A directory without a server of its own, such as an agent's, may connect to the other server.
             assertThat(Cli.run(status).text()).contains(other.clusterId());
 
-            Files.writeString(client.resolve("stowage.conf"), endpointSetting + "server.cluster-id = \"" + cluster + '"');
+            Files.writeString(
+                    client.resolve("stowage.conf"), endpointSetting + "server.cluster-id = \"" + cluster + '"');
             assertThat(Cli.run(status).errorLine(ExitCode.FAILED)).contains(cluster);
         }
     }

@@ -76,7 +76,8 @@ public final class TestServer implements AutoCloseable {
         final Stream<String> commonOptions = args[0].equals("journal")
                 ? Stream.of(directory.toString())
                 : Stream.of("--dir", directory.toString(), "--timeout", "60");
-        return Cli.runWithInput(input, Stream.concat(Stream.of(args), commonOptions).toArray(String[]::new));
+        return Cli.runWithInput(
+                input, Stream.concat(Stream.of(args), commonOptions).toArray(String[]::new));
     }
 
     public BackgroundCommand start(final String... args) {

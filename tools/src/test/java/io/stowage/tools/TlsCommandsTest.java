@@ -103,7 +103,8 @@ class TlsCommandsTest {
                 assertThat(agent.isAlive() && !Thread.interrupted()).isTrue();
                 idle.idle();
             }
-            assertThat(runAsOperator("alloc", "--replicas", "1", "--thick").text()).contains("reserved for extent manager");
+            assertThat(runAsOperator("alloc", "--replicas", "1", "--thick").text())
+                    .contains("reserved for extent manager");
         } finally {
             agent.interrupt();
             agent.join();
@@ -112,7 +113,8 @@ class TlsCommandsTest {
 
     @Test
     void shouldWarnBeforeTheServerCertificateExpires() throws IOException {
-        assertThat(runAsOperator("health").out()).contains("WARN CERTIFICATE_ENDS: the server's certificate expires in ");
+        assertThat(runAsOperator("health").out())
+                .contains("WARN CERTIFICATE_ENDS: the server's certificate expires in ");
         assertThat(metrics())
                 .contains("stowage_finding{code=\"CERTIFICATE_ENDS\",level=\"warn\"} 1.0")
                 .containsPattern("\nstowage_tls_certificate_expiry_timestamp_seconds [1-9]");
@@ -141,10 +143,19 @@ class TlsCommandsTest {
         final String directory = clientDirectory.toString();
         assertThat(run("pool", "list", "--connect", tlsEndpoint).errorLine(ExitCode.FAILED))
                 .contains(tlsEndpoint + ": this port needs --tls");
-        assertThat(Cli.run("pool", "list", "--connect", "cluster:0=" + tlsEndpoint, "--timeout", "1", "--dir", directory)
+        assertThat(Cli.run(
+                                "pool",
+                                "list",
+                                "--connect",
+                                "cluster:0=" + tlsEndpoint,
+                                "--timeout",
+                                "1",
+                                "--dir",
+                                directory)
                         .errorLine(ExitCode.FAILED))
                 .contains("this port needs --tls");
-        assertThat(run("pool", "list", "--connect", tlsEndpoint + ',' + tlsEndpoint).errorLine(ExitCode.FAILED))
+        assertThat(run("pool", "list", "--connect", tlsEndpoint + ',' + tlsEndpoint)
+                        .errorLine(ExitCode.FAILED))
                 .contains("--tls");
         // The admin listener accepts TCP connections too.
         assertThat(run(
@@ -160,7 +171,8 @@ class TlsCommandsTest {
     void shouldAcceptCommonEndpointNotations() {
         final String secrets = data.resolve("secrets.operator").toString();
         final String dead = "localhost:" + FreePorts.inARow(1);
-        for (final String written : List.of("tls:" + tlsEndpoint, " HTTPS://" + tlsEndpoint + "/ ", "TLS:" + dead + ", " + tlsEndpoint)) {
+        for (final String written :
+                List.of("tls:" + tlsEndpoint, " HTTPS://" + tlsEndpoint + "/ ", "TLS:" + dead + ", " + tlsEndpoint)) {
             assertThat(run("pool", "list", "--connect", written, "--secrets", secrets)
                             .status())
                     .as(written)
@@ -173,7 +185,12 @@ class TlsCommandsTest {
 
     @Test
     void shouldExplainTlsConnectionErrors() throws IOException {
-        assertThat(run("status", "--connect", tlsEndpoint, "--tls-ca", otherAuthority.ca().toString())
+        assertThat(run(
+                                "status",
+                                "--connect",
+                                tlsEndpoint,
+                                "--tls-ca",
+                                otherAuthority.ca().toString())
                         .errorLine(ExitCode.FAILED))
                 .contains(tlsEndpoint, "not signed by a CA that this client trusts", "--tls-ca");
         assertThat(run("status", "--tls", "--connect", "127.0.0.1:" + server.tlsPort())
@@ -181,7 +198,8 @@ class TlsCommandsTest {
                 .contains("not match this host name");
         assertThat(run("status", "--tls", "--connect", tlsEndpoint).errorLine(ExitCode.FAILED))
                 .contains("the proof does not match the secret of OPERATOR");
-        assertThat(run("status", "--connect", tlsEndpoint, "--tls-ca", "missing.crt").errorLine(ExitCode.FAILED))
+        assertThat(run("status", "--connect", tlsEndpoint, "--tls-ca", "missing.crt")
+                        .errorLine(ExitCode.FAILED))
                 .contains("there is no file missing.crt");
         assertThat(run("status", "--tls", "--connect", "cluster:0=a:5710").errorLine(ExitCode.FAILED))
                 .contains("is not a TLS endpoint");

@@ -211,7 +211,8 @@ class UsageTest {
                 .containsExactly("--verbose", "topology", "show", "--json");
         assertThat(Commands.withDefaultSubcommand("-D", "client.timeout=1s", "topology"))
                 .containsExactly("-D", "client.timeout=1s", "topology", "show");
-        assertThat(Commands.withDefaultSubcommand("topology", "show", "--json")).containsExactly("topology", "show", "--json");
+        assertThat(Commands.withDefaultSubcommand("topology", "show", "--json"))
+                .containsExactly("topology", "show", "--json");
         assertThat(Commands.withDefaultSubcommand("topology", "shwo")).containsExactly("topology", "shwo");
         assertThat(Commands.withDefaultSubcommand("recover", "--help")).containsExactly("recover", "--help");
         assertThat(Commands.withDefaultSubcommand("chunk")).containsExactly("chunk");

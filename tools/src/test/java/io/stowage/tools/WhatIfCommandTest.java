@@ -66,7 +66,8 @@ class WhatIfCommandTest {
      * Writes a journal with the requests, a space report of what the last one granted, and the lines in {@code after}.
      * A trial run first finds out which chunks are granted.
      */
-    private ScenarioJournal writeWithReport(final String requests, final long version, final String after) throws IOException {
+    private ScenarioJournal writeWithReport(final String requests, final long version, final String after)
+            throws IOException {
         final Path trial = directory.resolve("trial");
         final ScenarioJournal granted = ScenarioJournal.write(trial, cluster() + requests);
         final int[] segments = new int[7];
@@ -103,7 +104,8 @@ class WhatIfCommandTest {
     void shouldNotCountSpreadReportsAsRefusedIfChunksFailOnlyInTheOriginal() throws IOException {
         final String failure = cluster()
                 + "{\"command\":\"checkStop\",\"owner\":7,\"durationMs\":1000,\"mode\":\"LOCK\",\"nodes\":[2]}\n{\"tick\":60000,\"step\":5000}\n";
-        final long version = ScenarioJournal.writeAtNewestLevel(directory.resolve("trial"), failure + "{\"command\":\"chunks\"}\n")
+        final long version = ScenarioJournal.writeAtNewestLevel(
+                        directory.resolve("trial"), failure + "{\"command\":\"chunks\"}\n")
                 .lastReply()
                 .get("safetyVersion")
                 .longValue();
@@ -164,8 +166,8 @@ class WhatIfCommandTest {
         for (int chunk = 1; chunk <= 6; chunk++) {
             largerCapacities.append(keepAlive(chunk, 0).replace(Long.toString(8 * GIB), Long.toString(100_000 * GIB)));
         }
-        final ScenarioJournal log =
-                ScenarioJournal.write(directory.resolve("history"), cluster() + largerCapacities + reserve(3, 20_000, ""));
+        final ScenarioJournal log = ScenarioJournal.write(
+                directory.resolve("history"), cluster() + largerCapacities + reserve(3, 20_000, ""));
         assertThat(log.lastReply().get("result").stringValue()).isEqualTo("OK");
 
         final JsonNode other = whatIf("--set", "placement-choices=1");
@@ -250,7 +252,8 @@ class WhatIfCommandTest {
                 directory.resolve("history"),
                 requests
                         + "{\"command\":\"freeForAllocation\",\"em\":7,\"version\":1,\"tier\":\"CAPACITY\",\"provision\":"
-                        + "\"THICK\",\"priority\":\"NORMAL\",\"segmentBytes\":268435456,\"chunks\":" + locations + "}\n");
+                        + "\"THICK\",\"priority\":\"NORMAL\",\"segmentBytes\":268435456,\"chunks\":" + locations
+                        + "}\n");
 
         final JsonNode other = whatIf("--set", "PLACEMENT_CHOICES=1");
 

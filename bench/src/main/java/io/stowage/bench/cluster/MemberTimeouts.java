@@ -18,8 +18,8 @@ public record MemberTimeouts(long electionTimeoutNs, long candidateTimeoutNs, lo
             Key.MEDIA_LIVENESS_TIMEOUT.defaultNumber());
 
     /** Long timeouts for members that are suspended while the other cluster is measured. */
-    static final MemberTimeouts SUSPENDABLE =
-            new MemberTimeouts(TimeUnit.SECONDS.toNanos(60), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(120));
+    static final MemberTimeouts SUSPENDABLE = new MemberTimeouts(
+            TimeUnit.SECONDS.toNanos(60), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(120));
 
     /** Returns how long a starting member waits for the others: at least twice the election timeout. */
     long startupCanvassTimeoutNs() {

@@ -25,7 +25,8 @@ final class InvalidCommandSender {
     private final Sender oldIncarnation;
     private final int[] chunkIds;
 
-    InvalidCommandSender(final LocalEngine local, final SplittableRandom random, final Sender sender, final int[] chunkIds) {
+    InvalidCommandSender(
+            final LocalEngine local, final SplittableRandom random, final Sender sender, final int[] chunkIds) {
         this.local = local;
         this.random = random;
         this.sender = sender;

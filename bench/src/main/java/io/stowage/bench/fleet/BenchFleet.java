@@ -92,8 +92,8 @@ public final class BenchFleet {
         final long extents = (long) (shape.totalBytes() * fillShare / (Grants.REPLICAS * (double) FILL_SEGMENT_BYTES));
         for (long done = 0; done < extents; done += FILL_EXTENTS_PER_REQUEST) {
             final int count = (int) Math.min(FILL_EXTENTS_PER_REQUEST, extents - done);
-            commander.require(
-                    commander.submit(Grants.encodeReserve(commander.allocation(as(FILLING_EM), 1), count, FILL_SEGMENT_BYTES)));
+            commander.require(commander.submit(
+                    Grants.encodeReserve(commander.allocation(as(FILLING_EM), 1), count, FILL_SEGMENT_BYTES)));
         }
         return ids;
     }

@@ -26,7 +26,8 @@ public final class Grants {
     }
 
     /** Adds one item of thick extents to a request, and returns the encoded length. */
-    public static int encodeReserve(final ReserveForAllocationWriter request, final int extents, final long segmentBytes) {
+    public static int encodeReserve(
+            final ReserveForAllocationWriter request, final int extents, final long segmentBytes) {
         request.item(BenchFleet.THICK)
                 .extents(extents)
                 .segmentBytes(segmentBytes)

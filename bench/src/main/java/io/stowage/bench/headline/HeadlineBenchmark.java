@@ -11,11 +11,11 @@ import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.ClusterFiles;
 import io.stowage.bench.placement.figure.Timing;
-import io.stowage.bench.placement.own.RequestShape;
 import io.stowage.bench.placement.own.EngineTimingMain;
-import io.stowage.bench.placement.peer.TimedPolicy;
+import io.stowage.bench.placement.own.RequestShape;
 import io.stowage.bench.placement.peer.JavaProgram;
 import io.stowage.bench.placement.peer.Peers;
+import io.stowage.bench.placement.peer.TimedPolicy;
 import io.stowage.bench.recover.RecoverBenchmark;
 import io.stowage.server.IdleStrategyKind;
 import java.io.PrintStream;
@@ -123,7 +123,9 @@ public final class HeadlineBenchmark {
                 0,
                 new LinkedHashMap<>());
         final JavaProgram ours = new JavaProgram(
-                System.getProperty("java.class.path"), ForkArguments.compiler(), List.of(EngineTimingMain.class.getName()));
+                System.getProperty("java.class.path"),
+                ForkArguments.compiler(),
+                List.of(EngineTimingMain.class.getName()));
         time(ours.policy(RequestShape.SINGLE), files, row);
         time(ours.policy(RequestShape.BATCHED), files, row);
         for (final TimedPolicy peer : policies()) {

@@ -99,8 +99,7 @@ public final class DurableBenchmark implements AutoCloseable {
                 systems.add(new MeasuredSystem(
                         peer.name(), peer.isDurable(), new PeerAllocator(classPath, peer.name(), cluster, home)));
             }
-            List.copyOf(systems)
-                    .forEach(peer -> attempt(peer, options.demands().getFirst(), 0));
+            List.copyOf(systems).forEach(peer -> attempt(peer, options.demands().getFirst(), 0));
         } catch (final BenchException e) {
             notes.add("the peers are left out: " + e.getMessage());
         }
@@ -111,7 +110,8 @@ public final class DurableBenchmark implements AutoCloseable {
         final int clients =
                 options.demands().stream().mapToInt(Demand::clients).max().orElseThrow();
         try (DurableServer server = new DurableServer(directory.resolve(OURS), shape, 2 * clients, options.idle());
-                MeasuredSystem prefetching = new MeasuredSystem(PREFETCHING, true, new KeeperAllocator(server, clients))) {
+                MeasuredSystem prefetching =
+                        new MeasuredSystem(PREFETCHING, true, new KeeperAllocator(server, clients))) {
             systems.addFirst(new MeasuredSystem(OURS, true, new RoundTripAllocator(server, clients)));
             return measure(prefetching, machine);
         }

@@ -151,7 +151,8 @@ public final class LoadBenchmark implements AutoCloseable {
         return loop.run(traffic, options.sliceNs());
     }
 
-    private static List<LoadReport.Ratio> ratios(final EchoComparison roundTrips, final EchoComparison pipeline, final EchoComparison rate) {
+    private static List<LoadReport.Ratio> ratios(
+            final EchoComparison roundTrips, final EchoComparison pipeline, final EchoComparison rate) {
         return List.of(
                 roundTrips.ratio("p50", sample -> sample.percentileNs(50), ROUND_TRIP_P50_TARGET, true),
                 roundTrips.ratio("p99", sample -> sample.percentileNs(99), ROUND_TRIP_P99_TARGET, true),

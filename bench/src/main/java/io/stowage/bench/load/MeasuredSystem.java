@@ -43,7 +43,8 @@ final class MeasuredSystem implements AutoCloseable {
     }
 
     /** Summarises the rounds. Ratios to Stowage are computed within each round, because noise varies between rounds. */
-    DurableReport.Figures figures(final Demand demand, final MeasuredSystem ours, final @Nullable MeasuredSystem prefetching) {
+    DurableReport.Figures figures(
+            final Demand demand, final MeasuredSystem ours, final @Nullable MeasuredSystem prefetching) {
         final List<Turn> all = turns(demand);
         final double[] rates = all.stream().mapToDouble(Turn::extentsPerSecond).toArray();
         return new DurableReport.Figures(

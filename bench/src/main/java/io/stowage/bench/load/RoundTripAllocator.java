@@ -21,7 +21,8 @@ final class RoundTripAllocator implements Allocator {
         // Poll all clients, so that unused ones keep their sessions.
         clients.forEach(WaitingClient::poll);
         return server.measure(
-                () -> requestUntil(demand, System.nanoTime() + sliceNs) * demand.extents(), turn -> isDurable(turn, demand));
+                () -> requestUntil(demand, System.nanoTime() + sliceNs) * demand.extents(),
+                turn -> isDurable(turn, demand));
     }
 
     /** Sends requests until the end time, at least one per client. Returns their number once all are answered. */

@@ -112,7 +112,8 @@ public final class SnapshotBenchmark {
     /** Generates load while another thread takes a snapshot. */
     private SnapshotMaker.Result loadDuringSnapshot(final Traffic traffic, final LoadedPhase phase) {
         final PauseMeter pauses = meter();
-        final SnapshotThread<SnapshotMaker.Result> snapshot = new SnapshotThread<>(() -> maker.make(ReplayProgress.NONE));
+        final SnapshotThread<SnapshotMaker.Result> snapshot =
+                new SnapshotThread<>(() -> maker.make(ReplayProgress.NONE));
         phase.run(traffic, pauses, snapshot::isRunning);
         return snapshot.result();
     }

@@ -108,7 +108,8 @@ public final class TransportBenchmark implements AutoCloseable {
                 ratios.addAll(field.tls().ratiosTo(other));
             }
         }
-        return new TransportReport(ratios, transports.stream().map(TransportRun::figures).toList(), setup, machine);
+        return new TransportReport(
+                ratios, transports.stream().map(TransportRun::figures).toList(), setup, machine);
     }
 
     private List<TransportSet> connect() {
@@ -122,7 +123,8 @@ public final class TransportBenchmark implements AutoCloseable {
         for (final int extents : EXTENTS) {
             final TransportRun overTls = transport(tls, extents);
             overTls.settle();
-            fields.add(new TransportSet(transport(ipc, extents), transport(udp, extents), overTls, echo(overTls.replies(), extents)));
+            fields.add(new TransportSet(
+                    transport(ipc, extents), transport(udp, extents), overTls, echo(overTls.replies(), extents)));
         }
         return fields;
     }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Results of the transport comparison. The ratios are the most reliable figures, because they compare measurements from
  * the same round.
  */
-public record TransportReport(List<Ratio> ratios, List<Figures> figures, Setup setup, Machine machine) implements Report {
+public record TransportReport(List<Ratio> ratios, List<Figures> figures, Setup setup, Machine machine)
+        implements Report {
     private static final double NS_PER_MICRO = 1_000.0;
 
     /**

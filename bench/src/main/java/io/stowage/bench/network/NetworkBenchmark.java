@@ -127,7 +127,8 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
             tick();
             lastFound = isolated.size() > before ? period + 1 : lastFound;
         }
-        final int sick = (int) IntStream.range(0, nodes).filter(what::isDegraded).count();
+        final int sick =
+                (int) IntStream.range(0, nodes).filter(what::isDegraded).count();
         final int found = (int) isolated.stream().filter(what::isDegraded).count();
         return new Result(what.name(), what.description(), isolated.size() - found, sick, found, lastFound);
     }

@@ -8,19 +8,19 @@ import io.stowage.bench.placement.figure.Feasibility;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;
 import io.stowage.bench.placement.figure.UnequalSites;
-import io.stowage.bench.placement.own.RequestShape;
-import io.stowage.bench.placement.own.FeasibilityCheck;
 import io.stowage.bench.placement.own.EngineFilling;
-import io.stowage.bench.placement.own.EngineTimingMain;
 import io.stowage.bench.placement.own.EnginePlacer;
-import io.stowage.bench.placement.peer.TimedPolicy;
+import io.stowage.bench.placement.own.EngineTimingMain;
+import io.stowage.bench.placement.own.FeasibilityCheck;
+import io.stowage.bench.placement.own.RequestShape;
 import io.stowage.bench.placement.peer.Crush;
 import io.stowage.bench.placement.peer.CrushFilling;
 import io.stowage.bench.placement.peer.JavaProgram;
 import io.stowage.bench.placement.peer.PeerBuild;
 import io.stowage.bench.placement.peer.Peers;
-import io.stowage.bench.placement.site.Rule;
+import io.stowage.bench.placement.peer.TimedPolicy;
 import io.stowage.bench.placement.site.ModelPlacer;
+import io.stowage.bench.placement.site.Rule;
 import io.stowage.bench.placement.site.Site;
 import io.stowage.bench.placement.site.SiteComparison;
 import java.io.PrintStream;
@@ -108,7 +108,10 @@ public final class PlacementBenchmark {
         }
         for (final Rule rule : Rule.values()) {
             all.add(SiteComparison.run(
-                    rule.title(), rule.headroom(), sites, (site, keepsHeadroom) -> new ModelPlacer(rule, site, keepsHeadroom)));
+                    rule.title(),
+                    rule.headroom(),
+                    sites,
+                    (site, keepsHeadroom) -> new ModelPlacer(rule, site, keepsHeadroom)));
         }
         return all;
     }
@@ -139,9 +142,14 @@ public final class PlacementBenchmark {
 
     private List<TimedPolicy> contestants(final int chunksWithSpace) {
         final JavaProgram ours = new JavaProgram(
-                System.getProperty("java.class.path"), ForkArguments.compiler(), List.of(EngineTimingMain.class.getName()));
+                System.getProperty("java.class.path"),
+                ForkArguments.compiler(),
+                List.of(EngineTimingMain.class.getName()));
         final List<TimedPolicy> all = new ArrayList<>();
-        for (final RequestShape shape : List.of(RequestShape.named(RequestShape.BATCHED), RequestShape.named(RequestShape.SINGLE), RequestShape.named(RequestShape.CODED))) {
+        for (final RequestShape shape : List.of(
+                RequestShape.named(RequestShape.BATCHED),
+                RequestShape.named(RequestShape.SINGLE),
+                RequestShape.named(RequestShape.CODED))) {
             if (shape.segments() <= chunksWithSpace) {
                 all.add(ours.policy(shape.name()));
             }

@@ -49,7 +49,9 @@ final class Targets {
         add("3 replicas at 10,000 chunks", Relation.AT_MOST, 200, ns(RequestShape.BATCHED, LARGE, 0), "ns");
         add("the same, 90 % full", Relation.AT_MOST, 250, ns(RequestShape.BATCHED, LARGE, MOSTLY_FULL), "ns");
         add("one extent a request", Relation.AT_MOST, 300, ns(RequestShape.SINGLE, LARGE, 0), "ns");
-        add("one extent a request, 90 % full", Relation.AT_MOST, 400, ns(RequestShape.SINGLE, LARGE, MOSTLY_FULL), "ns");
+        add(
+                "one extent a request, 90 % full",
+                Relation.AT_MOST, 400, ns(RequestShape.SINGLE, LARGE, MOSTLY_FULL), "ns");
         add("10,000 chunks / 100 chunks", Relation.AT_MOST, 2, ratio(LARGE, 0, SMALL, 0), "");
         add("100,000 chunks / 100 chunks", Relation.AT_MOST, 2, ratio(HUGE, 0, SMALL, 0), "");
         add("90 % full / none full, the worst size", Relation.AT_MOST, 2, worstFull(), "");

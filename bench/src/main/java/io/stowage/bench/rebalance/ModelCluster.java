@@ -140,7 +140,8 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
                 * Math.pow(pace.copySpread(), random.nextDouble(-1, 1))
                 * Math.max(source.slowness, destination.slowness)
                 * ((double) truth.movedBytes < changeAtBytes ? 1 : pace.change());
-        final long waitMs = Math.max(0, Math.max(source.unresponsiveUntilMs, destination.unresponsiveUntilMs) - clock.nowMs());
+        final long waitMs =
+                Math.max(0, Math.max(source.unresponsiveUntilMs, destination.unresponsiveUntilMs) - clock.nowMs());
         copying++;
         clock.after(waitMs + 1 + (long) ms, () -> {
             copying--;

@@ -59,9 +59,11 @@ final class ThresholdRun {
         boolean hasMoved = true;
         while (hasMoved
                 && truth.chunks.stream()
-                        .anyMatch(each -> each.isDraining ? each.segments > 0 : Math.abs(each.fill() - mean) > THRESHOLD)) {
+                        .anyMatch(each ->
+                                each.isDraining ? each.segments > 0 : Math.abs(each.fill() - mean) > THRESHOLD)) {
             final BalancedChunk fullest = Collections.max(
-                    truth.chunks, Comparator.comparingDouble(each -> each.isDraining ? 2.0 * each.segments : each.fill()));
+                    truth.chunks,
+                    Comparator.comparingDouble(each -> each.isDraining ? 2.0 * each.segments : each.fill()));
             final int first = random.nextInt(managers);
             hasMoved = false;
             for (int i = 0; i < managers && !hasMoved; i++) {

@@ -52,8 +52,8 @@ record WrittenJournal(long commands, long stateHash) {
                     local.require(local.submit(Grants.encodeReserve(local.allocation(em, 1), 1, EXTENT_BYTES)));
                     grants.add(local.allocated());
                 } else {
-                    local.require(
-                            local.submit(grants.encodeFree(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), 1)));
+                    local.require(local.submit(
+                            grants.encodeFree(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), 1)));
                 }
             }
             sent += mix.keepalives + mix.reservations;

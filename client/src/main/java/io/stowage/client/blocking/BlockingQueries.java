@@ -156,7 +156,8 @@ public sealed class BlockingQueries permits BlockingOperator {
      */
     public List<SpaceRow> space(final int chunk) {
         return listing(ReplyRows::space, after -> {
-            final var reply = request(begin(new SpaceQueryEncoder()).chunk(chunk).after(after), new SpaceReplyDecoder());
+            final var reply =
+                    request(begin(new SpaceQueryEncoder()).chunk(chunk).after(after), new SpaceReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
     }
@@ -236,7 +237,9 @@ public sealed class BlockingQueries permits BlockingOperator {
     /** {@return all cluster-wide settings, with their current values} */
     public List<ConfigRow> config() {
         return read(
-                request(begin(new ConfigQueryEncoder()), new ConfigReplyDecoder()).rows(), ReplyRows::config);
+                request(begin(new ConfigQueryEncoder()), new ConfigReplyDecoder())
+                        .rows(),
+                ReplyRows::config);
     }
 
     /**

@@ -188,7 +188,9 @@ final class Allocations {
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         int work = runCompletions() + serveOverdue();
-        for (PendingAllocation allocation; work < ALLOCATIONS_PER_POLL && (allocation = due.pollDue(nowNs)) != null; work++) {
+        for (PendingAllocation allocation;
+                work < ALLOCATIONS_PER_POLL && (allocation = due.pollDue(nowNs)) != null;
+                work++) {
             final Extent extent;
             try {
                 extent = allocation.result.isDone() ? null : accounting.extent(allocation.id);
@@ -218,7 +220,9 @@ final class Allocations {
      */
     private int serveOverdue() {
         int work = 0;
-        for (PendingAllocation allocation; work < ALLOCATIONS_PER_POLL / 2 && (allocation = overdue.pollDue(nowNs)) != null; work++) {
+        for (PendingAllocation allocation;
+                work < ALLOCATIONS_PER_POLL / 2 && (allocation = overdue.pollDue(nowNs)) != null;
+                work++) {
             if (allocation.result.isDone() || !allocation.equals(pending.get(allocation.id))) {
                 continue;
             }
@@ -302,18 +306,26 @@ final class Allocations {
         }
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
-            final boolean waits = prefetcher.releaseSpaceFor(allocation.kind(), item.reason()) || isWorthWaiting(allocation, item);
+            final boolean waits =
+                    prefetcher.releaseSpaceFor(allocation.kind(), item.reason()) || isWorthWaiting(allocation, item);
             if (waits) {
                 // A space report frees the reserved space that thin extents do not use.
                 reports.request();
             }
-            if (allocation.mayFallBack() && (item.result() == ResultCode.NO_SPACE || item.result() == ResultCode.NO_DOMAIN)) {
+            if (allocation.mayFallBack()
+                    && (item.result() == ResultCode.NO_SPACE || item.result() == ResultCode.NO_DOMAIN)) {
                 allocation.isFallingBack = true;
                 prefetcher.onFallback(allocation.kind(), allocation.policy);
                 allocation.mayWaitForPerformance = waits;
                 scheduleRetry(allocation, 0);
             } else {
-                retryOrFail(allocation, waits || (allocation.isFallingBack && allocation.mayWaitForPerformance), item.result(), item.reason(), 0, 0);
+                retryOrFail(
+                        allocation,
+                        waits || (allocation.isFallingBack && allocation.mayWaitForPerformance),
+                        item.result(),
+                        item.reason(),
+                        0,
+                        0);
             }
             return ReserveAction.ABANDON;
         }

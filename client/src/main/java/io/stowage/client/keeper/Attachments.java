@@ -63,8 +63,13 @@ final class Attachments {
             return;
         }
         final boolean mayMove = nowNs - sinceNs >= components.settings().attachmentDelayNs;
-        components.accounting().index().attach(id, extent.kind().dataShards() == 0 ? node : 0, policy.preferredZone(), mayMove);
-        if (previous == null ? current != null && components.accounting().isReported(id) : !isSameNode || former != previous.formerNode) {
+        components
+                .accounting()
+                .index()
+                .attach(id, extent.kind().dataShards() == 0 ? node : 0, policy.preferredZone(), mayMove);
+        if (previous == null
+                ? current != null && components.accounting().isReported(id)
+                : !isSameNode || former != previous.formerNode) {
             // The ledger has not changed, so no report would be due.
             components.reports().request();
         }

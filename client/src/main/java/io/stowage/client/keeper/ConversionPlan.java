@@ -81,7 +81,8 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         final boolean isFast = kind.tier() == Tier.PERFORMANCE;
         final ExtentKind sameTierKind = policy.kindIn(kind.tier());
         final ExtentKind otherTierKind = isFast ? policy.capacity() : policy.performance();
-        if (otherTierKind != null && (sameTierKind == null || isDue || (blocked != null && keepsRedundancy(blocked, otherTierKind)))) {
+        if (otherTierKind != null
+                && (sameTierKind == null || isDue || (blocked != null && keepsRedundancy(blocked, otherTierKind)))) {
             final Cause cause = blocked != null
                     ? (blocked.isMove() ? Cause.DRAIN : Cause.REBUILD)
                     : (sameTierKind == null ? Cause.POLICY : Cause.USAGE);
@@ -93,8 +94,8 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         }
         final Priority priority = SpaceClass.priority(sameTierKind.spaceClass());
         final boolean isThin = SpaceClass.provision(kind.spaceClass()) == Provision.THIN;
-        final int spaceClass =
-                SpaceClass.of(kind.tier(), isThin ? Provision.THIN : SpaceClass.provision(sameTierKind.spaceClass()), priority);
+        final int spaceClass = SpaceClass.of(
+                kind.tier(), isThin ? Provision.THIN : SpaceClass.provision(sameTierKind.spaceClass()), priority);
         if (spaceClass == kind.spaceClass()) {
             return null;
         }

@@ -33,7 +33,8 @@ final class ConversionSlots {
      */
     @Nullable
     Slot tryAcquire(final ExtentProtocol protocol, final CommandKind kind, final List<Integer> chunks) {
-        final List<Integer> eligible = chunks.stream().filter(mayOwnLeases::test).toList();
+        final List<Integer> eligible =
+                chunks.stream().filter(mayOwnLeases::test).toList();
         final List<Slot> choices = (kind == CommandKind.ELEVATE ? List.of(0) : eligible.isEmpty() ? chunks : eligible)
                 .stream()
                         .map(chunk -> new Slot(kind, chunk))

@@ -142,7 +142,8 @@ final class ConversionSpread implements ChunkListing.Listener {
     }
 
     /** Returns by how much a move changes the number of siblings in a segment's failure domain; negative is better. */
-    private static int siblingDelta(final List<Position> layout, final Position from, final Position to, final int level) {
+    private static int siblingDelta(
+            final List<Position> layout, final Position from, final Position to, final int level) {
         return from.domain(level) == to.domain(level)
                 ? 0
                 : count(layout, level, to.domain(level)) - count(layout, level, from.domain(level)) + 1;

@@ -82,7 +82,11 @@ final class Conversions {
     private boolean needsAdvance;
     private long nowNs;
 
-    Conversions(final KeeperComponents components, final Repairs repairs, final ConversionRetries retries, final Planner planner) {
+    Conversions(
+            final KeeperComponents components,
+            final Repairs repairs,
+            final ConversionRetries retries,
+            final Planner planner) {
         this.components = components;
         this.repairs = repairs;
         this.retries = retries;
@@ -318,12 +322,14 @@ final class Conversions {
         return job;
     }
 
-    private void refuse(final ConversionJob job, final ResultCode result, final Reason reason, final boolean isTransient) {
+    private void refuse(
+            final ConversionJob job, final ResultCode result, final Reason reason, final boolean isTransient) {
         if (isTransient) {
             components.reports().request();
         }
         if (backOff(job, PolicyObstacle.REFUSED, isTransient) && !isTransient && result != ResultCode.NO_SPACE) {
-            components.calls()
+            components
+                    .calls()
                     .reportError(new StowageException(
                             "cannot convert extent " + job.extent + " to " + job.plan.target() + ": "
                                     + ResultText.of(result, reason, 0, 0),
@@ -365,7 +371,8 @@ final class Conversions {
         job.incarnations = job.currentIncarnations(chunks);
         components.copying().add(job.extent);
         repairs.review(job.extent, nowNs);
-        components.calls()
+        components
+                .calls()
                 .start(
                         ApplicationCall.CONVERT,
                         job.extent,
@@ -462,8 +469,9 @@ final class Conversions {
             if (!plan.isInPlace()) {
                 final ExtentKind unused = isSaved ? plan.from() : plan.target();
                 (isSaved ? plan.chunks() : job.destinations)
-                        .forEach(chunk ->
-                                components.orphans().add(components.disks().segment(job.extent, unused, chunk, 0), nowNs));
+                        .forEach(chunk -> components
+                                .orphans()
+                                .add(components.disks().segment(job.extent, unused, chunk, 0), nowNs));
             }
         }
         planner.onEnded(job.extent, plan, isSaved);

@@ -130,7 +130,8 @@ final class DiskComparison {
         }
         if (!walk.hasNext()) {
             phase = Phase.AWAIT_LISTING;
-            components.calls()
+            components
+                    .calls()
                     .start(
                             ApplicationCall.LIST,
                             chunk.id(),

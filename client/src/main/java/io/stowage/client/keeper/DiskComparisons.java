@@ -114,8 +114,9 @@ final class DiskComparisons {
         if (result.isComplete() && result.lost() == 0 && unchangedSinceStart.contains(chunk)) {
             verified.add(chunk);
         }
-        final long pauseNs =
-                result.lost() + result.unknown() > 0 ? Math.min(AFTER_FINDING_NS, jitteredIntervalNs(chunk)) : jitteredIntervalNs(chunk);
+        final long pauseNs = result.lost() + result.unknown() > 0
+                ? Math.min(AFTER_FINDING_NS, jitteredIntervalNs(chunk))
+                : jitteredIntervalNs(chunk);
         due.add(chunk, nowNs + (result.isComplete() ? pauseNs : AFTER_FAILURE_NS));
     }
 

@@ -50,7 +50,9 @@ public final class ExtentKeeper implements AutoCloseable {
                 .settings(context.settings)
                 .ledger(keeper.ledger())
                 .listener(keeper);
-        client = isBlocking ? ExtentManagerClient.connect(clientContext) : ExtentManagerClient.asyncConnect(clientContext);
+        client = isBlocking
+                ? ExtentManagerClient.connect(clientContext)
+                : ExtentManagerClient.asyncConnect(clientContext);
         clock = session.nanoClock();
         idleStrategy = session.idleStrategy();
         keeper.attach(client.protocol());

@@ -17,7 +17,11 @@ final class Findings {
     private final Tiering tiering;
     private long reportedAtNs;
 
-    Findings(final KeeperComponents components, final DiskComparisons comparisons, final Repairs repairs, final Tiering tiering) {
+    Findings(
+            final KeeperComponents components,
+            final DiskComparisons comparisons,
+            final Repairs repairs,
+            final Tiering tiering) {
         this.components = components;
         this.comparisons = comparisons;
         this.repairs = repairs;

@@ -123,7 +123,9 @@ public final class Keeper implements ExtentListener {
 
     private int processChunkChanges(final long nowNs) {
         int work = 0;
-        for (int id; (work < CHUNKS_PER_POLL || !hasProcessedFirstListing) && (id = chunks.nextChanged()) != 0; work++) {
+        for (int id;
+                (work < CHUNKS_PER_POLL || !hasProcessedFirstListing) && (id = chunks.nextChanged()) != 0;
+                work++) {
             comparisons.onChanged(id, nowNs);
             if (hasProcessedFirstListing) {
                 repairScan.onChanged(id);

@@ -44,7 +44,11 @@ final class OrphanCollector {
 
     private boolean isReported;
 
-    OrphanCollector(final ExtentAccounting accounting, final ChunkMap chunks, final DiskAccess disks, final CallDispatcher calls) {
+    OrphanCollector(
+            final ExtentAccounting accounting,
+            final ChunkMap chunks,
+            final DiskAccess disks,
+            final CallDispatcher calls) {
         this.accounting = accounting;
         this.chunks = chunks;
         this.disks = disks;
@@ -110,7 +114,9 @@ final class OrphanCollector {
             final long nowNs) {
         int work = 0;
         for (DiskSegment segment;
-                work < CHECKS_PER_POLL && deleting.size() < MAX_CONCURRENT && (segment = waiting.pollDue(nowNs)) != null;
+                work < CHECKS_PER_POLL
+                        && deleting.size() < MAX_CONCURRENT
+                        && (segment = waiting.pollDue(nowNs)) != null;
                 work++) {
             try {
                 review(protocol, segment, isVerified, isCopying, nowNs);

@@ -211,7 +211,8 @@ final class Repairs implements MovableSegments {
                 move.overtaken = job;
                 move.failures = job.siblingMoveFailures;
                 move.plan = plan;
-                move.reposition = plan.toReposition(components.policyOrNone(extent)).attach(move);
+                move.reposition =
+                        plan.toReposition(components.policyOrNone(extent)).attach(move);
                 job.siblingMoves.add(move.reposition);
                 protocol.repositions().add(move.reposition);
             }
@@ -341,7 +342,10 @@ final class Repairs implements MovableSegments {
         final RepairJob job = jobOf(reposition);
         final Extent extent = accounting.extent(job.extent);
         final RepairPlan plan = extent == null || isCopying(job.extent) ? null : planAgain(job, reposition, extent);
-        if (extent == null || plan == null || !plan.equals(job.plan) || !chunks.containsOrRefresh(reposition.destination())) {
+        if (extent == null
+                || plan == null
+                || !plan.equals(job.plan)
+                || !chunks.containsOrRefresh(reposition.destination())) {
             protocol.endReposition(reposition, false);
             end(job, nowNs + RECHECK_NS);
             return true;

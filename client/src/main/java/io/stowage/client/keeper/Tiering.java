@@ -192,7 +192,9 @@ final class Tiering implements Conversions.Planner {
 
     private void offerDue(final Lane lane, final DeadlineQueue<Long> queue) {
         Long id;
-        for (int i = 0; i < CHECKS_PER_ROUND && conversions.hasQueueSpace(lane) && (id = queue.pollDue(nowNs)) != null; i++) {
+        for (int i = 0;
+                i < CHECKS_PER_ROUND && conversions.hasQueueSpace(lane) && (id = queue.pollDue(nowNs)) != null;
+                i++) {
             if (!offer(id, lane)) {
                 queue.add(id, nowNs + RETRY_NS);
             }

@@ -200,7 +200,8 @@ final class CommandQuotas {
         int row = next;
         for (int i = 0; i < count && sent < maxRows; i++) {
             row = row + 1 < count ? row + 1 : 0;
-            if (changeSequences[row] > acknowledgedSequences[row] || (waiting[row] > 0 && running[row] >= allowed[row])) {
+            if (changeSequences[row] > acknowledgedSequences[row]
+                    || (waiting[row] > 0 && running[row] >= allowed[row])) {
                 // Give back any quota for which there is no work.
                 allowed[row] = Math.min(allowed[row], running[row] + waiting[row]);
                 quotas.next()

@@ -286,7 +286,8 @@ final class ExtentSpread {
         for (int level = NODE; level <= ZONE; level++) {
             int siblings = 0;
             for (int other = 0; other < count; other++) {
-                siblings += other != copy && view.domain(copies[other], level) == view.domain(destination, level) ? 1 : 0;
+                siblings +=
+                        other != copy && view.domain(copies[other], level) == view.domain(destination, level) ? 1 : 0;
             }
             if (siblings > size(copy, level) - 1) {
                 return false;

@@ -50,7 +50,11 @@ final class GoalPicker {
         private boolean isWithdrawn;
 
         private Move(
-                final long extent, final int attempt, final long poolTierKey, final int source, final Reposition reposition) {
+                final long extent,
+                final int attempt,
+                final long poolTierKey,
+                final int source,
+                final Reposition reposition) {
             this.source = source;
             bytes = reposition.nominalBytes(extentBytes.getAsLong());
             this.extent = extent;

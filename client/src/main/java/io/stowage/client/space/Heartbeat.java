@@ -132,7 +132,8 @@ final class Heartbeat {
         final boolean isAwaiting = awaitedCorrelationId != NONE && nowNs - deadlineNs < 0;
         final boolean isDue =
                 settings.heartbeatIntervalNs() != 0 && (!isScheduled || quotas.isUrgent() || nowNs - dueNs >= 0);
-        final boolean keepsSlots = lease.needsRenewal(nowNs) && (!isScheduled || nowNs - sentNs >= lease.renewalIntervalNs());
+        final boolean keepsSlots =
+                lease.needsRenewal(nowNs) && (!isScheduled || nowNs - sentNs >= lease.renewalIntervalNs());
         if (isAwaiting || !(isDue || keepsSlots)) {
             return 0;
         }
@@ -144,7 +145,8 @@ final class Heartbeat {
         heartbeat.takesMoves(moves.takesMoves() ? BooleanType.TRUE : BooleanType.FALSE);
         heartbeat.reportsSpread(reportsSpread ? BooleanType.TRUE : BooleanType.FALSE);
         repositions.encode(heartbeat);
-        heartbeat.staleSegments(stale.segments())
+        heartbeat
+                .staleSegments(stale.segments())
                 .staleChunk(stale.chunk())
                 .goneSegments(gone.segments())
                 .goneChunk(gone.chunk())

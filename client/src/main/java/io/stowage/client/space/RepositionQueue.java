@@ -224,7 +224,8 @@ public final class RepositionQueue {
      * count as missing.
      */
     void encode(final EmHeartbeatEncoder heartbeat) {
-        heartbeat.missingAtRisk(missing[0])
+        heartbeat
+                .missingAtRisk(missing[0])
                 .missingOneLeft(missing[1])
                 .missingMoreLeft(missing[2])
                 .waitingForSlot(waiting[Wait.SLOT.ordinal()])
@@ -308,7 +309,10 @@ public final class RepositionQueue {
             freed.removeFirst();
             sent++;
         }
-        if (batchLimit() > 0 && !isHeadRequestInFlight && !ready.isEmpty() && sendRequest(first(ready, batchLimit()), 0, nowNs)) {
+        if (batchLimit() > 0
+                && !isHeadRequestInFlight
+                && !ready.isEmpty()
+                && sendRequest(first(ready, batchLimit()), 0, nowNs)) {
             isHeadRequestInFlight = true;
             sent++;
         }

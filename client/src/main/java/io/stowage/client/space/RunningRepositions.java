@@ -322,13 +322,16 @@ final class RunningRepositions {
 
     /** Sends the oldest queued ranges that have the same version limit and fit into one message. */
     private int send(final FrameSink out, final long nowNs) {
-        final int maxEntries = Math.clamp((out.maxFrameLength() - OVERHEAD) / ENTRY_LENGTH, 1, settings.maxRowsPerMessage());
+        final int maxEntries =
+                Math.clamp((out.maxFrameLength() - OVERHEAD) / ENTRY_LENGTH, 1, settings.maxRowsPerMessage());
         final long below = endedRanges.getLong(acknowledged + 2);
         final long correlationId = identity.nextCorrelationId();
         Blank.message(message, buffer, messageHeader);
         identity.writeTo(message.header(), correlationId);
         int count = 0;
-        for (int at = acknowledged; at < endedRanges.size() && count < maxEntries && endedRanges.getLong(at + 2) == below; at += FIELDS) {
+        for (int at = acknowledged;
+                at < endedRanges.size() && count < maxEntries && endedRanges.getLong(at + 2) == below;
+                at += FIELDS) {
             count++;
         }
         final EndRepositionsEncoder.EndedEncoder entries =

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
+import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;

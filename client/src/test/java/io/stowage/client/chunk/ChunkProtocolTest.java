@@ -366,7 +366,10 @@ class ChunkProtocolTest {
 
     @Test
     void shouldRaiseIncarnationsOfClonesToDistinctValues() {
-        assertThat(List.of(raisedIncarnation("10.0.0.1", 1), raisedIncarnation("10.0.0.1", 2), raisedIncarnation("10.0.0.2", 1)))
+        assertThat(List.of(
+                        raisedIncarnation("10.0.0.1", 1),
+                        raisedIncarnation("10.0.0.1", 2),
+                        raisedIncarnation("10.0.0.2", 1)))
                 .doesNotHaveDuplicates()
                 .allMatch(incarnation -> incarnation > 8);
     }

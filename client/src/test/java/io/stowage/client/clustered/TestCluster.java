@@ -45,7 +45,9 @@ public final class TestCluster implements AutoCloseable {
 
     public TestCluster(final Path directory, final int size) {
         this.directory = directory;
-        ports = IntStream.range(0, size).map(id -> FreePorts.inARow(PORTS_PER_MEMBER)).toArray();
+        ports = IntStream.range(0, size)
+                .map(id -> FreePorts.inARow(PORTS_PER_MEMBER))
+                .toArray();
     }
 
     /** Sets the secret that clients must prove. Without one, clients are not challenged. */

@@ -41,7 +41,8 @@ class ExtentsByChunkTest {
             index.walk(1).forEachRemaining(page -> Arrays.stream(page).forEach(snapshot::add));
             assertThat(snapshot).isEqualTo(List.copyOf(model));
             final TreeSet<Long> around = new TreeSet<>();
-            index.walkFromVaryingPage(1).forEachRemaining(page -> Arrays.stream(page).forEach(around::add));
+            index.walkFromVaryingPage(1)
+                    .forEachRemaining(page -> Arrays.stream(page).forEach(around::add));
             assertThat(List.copyOf(around)).isEqualTo(snapshot);
 
             final TreeSet<Long> unchanged = new TreeSet<>(model);

@@ -84,7 +84,8 @@ class KeeperBalanceTest {
 
     private void assertEvenAndEachMovedOnce(final int maxCopies) {
         store.runFor(PERIOD_MS);
-        store.await("all is whole", () -> store.keeper.status().equals(KeeperStatus.SETTLED) && store.isFullyRedundant());
+        store.await(
+                "all is whole", () -> store.keeper.status().equals(KeeperStatus.SETTLED) && store.isFullyRedundant());
         final IntSummaryStatistics files = store.disks.all.values().stream()
                 .mapToInt(disk -> disk.files.size())
                 .summaryStatistics();

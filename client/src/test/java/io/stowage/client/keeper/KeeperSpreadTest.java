@@ -169,7 +169,9 @@ class KeeperSpreadTest {
         store.runFor(5 * 60_000);
         final long requested = store.requestedRepositions;
         store.runFor(5 * 60_000);
-        assertThat(store.requestedRepositions - requested).as("one retry a minute").isBetween(4 * 70L, 6 * 70L);
+        assertThat(store.requestedRepositions - requested)
+                .as("one retry a minute")
+                .isBetween(4 * 70L, 6 * 70L);
 
         addRack("z", "b", 1);
         awaitRepair();

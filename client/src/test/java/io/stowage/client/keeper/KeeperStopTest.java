@@ -87,7 +87,8 @@ class KeeperStopTest {
     @Test
     void shouldNotRelyOnARestartedDiskBeforeItIsCompared() {
         final List<Integer> chunks = store.fill(1, Store.REPLICAS).getFirst().currentChunks();
-        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 2)).answer()).isEqualTo(StopAnswer.YES);
+        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 2)).answer())
+                .isEqualTo(StopAnswer.YES);
         final Disk last = store.disks.of(chunks.get(2));
         store.disks.maxDelayMs = 10_000;
 
@@ -95,7 +96,8 @@ class KeeperStopTest {
         last.incarnation++;
         store.runFor(2_000);
 
-        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 2)).answer()).isEqualTo(StopAnswer.NO);
+        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 2)).answer())
+                .isEqualTo(StopAnswer.NO);
     }
 
     @Test

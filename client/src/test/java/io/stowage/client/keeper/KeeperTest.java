@@ -135,7 +135,8 @@ class KeeperTest {
         store.awaitConsistent();
 
         assertThat(store.disks.copies).hasSize(4);
-        assertThat(extents).allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
+        assertThat(extents)
+                .allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
     }
 
     @ParameterizedTest
@@ -167,7 +168,8 @@ class KeeperTest {
         store.server.require(store.server.maintenance(store.operator, 1, false));
         store.awaitConsistent();
 
-        assertThat(extents).allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
+        assertThat(extents)
+                .allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
     }
 
     @ParameterizedTest
@@ -197,7 +199,8 @@ class KeeperTest {
         store.disks.of(2).files.putAll(backup);
         store.awaitConsistent();
 
-        assertThat(extents).allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
+        assertThat(extents)
+                .allMatch(before -> store.extent(before.id()).segments().equals(before.segments()));
     }
 
     @Test
@@ -476,8 +479,7 @@ class KeeperTest {
         disks.forEach(disk -> disk.files.clear());
         store.await(
                 "health knows",
-                () -> store.queries().troubles().stream()
-                        .anyMatch(fault -> fault.kind() == TroubleKind.SEGMENTS_GONE));
+                () -> store.queries().troubles().stream().anyMatch(fault -> fault.kind() == TroubleKind.SEGMENTS_GONE));
         assertThat(store.keeper.status().lost()).isEqualTo(1);
 
         disks.forEach(disk -> disk.put(extent.id(), extent.generation()));
@@ -525,7 +527,8 @@ class KeeperTest {
 
         assertThat(extent.exceptionNow())
                 .isInstanceOfSatisfying(
-                        StowageException.class, failure -> assertThat(failure.result()).isEqualTo(ResultCode.NO_SPACE));
+                        StowageException.class,
+                        failure -> assertThat(failure.result()).isEqualTo(ResultCode.NO_SPACE));
     }
 
     @ParameterizedTest
@@ -555,7 +558,8 @@ class KeeperTest {
 
         assertThat(extent.exceptionNow())
                 .isInstanceOfSatisfying(
-                        StowageException.class, failure -> assertThat(failure.reason()).isEqualTo(Reason.CHUNKS_FULL));
+                        StowageException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(Reason.CHUNKS_FULL));
     }
 
     @ParameterizedTest

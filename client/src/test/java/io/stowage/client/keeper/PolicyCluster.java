@@ -151,7 +151,8 @@ final class PolicyCluster implements AutoCloseable {
             allocations.add(allocate(policy));
         }
         store.await("all are allocated", () -> allocations.stream().allMatch(CompletableFuture::isDone));
-        final List<Long> ids = allocations.stream().map(each -> each.join().id()).toList();
+        final List<Long> ids =
+                allocations.stream().map(each -> each.join().id()).toList();
         ids.forEach(id -> Require.that(store.write(id), () -> "cannot write extent " + id));
         return ids;
     }

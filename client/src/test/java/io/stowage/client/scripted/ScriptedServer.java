@@ -95,7 +95,8 @@ public final class ScriptedServer implements AutoCloseable {
 
     /** Returns the UDP channel with the ephemeral port filled in, waiting until the port is bound. */
     public String resolvedChannel() {
-        new PollingWaiter(() -> {}).until("a port is bound", () -> subscription.tryResolveChannelEndpointPort() != null);
+        new PollingWaiter(() -> {})
+                .until("a port is bound", () -> subscription.tryResolveChannelEndpointPort() != null);
         return Objects.requireNonNull(subscription.tryResolveChannelEndpointPort());
     }
 

@@ -237,7 +237,11 @@ class ExtentLedgerTest {
      * if that is 0.
      */
     private void removeFromLedgerAndModel(
-            final long targetVersion, final int chunk, final int spaceClass, final long count, final LedgerModel model) {
+            final long targetVersion,
+            final int chunk,
+            final int spaceClass,
+            final long count,
+            final LedgerModel model) {
         final long version = targetVersion == 0 ? ledger.baseVersion() - 1 : targetVersion;
         try {
             ledger.changeHeld(targetVersion, chunk, spaceClass, -count, -count * MIB, 0, 0);

@@ -515,8 +515,10 @@ class ExtentProtocolTest {
 
     @Test
     void shouldReportAtIntervalsOnlyWhenSomethingHappened() {
-        final EmHarness timed =
-                new EmHarness(EmHarness.manualSettings().reportIntervalNs(10 * SECOND_NS).requestTimeoutNs(SECOND_NS)).ready();
+        final EmHarness timed = new EmHarness(EmHarness.manualSettings()
+                        .reportIntervalNs(10 * SECOND_NS)
+                        .requestTimeoutNs(SECOND_NS))
+                .ready();
         timed.advanceTime(11 * SECOND_NS);
         timed.advanceTime(11 * SECOND_NS);
         assertThat(timed.sent.isEmpty()).isTrue();

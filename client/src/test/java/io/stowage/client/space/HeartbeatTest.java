@@ -21,8 +21,9 @@ class HeartbeatTest {
     private static final long TENTH_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Connected, with the first heartbeat answered. The next is due in one second. */
-    private final EmHarness em =
-            new EmHarness(EmHarness.manualSettings().heartbeatIntervalNs(SECOND_NS).requestTimeoutNs(3 * SECOND_NS)).ready();
+    private final EmHarness em = new EmHarness(
+                    EmHarness.manualSettings().heartbeatIntervalNs(SECOND_NS).requestTimeoutNs(3 * SECOND_NS))
+            .ready();
 
     private SentFrames.Frame takeHeartbeat() {
         return em.sent.take(EmHeartbeatDecoder.TEMPLATE_ID);
@@ -98,7 +99,8 @@ class HeartbeatTest {
         em.deliver(em.server.topologyChanged(3));
 
         // then
-        assertThat(em.listener.clusterUpdates).containsExactly("topology 2 1", "modes NOT_ALLOWED SLOW true", "topology 3 1");
+        assertThat(em.listener.clusterUpdates)
+                .containsExactly("topology 2 1", "modes NOT_ALLOWED SLOW true", "topology 3 1");
     }
 
     @Test

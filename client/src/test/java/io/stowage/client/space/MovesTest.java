@@ -156,7 +156,8 @@ class MovesTest implements MovableSegments {
         deliverAsSchemaVersion2(em.server.modeChanged(MigrateStrategy.HIGH));
         em.protocol.takeMoves(true);
         em.advanceTime(SECOND_NS);
-        deliverAsSchemaVersion2(em.server.heartbeat(em.sent.take().correlationId(), 1, MigrateStrategy.NOT_ALLOWED, false));
+        deliverAsSchemaVersion2(
+                em.server.heartbeat(em.sent.take().correlationId(), 1, MigrateStrategy.NOT_ALLOWED, false));
 
         assertThat(em.listener.loads).containsExactly("load 250000", "load 300000", "cause 610000 300000");
         assertThat(em.listener.clusterUpdates).endsWith("modes HIGH SLOW true", "modes NOT_ALLOWED SLOW true");

@@ -53,7 +53,8 @@ final class RecordingListener implements ExtentListener {
 
     @Override
     public void onReposition(final Reposition reposition) {
-        events.add("runs " + reposition.attachment() + ' ' + reposition.readFrom()[0] + "->" + reposition.destination());
+        events.add(
+                "runs " + reposition.attachment() + ' ' + reposition.readFrom()[0] + "->" + reposition.destination());
     }
 
     @Override

@@ -86,7 +86,8 @@ class SpreadCensusTest {
         return new SpreadCensus(index, new FleetView(chunks, index, _ -> true, 1, 1));
     }
 
-    private static int survives(final List<ChunkLocation> copies, final int needed, final int level, final int maxFailures) {
+    private static int survives(
+            final List<ChunkLocation> copies, final int needed, final int level, final int maxFailures) {
         if (copies.size() < needed) {
             return -1;
         }
@@ -105,18 +106,21 @@ class SpreadCensusTest {
                                 .orElseThrow();
     }
 
-    private static boolean canImproveSpread(final ModelExtent extent, final ChunkLocation from, final List<ChunkLocation> chunks) {
+    private static boolean canImproveSpread(
+            final ModelExtent extent, final ChunkLocation from, final List<ChunkLocation> chunks) {
         return chunks.stream()
                 .filter(to -> to.takesSegments(0) && !extent.segments.contains(to))
                 .anyMatch(to -> {
                     final List<Long> changes = IntStream.rangeClosed(FleetView.NODE, FleetView.ZONE)
-                            .mapToObj(level -> siblingsInDomain(extent, from, to, level) - siblingsInDomain(extent, from, from, level))
+                            .mapToObj(level -> siblingsInDomain(extent, from, to, level)
+                                    - siblingsInDomain(extent, from, from, level))
                             .toList();
                     return Collections.max(changes) <= 0 && Collections.min(changes) < 0;
                 });
     }
 
-    private static long siblingsInDomain(final ModelExtent extent, final ChunkLocation moved, final ChunkLocation at, final int level) {
+    private static long siblingsInDomain(
+            final ModelExtent extent, final ChunkLocation moved, final ChunkLocation at, final int level) {
         return extent.segments.stream()
                 .filter(each -> !each.equals(moved) && each.domain(level) == at.domain(level))
                 .count();

@@ -47,7 +47,8 @@ public final class DatagramSeal {
             final boolean isServer, final byte[] secret, final byte[] nonce, final long sessionId, final int sender) {
         this.sessionId = sessionId;
         this.direction = isServer ? -1 : 1;
-        final byte[] key = SessionProof.compute(secret.length == 0 ? nonce : secret, nonce, sessionId, KEY_DERIVATION_TAG, sender);
+        final byte[] key =
+                SessionProof.compute(secret.length == 0 ? nonce : secret, nonce, sessionId, KEY_DERIVATION_TAG, sender);
         mac = SessionProof.newMac(key);
     }
 

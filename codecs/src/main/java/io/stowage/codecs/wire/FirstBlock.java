@@ -48,7 +48,8 @@ public final class FirstBlock {
             }
             if (since <= Math.max(first, version) && isInBlock(decoder, field)) {
                 end = Math.max(
-                        end, invokeInt(decoder, field + "EncodingOffset") + invokeInt(decoder, field + "EncodingLength"));
+                        end,
+                        invokeInt(decoder, field + "EncodingOffset") + invokeInt(decoder, field + "EncodingLength"));
             }
         }
         return end;

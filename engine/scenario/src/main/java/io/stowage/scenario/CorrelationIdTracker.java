@@ -24,8 +24,7 @@ final class CorrelationIdTracker {
     /** Formats the line of a client command, adding the correlation ID if needed. */
     String format(final int templateId, final long correlationId, final ObjectNode line) {
         String text = line.toString();
-        if ((DELTAS.contains(templateId) || RELEASES.contains(templateId))
-                && correlationId != next(templateId, text)) {
+        if ((DELTAS.contains(templateId) || RELEASES.contains(templateId)) && correlationId != next(templateId, text)) {
             text = line.put(Exchange.CORRELATION_ID, correlationId).toString();
         }
         last = next(templateId, text);

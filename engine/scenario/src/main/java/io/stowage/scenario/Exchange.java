@@ -81,7 +81,8 @@ final class Exchange {
         }
         if (fields.has(AFTER)) {
             host("field '" + AFTER + "'")
-                    .advanceClock(fields.number(AFTER, -ScenarioRunner.LONGEST_TICK_MS, ScenarioRunner.LONGEST_TICK_MS));
+                    .advanceClock(
+                            fields.number(AFTER, -ScenarioRunner.LONGEST_TICK_MS, ScenarioRunner.LONGEST_TICK_MS));
         }
     }
 
@@ -129,7 +130,8 @@ final class Exchange {
             }
             // A registering chunk requests its previous ID through the sender field.
             default ->
-                writeHeader(fields, role, templateId == RegisterChunkDecoder.TEMPLATE_ID ? fields.uint32(CHUNK, 0) : 0, 0);
+                writeHeader(
+                        fields, role, templateId == RegisterChunkDecoder.TEMPLATE_ID ? fields.uint32(CHUNK, 0) : 0, 0);
         }
     }
 

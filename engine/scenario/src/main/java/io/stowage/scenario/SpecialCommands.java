@@ -63,8 +63,7 @@ final class SpecialCommands {
             exchange.state()
                     .connected(
                             em,
-                            fields.signed(
-                                    Exchange.INCARNATION, exchange.state().emIncarnation(em)));
+                            fields.signed(Exchange.INCARNATION, exchange.state().emIncarnation(em)));
         }
         return reply;
     }

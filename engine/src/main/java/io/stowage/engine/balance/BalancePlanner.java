@@ -8,12 +8,12 @@ import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Run;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SteeringTable;
@@ -227,7 +227,8 @@ public final class BalancePlanner {
         if (!targets.takesPart(position) || !inputs.isEligible(position) || isSettled) {
             return 0;
         }
-        return (isSearching ? search.bytesToMove(position) : targets.load(position) - targets.target(position)) - unmeasuredBytes;
+        return (isSearching ? search.bytesToMove(position) : targets.load(position) - targets.target(position))
+                - unmeasuredBytes;
     }
 
     private long receiveLimit(final int position, final boolean moves) {
@@ -254,7 +255,11 @@ public final class BalancePlanner {
             final double nominal = (double) over * ChunkLoads.WHOLE_PPM / Math.max(1, ChunkLoads.WHOLE_PPM - sparsePpm);
             out = Math.clamp((long) nominal, 0, holdings);
         }
-        plan.set(chunk, tier, OfTier.TARGET, isSearching ? targets.highestLoad(position) : receiveLimit(position, moves));
+        plan.set(
+                chunk,
+                tier,
+                OfTier.TARGET,
+                isSearching ? targets.highestLoad(position) : receiveLimit(position, moves));
         plan.set(chunk, tier, PlanTable.Correction.FREES_SPACE, Long.signum(toFree));
         plan.set(chunk, tier, OfTier.SPARSE_PPM, sparsePpm);
         plan.set(chunk, tier, OfTier.THIN_SPARSE_PPM, targets.thinSparsePpm());

@@ -9,9 +9,9 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Run;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.SteeringTable.Field;
@@ -90,7 +90,9 @@ public final class BalanceRules {
      * measured, so its chunk may look fuller than it is. The wait is limited, because new segments may keep arriving.
      */
     boolean areLoadsReliable(final int pool, final int tier, final Imbalance imbalance) {
-        return cluster.level() < FeatureLevel.V0_4 || imbalance.isAllMeasured() || idleMs(pool, tier) >= confirmationMs();
+        return cluster.level() < FeatureLevel.V0_4
+                || imbalance.isAllMeasured()
+                || idleMs(pool, tier) >= confirmationMs();
     }
 
     /** Returns whether balance is waiting for more urgent copies in this state. */

@@ -69,8 +69,9 @@ final class BalanceSearch {
         final boolean hasProgress = take(Feedback.HAS_PROGRESS);
         final boolean hasRefusal = take(Feedback.HAS_REFUSAL);
         final TargetCorrections corrections = targets.corrections();
-        final boolean mayContinue =
-                allAcceptMoves && imbalance.maySearch() && pools.run(targets.pool(), targets.tier(), Run.IS_RUNNING) != 0;
+        final boolean mayContinue = allAcceptMoves
+                && imbalance.maySearch()
+                && pools.run(targets.pool(), targets.tier(), Run.IS_RUNNING) != 0;
         set(Feedback.UNEVEN_PLANS, imbalance.isTentativelyUneven() ? get(Feedback.UNEVEN_PLANS) + 1 : 0);
         final boolean isOutdated = imbalance.areHealthyUneven()
                 || get(Feedback.UNEVEN_PLANS) >= UNEVEN_PLANS

@@ -299,7 +299,9 @@ public final class BalanceTargets {
     private double bounded(final int at, final int from, final int to, final double amount) {
         final double now = (double) sum(stayingLoad, from, to);
         return Math.clamp(
-                amount, Math.min(minBytes[at], now), Math.max(maxBytes[at], now) + (at == TopologyOrder.NODE ? 0 : overflow));
+                amount,
+                Math.min(minBytes[at], now),
+                Math.max(maxBytes[at], now) + (at == TopologyOrder.NODE ? 0 : overflow));
     }
 
     /**
@@ -345,7 +347,8 @@ public final class BalanceTargets {
         final double free = heldAt(at - 1, from, to, level);
         final double amount = bounded(at, from, to, free);
         final double now = (double) sum(stayingLoad, from, to);
-        isAnyBoundBroken |= Math.abs(now - Math.clamp(now, minBytes[at], maxBytes[at])) > config.value(Setting.EXTENT_BYTES);
+        isAnyBoundBroken |=
+                Math.abs(now - Math.clamp(now, minBytes[at], maxBytes[at])) > config.value(Setting.EXTENT_BYTES);
         // A domain that cannot shed its data stays above the high-water mark.
         final double own = levelFor(at - 1, from, to, amount, level, limitLevel);
         assign(at - 1, from, to, own, isBound || Math.abs(amount - free) > config.value(Setting.EXTENT_BYTES));

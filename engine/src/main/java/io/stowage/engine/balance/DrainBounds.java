@@ -132,8 +132,7 @@ public final class DrainBounds {
     private long unplacedBytes(final boolean withLost, final boolean withLeaving) {
         long outside = 0;
         for (int host = 0; host < hosts; host++) {
-            sorted[host] =
-                    staying[host] + free[host] + (withLost ? lost[host] : 0) + (withLeaving ? leaving[host] : 0);
+            sorted[host] = staying[host] + free[host] + (withLost ? lost[host] : 0) + (withLeaving ? leaving[host] : 0);
             outside += sorted[host];
         }
         Arrays.sort(sorted, 0, hosts);

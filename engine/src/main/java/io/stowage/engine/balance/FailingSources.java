@@ -201,7 +201,8 @@ final class FailingSources {
             final int from = order.start(source, level);
             final int to = order.start(destination, level);
             if (from != to) {
-                bytes = Math.min(bytes, Math.min(held[level][from] - minBytes[level], maxBytes[level] - held[level][to]));
+                bytes = Math.min(
+                        bytes, Math.min(held[level][from] - minBytes[level], maxBytes[level] - held[level][to]));
             }
         }
         return Math.max(0, Math.round(bytes / segmentBytes));

@@ -43,7 +43,8 @@ final class Level3FailingSources {
             freeBytes += freeBytesAt(pool, position);
             spare += pool.role(position) == BalanceRole.SHARES ? freeBytesAt(pool, position) : 0;
             // Rebuilds and drains need the same free space, and have priority.
-            final boolean mustMove = pool.role(position) == BalanceRole.LOST || pool.role(position) == BalanceRole.LEAVES;
+            final boolean mustMove =
+                    pool.role(position) == BalanceRole.LOST || pool.role(position) == BalanceRole.LEAVES;
             freeBytes -= mustMove ? pool.load(position) : 0;
             spare -= mustMove ? pool.load(position) : 0;
         }

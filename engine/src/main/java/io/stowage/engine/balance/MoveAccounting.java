@@ -10,13 +10,13 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Feedback;
 import io.stowage.engine.state.PoolTable.Run;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.SteeringTable.Field;
@@ -140,7 +140,8 @@ public final class MoveAccounting {
     }
 
     /** Records a refused move off the chunk, for planning and for drain diagnostics. */
-    public void onRefused(final int em, final int chunk, final ResultCode result, final Reason reason, final long nowMs) {
+    public void onRefused(
+            final int em, final int chunk, final ResultCode result, final Reason reason, final long nowMs) {
         if (chunks.isRemoving(chunk)) {
             ems.mover(em, Mover.REFUSED_AT, nowMs - cluster.pausedMs());
             ems.mover(em, Mover.REFUSED_CHUNK, Integer.toUnsignedLong(chunks.id(chunk)));

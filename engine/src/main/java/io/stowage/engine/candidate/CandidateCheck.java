@@ -77,8 +77,8 @@ final class CandidateCheck {
         final boolean isIn = ((eligibility.viewsOf(chunk, tier) >>> view) & 1) != 0;
         Invariant.check(isIn == views.contains(view, position), "view membership matches the tables");
         sums[view] += isIn ? eligibility.weightOf(chunk, tier) : 0;
-        final boolean isTight =
-                eligibility.takesSegments(chunk, tier) && ((eligibility.viewsOf(chunk, tier) >>> (2 * limitSet)) & 1) == 0;
+        final boolean isTight = eligibility.takesSegments(chunk, tier)
+                && ((eligibility.viewsOf(chunk, tier) >>> (2 * limitSet)) & 1) == 0;
         Invariant.checkEquals(
                 isTight ? Math.max(0, eligibility.freeBytes(chunk, tier, limitSet)) : 0,
                 views.nearlyFull().value(limitSet, position),

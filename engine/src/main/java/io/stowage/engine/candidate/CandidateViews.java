@@ -157,7 +157,9 @@ public final class CandidateViews {
         for (int limitSet = first; limitSet < first + CandidateView.limitSets(tier); limitSet++) {
             final boolean isAmple = (bits & 1 << (2 * limitSet)) != 0;
             nearlyFull.set(
-                    limitSet, position, isAmple || !takesSegments ? 0 : Math.max(0, eligibility.freeBytes(chunk, tier, limitSet)));
+                    limitSet,
+                    position,
+                    isAmple || !takesSegments ? 0 : Math.max(0, eligibility.freeBytes(chunk, tier, limitSet)));
         }
     }
 

@@ -6,8 +6,8 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentWidthTable;
-import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
@@ -153,8 +153,8 @@ public final class HeadroomMeasure {
      * tighter limit, no space counts as kept for rebuilds.
      */
     private void excludeFragments(final int pool, final int tier, final int width) {
-        final long whole =
-                wholeExtentSpace.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
+        final long whole = wholeExtentSpace.find(
+                pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
         if (whole < newBytes) {
             newBytes = whole;
             keptBytes = 0;

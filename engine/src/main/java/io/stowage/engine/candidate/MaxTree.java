@@ -121,7 +121,9 @@ public final class MaxTree {
 
     /** Returns how many values in a position range are at least {@code minimum}, which must be positive. */
     int countAtLeast(final int plane, final int from, final int to, final long minimum) {
-        return from < to ? countInSubtrees(plane, height - 1, 0, entryAt(height - 1, to - 1) + 1, from, to, minimum) : 0;
+        return from < to
+                ? countInSubtrees(plane, height - 1, 0, entryAt(height - 1, to - 1) + 1, from, to, minimum)
+                : 0;
     }
 
     /**

@@ -58,7 +58,8 @@ public final class PrefetchAllowance {
         requestedClass = spaceClass;
         usableSpace.measure(pool, tier, RebuildHeadroom.nodesApart(config), segmentBytes);
         final long extentBytes = segmentBytes * width;
-        final long fitting = Math.min(usableSpace.extents(width), index.headroom().left(pool, tier, width) / extentBytes);
+        final long fitting =
+                Math.min(usableSpace.extents(width), index.headroom().left(pool, tier, width) / extentBytes);
         final long reserve = ConfigTable.share(index.fill().capacity(pool, tier), RESERVE_PPM) / extentBytes;
         return Math.max(0, fitting - reserve) / SHARE;
     }

@@ -209,7 +209,9 @@ public final class TopologyOrder {
             intervals[level].putInt(at + START, start);
             intervals[level].putInt(at + END, end);
             domainCounts[chunks.pool(rows[start]) * LEVELS + level]++;
-            for (int pointer = pointerOffset(start - 1) + Integer.BYTES; pointer <= pointerOffset(end - 1); pointer += Integer.BYTES) {
+            for (int pointer = pointerOffset(start - 1) + Integer.BYTES;
+                    pointer <= pointerOffset(end - 1);
+                    pointer += Integer.BYTES) {
                 domainPointers[level].putInt(pointer, at);
             }
             start = end;

@@ -49,7 +49,8 @@ public final class UsableCapacity {
      * @param needsDistinctNodes whether an extent's segments must be on different nodes.
      * @param width the segments per extent, at least 1.
      */
-    public long find(final int pool, final int tierCode, final Level level, final boolean needsDistinctNodes, final int width) {
+    public long find(
+            final int pool, final int tierCode, final Level level, final boolean needsDistinctNodes, final int width) {
         tier = tierCode;
         lost = level;
         nodesApart = needsDistinctNodes;

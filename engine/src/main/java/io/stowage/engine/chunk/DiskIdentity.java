@@ -110,7 +110,8 @@ final class DiskIdentity {
      */
     int newId(final CommandContext command) {
         final int sentId = (int) command.header().sender();
-        final boolean isHonoured = cluster.isInheritedChunkId(sentId) || (sentId != NO_ID && cluster.level() >= FeatureLevel.V0_3);
+        final boolean isHonoured =
+                cluster.isInheritedChunkId(sentId) || (sentId != NO_ID && cluster.level() >= FeatureLevel.V0_3);
         if (isHonoured && chunks.findById(sentId) == RowTable.NONE) {
             return sentId;
         }

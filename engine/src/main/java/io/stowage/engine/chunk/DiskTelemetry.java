@@ -36,7 +36,9 @@ final class DiskTelemetry {
         if (!reportsAny(keepAlive)) {
             return disks.get(chunk, Field.IS_REPORTED) != 0;
         }
-        return disks.get(chunk, Field.IS_REPORTED) == 0 || hasDrifted(keepAlive, chunk) || !areStableFieldsUnchanged(keepAlive, chunk);
+        return disks.get(chunk, Field.IS_REPORTED) == 0
+                || hasDrifted(keepAlive, chunk)
+                || !areStableFieldsUnchanged(keepAlive, chunk);
     }
 
     void apply(final KeepAliveDecoder keepAlive, final int chunk) {
@@ -56,7 +58,9 @@ final class DiskTelemetry {
         if (isComparable && errorDelta > 0) {
             disks.set(chunk, Field.ERROR_PERIODS, DiskWatch.PERIODS_PER_DAY);
         }
-        if (cluster.level() >= FeatureLevel.V0_4 && isReported && (keepAlive.diskWarnings() & DiskTable.IO_ERRORS) != 0) {
+        if (cluster.level() >= FeatureLevel.V0_4
+                && isReported
+                && (keepAlive.diskWarnings() & DiskTable.IO_ERRORS) != 0) {
             // The I/O error counts even if a clean keepalive arrives before the period ends.
             disks.set(
                     chunk, Field.UNREFUTED_WARNINGS, disks.get(chunk, Field.UNREFUTED_WARNINGS) | DiskTable.IO_ERRORS);

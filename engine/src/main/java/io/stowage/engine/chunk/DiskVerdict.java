@@ -111,7 +111,8 @@ final class DiskVerdict {
         if (micros == 0 || peersMicros == 0) {
             return previousFault == Ailment.SLOW.value();
         }
-        return micros >= GOOD_FACTOR * peersMicros && disks.get(chunk, Field.COMPUTED_PENALTY) > FULL_SCORE - SUSPECT_SCORE;
+        return micros >= GOOD_FACTOR * peersMicros
+                && disks.get(chunk, Field.COMPUTED_PENALTY) > FULL_SCORE - SUSPECT_SCORE;
     }
 
     /** Resets the chunk to a full score with no fault. */

@@ -19,8 +19,8 @@ import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.Claim;
 import io.stowage.engine.state.ClusterTable;
-import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
@@ -234,7 +234,8 @@ public final class KeepAliveCommand {
         while (peers.hasNext()) {
             peers.next();
             final int peer = chunks.findById((int) peers.chunk());
-            final boolean isDegraded = peers.lossPerMille() >= DEGRADED_LOSS_PER_MILLE || peers.roundTripMicros() == UNREACHABLE;
+            final boolean isDegraded =
+                    peers.lossPerMille() >= DEGRADED_LOSS_PER_MILLE || peers.roundTripMicros() == UNREACHABLE;
             if (isDegraded && peer != RowTable.NONE) {
                 paths.addComplaint(node, chunks.node(peer), command.timestampMs() - cluster.pausedMs());
             }

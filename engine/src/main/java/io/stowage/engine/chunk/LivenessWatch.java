@@ -7,8 +7,8 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 
@@ -107,7 +107,8 @@ public final class LivenessWatch {
                     if (holdRestartsDelay) {
                         chunks.lossPostponedAtMs(chunk, activeMs);
                     }
-                } else if (activeMs - Math.max(chunks.aliveAtMs(chunk), chunks.lossPostponedAtMs(chunk)) > recoverDelayMs) {
+                } else if (activeMs - Math.max(chunks.aliveAtMs(chunk), chunks.lossPostponedAtMs(chunk))
+                        > recoverDelayMs) {
                     states.health(command, chunk, Health.LOST);
                 }
             }

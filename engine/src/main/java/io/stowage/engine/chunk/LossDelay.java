@@ -6,8 +6,8 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -102,8 +102,8 @@ public final class LossDelay {
      */
     private boolean isMassFailure(final int node) {
         final long unresponsive = (long) cluster.count(Count.DISCONNECTED) - inMaintenance;
-        final boolean isBeyondShare =
-                unresponsive > 1 && unresponsive * MILLION > config.value(Setting.MASS_FAILURE_SHARE_PPM) * chunks.count();
+        final boolean isBeyondShare = unresponsive > 1
+                && unresponsive * MILLION > config.value(Setting.MASS_FAILURE_SHARE_PPM) * chunks.count();
         return cluster.level() >= FeatureLevel.V0_3
                 ? isBeyondShare && areSeveralNodesDown
                 : isBeyondShare || nodes.unresponsiveChunks(node) > config.value(Setting.MASS_FAILURE_NODE_CHUNKS);

@@ -10,10 +10,10 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.ProbeRings;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 

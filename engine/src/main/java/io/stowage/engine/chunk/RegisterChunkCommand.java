@@ -14,9 +14,9 @@ import io.stowage.engine.command.ReportedCapabilities;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
@@ -101,7 +101,8 @@ public final class RegisterChunkCommand {
                     if (command.header().role() == Role.CHUNK) {
                         faults.noteSecondDisk(sentId, command.timestampMs(), ipHigh, ipLow, port);
                     }
-                    replies.send(command, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, Integer.toUnsignedLong(sentId));
+                    replies.send(
+                            command, ResultCode.CONFLICT, Reason.CHUNK_ELSEWHERE, 0, Integer.toUnsignedLong(sentId));
                 }
             }
         }

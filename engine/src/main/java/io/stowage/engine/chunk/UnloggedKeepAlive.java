@@ -91,7 +91,8 @@ public final class UnloggedKeepAlive {
             final long total = tiers.total();
             final long failed = tiers.failed();
             final long normal = tiers.thinUsedNormal();
-            if (!accounting.isMeasurementUnchanged(chunk, tier.value(), total, failed, normal, tiers.thinUsedPrioritized())) {
+            if (!accounting.isMeasurementUnchanged(
+                    chunk, tier.value(), total, failed, normal, tiers.thinUsedPrioritized())) {
                 return false;
             }
         }

@@ -37,7 +37,8 @@ final class CandidateScan {
     private final HeadroomMeasure headroom;
     private final TopologyNames names;
 
-    CandidateScan(final Tables tables, final Placement placement, final HeadroomMeasure headroom, final TopologyNames names) {
+    CandidateScan(
+            final Tables tables, final Placement placement, final HeadroomMeasure headroom, final TopologyNames names) {
         config = tables.config;
         chunks = tables.chunks;
         paths = tables.nodeHealth;

@@ -282,6 +282,8 @@ public final class ExtentManagerCommands {
     private BooleanType isReportWanted(final int em) {
         // Request a report after a restore, because an extent manager whose table is unchanged would never send one.
         final boolean isOutdated = cluster.level() >= FeatureLevel.V0_4 && ems.isOutdated(em);
-        return ems.lastVersion(em) == 0 || ems.hasOrphanedVersions(em) || isOutdated ? BooleanType.TRUE : BooleanType.FALSE;
+        return ems.lastVersion(em) == 0 || ems.hasOrphanedVersions(em) || isOutdated
+                ? BooleanType.TRUE
+                : BooleanType.FALSE;
     }
 }

@@ -26,7 +26,8 @@ final class FilledChunks implements RebuildSpace.ChunkSpace {
     private final WorstLoss worst;
     private int steps;
 
-    FilledChunks(final Tables tables, final TopologyOrder order, final PoolFill fill, final RebuildSpace.ChunkSpace now) {
+    FilledChunks(
+            final Tables tables, final TopologyOrder order, final PoolFill fill, final RebuildSpace.ChunkSpace now) {
         config = tables.config;
         pools = tables.pools;
         space = tables.chunkSpace;

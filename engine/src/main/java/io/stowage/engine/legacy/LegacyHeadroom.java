@@ -11,8 +11,8 @@ import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -246,7 +246,9 @@ public final class LegacyHeadroom implements LegacyLimit, RebuildSpace.ChunkSpac
         if (level == Level.NONE) {
             return Long.MAX_VALUE;
         }
-        return cluster.level() >= FeatureLevel.V0_2 ? worst.lowerBound(poolTierIndex(pool, tier)) : left(pool, tier, wanted);
+        return cluster.level() >= FeatureLevel.V0_2
+                ? worst.lowerBound(poolTierIndex(pool, tier))
+                : left(pool, tier, wanted);
     }
 
     @Override

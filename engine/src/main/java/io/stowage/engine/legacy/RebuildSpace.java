@@ -150,7 +150,9 @@ final class RebuildSpace {
         }
         emptiestOfAll.copyWithout(first, to, emptiest, width - 1);
         fullestOfAll.copyWithout(first, to, fullest, width - 1);
-        return eligibleHosts < width ? TOO_FEW_HOSTS : least(free, held, lost, hosts, width, pools.narrowest(pool, tier));
+        return eligibleHosts < width
+                ? TOO_FEW_HOSTS
+                : least(free, held, lost, hosts, width, pools.narrowest(pool, tier));
     }
 
     private int endOfHost(final int start, final boolean nodesApart) {
@@ -203,7 +205,9 @@ final class RebuildSpace {
                 insertSorted(fullest, heldHere, width - 1);
             }
         }
-        return eligibleHosts < width ? TOO_FEW_HOSTS : least(free, held, lost, hosts, width, pools.narrowest(pool, tier));
+        return eligibleHosts < width
+                ? TOO_FEW_HOSTS
+                : least(free, held, lost, hosts, width, pools.narrowest(pool, tier));
     }
 
     private long least(

@@ -109,7 +109,9 @@ final class CriticalNodes {
         remember(fitting);
         for (int i = count - 1; i >= 0 && request.existingCount() > 0; i--) {
             final int chunk = order.chunk(starts[i]);
-            if (separationLevel > TopologyOrder.NODE ? !spread.isAlone(chunk, separationLevel) : !spread.isSeparate(chunk)) {
+            if (separationLevel > TopologyOrder.NODE
+                    ? !spread.isAlone(chunk, separationLevel)
+                    : !spread.isSeparate(chunk)) {
                 drop(i);
             }
         }

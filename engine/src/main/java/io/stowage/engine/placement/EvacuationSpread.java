@@ -8,8 +8,8 @@ import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
-import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
@@ -81,7 +81,9 @@ final class EvacuationSpread {
         int best = chosen;
         for (int level = ZONE_SHARE; level >= TopologyOrder.NODE; level--) {
             final boolean staysInZone = isZoneShort && isInZone(level == ZONE_SHARE ? source : best);
-            if (level == ZONE_SHARE ? staysInZone && !isInZone(best) : reducesSpread(best, source, level, staysInZone)) {
+            if (level == ZONE_SHARE
+                    ? staysInZone && !isInZone(best)
+                    : reducesSpread(best, source, level, staysInZone)) {
                 allow(source, best, level, staysInZone);
                 final int better = scan(limits.staysBelowHighWater(best, tier, newRequest.segmentBytes()));
                 if (better == RowTable.NONE && isAnyAwaited && isSafeToWaitOn(source)) {
@@ -115,7 +117,8 @@ final class EvacuationSpread {
             allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
         }
         for (int level = staysInZone ? TopologyOrder.RACK : TopologyOrder.ZONE; level >= TopologyOrder.NODE; level--) {
-            spread.excludeWorse(region, level != regained && spread.hasMoreSiblings(chunk, source, level) ? chunk : source, level);
+            spread.excludeWorse(
+                    region, level != regained && spread.hasMoreSiblings(chunk, source, level) ? chunk : source, level);
         }
     }
 

@@ -120,8 +120,8 @@ final class FreeSpaceForecast {
         final long freed = unsettled.allocated(position);
         final long freedPrioritized = unsettled.prioritized(position);
         now[position] = limits.freeBytes(chunk, spaceClass, protects);
-        settled[position] =
-                limits.freeBytesWithout(chunk, spaceClass, protects, freed, freedPrioritized, unsettled.nominal(position));
+        settled[position] = limits.freeBytesWithout(
+                chunk, spaceClass, protects, freed, freedPrioritized, unsettled.nominal(position));
         withoutNominalLimit[position] =
                 limits.freeBytesWithout(chunk, spaceClass, protects, freed, freedPrioritized, Long.MAX_VALUE / 2);
         if (states[position] <= UNRESPONSIVE) {

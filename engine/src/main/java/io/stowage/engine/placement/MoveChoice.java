@@ -11,11 +11,11 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Feedback;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -204,7 +204,8 @@ public final class MoveChoice {
      */
     public boolean mayEvict(final PlacementRequest newRequest, final int from) {
         final int inTier = SpaceClass.tier(newRequest.spaceClass());
-        final long left = loads.of(from, inTier) - loads.ofSegment(from, newRequest.spaceClass(), newRequest.segmentBytes());
+        final long left =
+                loads.of(from, inTier) - loads.ofSegment(from, newRequest.spaceClass(), newRequest.segmentBytes());
         return disks.isDegraded(from)
                 || left >= ConfigTable.share(space.capacity(from, inTier), LocalChunks.keptPpm(config));
     }
@@ -216,7 +217,8 @@ public final class MoveChoice {
     public int chooseToFreeSpace(final PlacementRequest newRequest, final int from) {
         begin(newRequest, from, MovePurpose.BALANCE);
         final boolean takesAny = pools.is(newRequest.pool(), tier, Feedback.MAY_LOWER_SPREAD);
-        final long least = freeBytes(source) + loads.ofSegment(source, newRequest.spaceClass(), newRequest.segmentBytes());
+        final long least =
+                freeBytes(source) + loads.ofSegment(source, newRequest.spaceClass(), newRequest.segmentBytes());
         int best = RowTable.NONE;
         int bestFlaws = takesAny ? Integer.MAX_VALUE : 0;
         for (int at = order.poolStart(newRequest.pool()); at < order.poolEnd(newRequest.pool()); at++) {
@@ -428,7 +430,8 @@ public final class MoveChoice {
      */
     private boolean isUphill(final int chunk) {
         final double ppm = (fill(chunk, 0) - fill(source, 0)) * ChunkLoads.WHOLE_PPM;
-        return ppm - (cluster.level() >= FeatureLevel.V0_4 ? ROUNDING_PPM : 0) > config.value(Setting.BALANCE_START_PPM);
+        return ppm - (cluster.level() >= FeatureLevel.V0_4 ? ROUNDING_PPM : 0)
+                > config.value(Setting.BALANCE_START_PPM);
     }
 
     private double fill(final int chunk, final long moreBytes) {

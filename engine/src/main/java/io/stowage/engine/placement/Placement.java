@@ -162,7 +162,10 @@ public final class Placement {
      * @return false if no chunk is left for some segment.
      */
     public boolean chooseExtent(final PlacedSegments target, final int start) {
-        if (!mayHaveCriticalNodes && choice.isPlain() && request.isUnconstrained() && plain.choose(request, target, start)) {
+        if (!mayHaveCriticalNodes
+                && choice.isPlain()
+                && request.isUnconstrained()
+                && plain.choose(request, target, start)) {
             return true;
         }
         for (int segment = start; segment < start + request.segments(); segment++) {

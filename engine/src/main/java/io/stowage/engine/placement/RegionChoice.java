@@ -286,7 +286,8 @@ public final class RegionChoice {
     int emptiest() {
         final int limitSet = CandidateView.limitSet(request.limitedClass(), request.protects());
         final int position = region.positionOfMax(views.nearlyFull(), limitSet);
-        final boolean fits = position != RowTable.NONE && views.nearlyFull().value(limitSet, position) >= request.segmentBytes();
+        final boolean fits =
+                position != RowTable.NONE && views.nearlyFull().value(limitSet, position) >= request.segmentBytes();
         final int chosen = fits ? preferredOr(position, limitSet) : RowTable.NONE;
         lacksSlot = chosen != RowTable.NONE && !hasSlot(order.chunk(chosen));
         return lacksSlot ? RowTable.NONE : chosen;

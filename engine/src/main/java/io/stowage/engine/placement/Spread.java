@@ -315,7 +315,8 @@ final class Spread {
             indexLevel(level + 1);
         }
         for (; excludedSegments < count; excludedSegments++) {
-            if (level != TopologyOrder.ZONE && segmentCounts[level + 1][domainOf[level + 1][excludedSegments]] > bound) {
+            if (level != TopologyOrder.ZONE
+                    && segmentCounts[level + 1][domainOf[level + 1][excludedSegments]] > bound) {
                 region.exclude(startOf(level + 1, excludedSegments), endOf(level + 1, excludedSegments));
             } else if (level != CHUNK) {
                 region.exclude(startOf(level, excludedSegments), endOf(level, excludedSegments));

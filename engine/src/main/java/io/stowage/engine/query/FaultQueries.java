@@ -101,7 +101,9 @@ final class FaultQueries {
     private boolean isAnyKeepAliveMissing() {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             final long lastSeenMs = chunks.isUsed(chunk) ? chunks.lastKeepAliveMs(chunk) : 0;
-            if (lastSeenMs != 0 && lastSeenMs <= cluster.restoredAtMs() && chunks.health(chunk) != Health.LOST.value()) {
+            if (lastSeenMs != 0
+                    && lastSeenMs <= cluster.restoredAtMs()
+                    && chunks.health(chunk) != Health.LOST.value()) {
                 return true;
             }
         }

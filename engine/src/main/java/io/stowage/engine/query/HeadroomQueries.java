@@ -73,7 +73,8 @@ final class HeadroomQueries {
         final int rowCount = findCapacity();
         final boolean isRefused =
                 cluster.isLicenceExpired(command.timestampMs()) && !CommandContext.isTrue(query.ignoreLicence());
-        page.select(query.after(), query.pageSize(), HeadroomReplyEncoder.RowsEncoder.sbeBlockLength(), rowCount, isListed);
+        page.select(
+                query.after(), query.pageSize(), HeadroomReplyEncoder.RowsEncoder.sbeBlockLength(), rowCount, isListed);
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
         reply.next(page.next()).configured(FailureDomain.get((short) config.value(Setting.REBUILD_HEADROOM)));

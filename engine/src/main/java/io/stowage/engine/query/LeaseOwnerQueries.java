@@ -12,9 +12,9 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.QuotaTable;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 

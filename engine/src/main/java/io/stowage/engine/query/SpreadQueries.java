@@ -61,7 +61,12 @@ final class SpreadQueries {
         nowMs = command.timestampMs();
         index.prepare();
         findUnreported();
-        page.select(query.after(), query.pageSize(), SpreadReplyEncoder.RowsEncoder.sbeBlockLength(), poolTiers(), isListed);
+        page.select(
+                query.after(),
+                query.pageSize(),
+                SpreadReplyEncoder.RowsEncoder.sbeBlockLength(),
+                poolTiers(),
+                isListed);
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
         final SpreadReplyEncoder.RowsEncoder rows = reply.next(page.next()).rowsCount(page.count());
@@ -111,7 +116,8 @@ final class SpreadQueries {
         boolean isAllMarked = true;
         for (int poolTier = 0; poolTier < poolTiers(); poolTier++) {
             isUnreported[poolTier] |=
-                    tables.extentWidths.find(em, poolTier / SpaceClass.TIERS, poolTier % SpaceClass.TIERS) != RowTable.NONE
+                    tables.extentWidths.find(em, poolTier / SpaceClass.TIERS, poolTier % SpaceClass.TIERS)
+                                    != RowTable.NONE
                             || (tables.ems.lacksSpaceReport(em) && hasCapacity(poolTier));
             isAllMarked &= isUnreported[poolTier] || !hasCapacity(poolTier);
         }

@@ -34,7 +34,8 @@ final class TimeLeft {
      * @param rounds the successive rounds of copies that the busiest chunk still needs.
      * @param waitMs a fixed delay added to the upper end.
      */
-    void estimate(final long leftBytes, final long movedBytes, final long runningMs, final long rounds, final long waitMs) {
+    void estimate(
+            final long leftBytes, final long movedBytes, final long runningMs, final long rounds, final long waitMs) {
         final long copyMs = cluster.repositionMs();
         final double bySlotsMs = (double) rounds * copyMs;
         final boolean hasRate =

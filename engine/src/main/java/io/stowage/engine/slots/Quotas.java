@@ -12,8 +12,8 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
@@ -148,7 +148,8 @@ public final class Quotas implements QuotaDivision.Changes {
      * reply instead.
      */
     private void sendAllowance(final int row) {
-        allowanceEvent.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
+        allowanceEvent
+                .wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                 .position(command.position())
                 .grant(rows.change(row))
                 .chunk(chunkId(row))
@@ -168,7 +169,8 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /** Appends to a heartbeat reply the allowances that the extent manager listed but has not yet received. */
-    public void appendAllowances(final int em, final EmHeartbeatDecoder.QuotasDecoder reported, final EmHeartbeatReplyEncoder reply) {
+    public void appendAllowances(
+            final int em, final EmHeartbeatDecoder.QuotasDecoder reported, final EmHeartbeatReplyEncoder reply) {
         final EmHeartbeatReplyEncoder.QuotasEncoder quotas = reply.quotasCount(reported.count());
         while (reported.hasNext()) {
             reported.next();

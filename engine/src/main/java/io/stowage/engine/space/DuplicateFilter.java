@@ -2,10 +2,10 @@ package io.stowage.engine.space;
 
 import io.stowage.codecs.Role;
 import io.stowage.engine.command.CommandContext;
+import io.stowage.engine.state.AppliedChangeTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
-import io.stowage.engine.state.AppliedChangeTable;
 import net.openhft.hashing.LongHashFunction;
 import org.agrona.DirectBuffer;
 

@@ -5,9 +5,9 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.ReservationTable;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
@@ -105,7 +105,9 @@ public final class ExtentWidths {
             final long reportedWidths,
             final long ungranted) {
         final int found = widths.find(em, pool, tier);
-        final int row = found == RowTable.NONE && holds && reportedWidths != NOT_REPORTED ? widths.create(em, pool, tier) : found;
+        final int row = found == RowTable.NONE && holds && reportedWidths != NOT_REPORTED
+                ? widths.create(em, pool, tier)
+                : found;
         if (row == RowTable.NONE) {
             return;
         }
@@ -113,7 +115,9 @@ public final class ExtentWidths {
         final long before = widths.version(row) > version ? widths.before(row) : 0;
         final long known = known(row);
         // A report's widths cover all pools. Count only those known in this pool and tier, or all if none is.
-        final long here = reportedWidths == NOT_REPORTED ? known : (known & reportedWidths) == 0 ? reportedWidths : known & reportedWidths;
+        final long here = reportedWidths == NOT_REPORTED
+                ? known
+                : (known & reportedWidths) == 0 ? reportedWidths : known & reportedWidths;
         // A width that was never granted may belong to an extent here that has been narrowed.
         final long cutDown = ungranted & (Long.highestOneBit(known | 1) - 1);
         final long reported = holds ? here | cutDown : 0;

@@ -15,8 +15,8 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.OpenReportTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.OpenReportTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.StagedRowTable;
 import io.stowage.engine.state.Tables;
@@ -195,7 +195,8 @@ public final class ReportCommands {
             fault = Reason.LIMIT_REACHED;
         }
         final long reportedWidths = end.widths();
-        final long widths = reportedWidths == ReportSpaceEndDecoder.widthsNullValue() ? ExtentWidths.NOT_REPORTED : reportedWidths;
+        final long widths =
+                reportedWidths == ReportSpaceEndDecoder.widthsNullValue() ? ExtentWidths.NOT_REPORTED : reportedWidths;
         if (fault == Reason.NONE && cluster.level() >= FeatureLevel.V0_3 && (widths & ~ExtentWidths.ALL) != 0) {
             fault = Reason.BAD_VALUE;
             expected = ExtentWidths.ALL;

@@ -1,6 +1,7 @@
 package io.stowage.engine.space;
 
 import io.stowage.codecs.Reason;
+import io.stowage.engine.state.AppliedChangeTable;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
@@ -9,7 +10,6 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.StagedRowTable;
 import io.stowage.engine.state.Tables;
-import io.stowage.engine.state.AppliedChangeTable;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;

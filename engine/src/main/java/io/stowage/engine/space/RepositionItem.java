@@ -25,9 +25,9 @@ import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
@@ -294,7 +294,8 @@ public final class RepositionItem extends ReservationItem {
         } else {
             place(em, version, timestampMs);
             if (purpose == MovePurpose.BALANCE) {
-                moves.onDestinationSearch(replace, SpaceClass.tier(spaceClass), isGranted() || result() == ResultCode.NO_SLOT);
+                moves.onDestinationSearch(
+                        replace, SpaceClass.tier(spaceClass), isGranted() || result() == ResultCode.NO_SLOT);
             }
         }
         if (purpose == MovePurpose.BALANCE) {

@@ -379,7 +379,8 @@ public final class ChunkTable extends RowTable {
      * Returns whether these running counts equal the stored ones, and no reposition has been assigned to the chunk
      * since.
      */
-    public boolean hasSameRunningCounts(final int row, final int recovers, final int migrates, final int sinks, final int elevates) {
+    public boolean hasSameRunningCounts(
+            final int row, final int recovers, final int migrates, final int sinks, final int elevates) {
         final int offset = offset(row) + RUNNING;
         return buffer.getShort(offset) == (short) recovers
                 && buffer.getShort(offset + 2) == (short) migrates

@@ -217,7 +217,8 @@ public final class SpaceRowTable extends LinkedRowTable {
         return buffer.getInt(offset(row) + RX_SEGMENTS);
     }
 
-    public void setCounts(final int row, final long bytes, final long rxBytes, final int segments, final int rxSegments) {
+    public void setCounts(
+            final int row, final long bytes, final long rxBytes, final int segments, final int rxSegments) {
         final int offset = offset(row);
         buffer.putLong(offset + BYTES, bytes);
         buffer.putLong(offset + RX_BYTES, rxBytes);

@@ -219,7 +219,8 @@ public final class StopCommands {
             }
         }
         // The grace period lets the owner read NOT_KNOWN before its next HOLD starts a new check.
-        if (isUnconfirmed(LOCK) && nowMs - checks.get(LOCK, Field.REQUESTED_AT) >= StopVerdict.ANSWER_TIMEOUT_MS + GRACE_MS) {
+        if (isUnconfirmed(LOCK)
+                && nowMs - checks.get(LOCK, Field.REQUESTED_AT) >= StopVerdict.ANSWER_TIMEOUT_MS + GRACE_MS) {
             abandonHold(command);
         }
     }

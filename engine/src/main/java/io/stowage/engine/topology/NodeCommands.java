@@ -13,9 +13,9 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
@@ -83,7 +83,8 @@ public final class NodeCommands {
             if (command.header().role() == Role.CHUNK && nodes.hasName(known, names.buffer, LocationNames.NODE)) {
                 nodes.clearFormerName(known);
             }
-            if (nodes.hasCurrentOrFormerName(known, names.buffer, LocationNames.NODE) && topology.isLocatedAt(known, names)) {
+            if (nodes.hasCurrentOrFormerName(known, names.buffer, LocationNames.NODE)
+                    && topology.isLocatedAt(known, names)) {
                 reply(command, known);
             } else {
                 replies.send(command, ResultCode.CONFLICT, Reason.NODE_DIFFERS, nodes.id(known), 0);

@@ -4,8 +4,8 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
-import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -43,7 +43,8 @@ public final class Renumbering {
      *
      * @return false if the change must wait, because chunks at the old or new address have not timed out yet.
      */
-    boolean updateAddress(final CommandContext command, final LocationNames names, final long ipHigh, final long ipLow) {
+    boolean updateAddress(
+            final CommandContext command, final LocationNames names, final long ipHigh, final long ipLow) {
         final int chunk = cluster.level() >= FeatureLevel.V0_3
                 ? chunks.findById((int) command.header().sender())
                 : RowTable.NONE;

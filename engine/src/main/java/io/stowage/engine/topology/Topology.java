@@ -9,10 +9,10 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DomainTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
@@ -167,7 +167,9 @@ public final class Topology {
             return found;
         }
         final int similar = domains.findSimilar(level, parent, names.buffer, offset);
-        return similar != RowTable.NONE && domains.hasTrimmedName(similar, names.buffer, offset) ? similar : RowTable.NONE;
+        return similar != RowTable.NONE && domains.hasTrimmedName(similar, names.buffer, offset)
+                ? similar
+                : RowTable.NONE;
     }
 
     /**

@@ -34,7 +34,8 @@ class RebuildSpaceTest {
             try (TableMemory memory = new TableMemory()) {
                 final Site site = new Site(memory, nodes, width);
                 final RandomChunkSpace chunkSpace = new RandomChunkSpace(random, nodes * CHUNKS_PER_NODE);
-                final RebuildSpace rebuildSpace = new RebuildSpace(site.order, site.pools, chunkSpace, nodes * CHUNKS_PER_NODE);
+                final RebuildSpace rebuildSpace =
+                        new RebuildSpace(site.order, site.pools, chunkSpace, nodes * CHUNKS_PER_NODE);
                 for (final boolean nodesApart : new boolean[] {false, true}) {
                     for (int level = -1; level <= TopologyOrder.ZONE; level++) {
                         checkEachDomain(site, rebuildSpace, nodesApart, level);

@@ -36,7 +36,8 @@ record AllocationSpec(
 
     /** Returns a request for new thick replicas in the capacity tier of the default pool, without preferences. */
     static AllocationSpec replicas(final int replicas, final long extents) {
-        return new AllocationSpec(Purpose.NEW, 0, 0, replicas, 0, 0, extents, 0, 0, 0, false, false, List.of(), List.of());
+        return new AllocationSpec(
+                Purpose.NEW, 0, 0, replicas, 0, 0, extents, 0, 0, 0, false, false, List.of(), List.of());
     }
 
     /** Returns a copy that requests {@code count} extents and accepts a partial grant. */

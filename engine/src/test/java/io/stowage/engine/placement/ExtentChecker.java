@@ -26,8 +26,9 @@ final class ExtentChecker {
         // Ignore strict spread here, because it hides chunks that become feasible only for later segments.
         final HardRules loose = cluster.hardRules(request.withPartialAndStrict(request.partial(), false));
         final List<Chunk> candidates = rules().inBestFreeSpaceClass(loose.feasible(placed));
-        final PreferenceRules.FreeSpaceClass freeSpaceClass =
-                candidates.isEmpty() ? PreferenceRules.FreeSpaceClass.LESS : rules().freeSpaceClass(candidates.getFirst());
+        final PreferenceRules.FreeSpaceClass freeSpaceClass = candidates.isEmpty()
+                ? PreferenceRules.FreeSpaceClass.LESS
+                : rules().freeSpaceClass(candidates.getFirst());
         final BestSpread reachable = BestSpread.reachable(cluster, candidates, placed, picks.size());
         for (final int pick : picks) {
             if (!checkPick(pick, freeSpaceClass)) {
@@ -77,8 +78,10 @@ final class ExtentChecker {
         return emptiest.contains(pick) ? List.of() : violation(PlacementViolation.Rule.EMPTIEST, pick, emptiest);
     }
 
-    private List<PlacementViolation> violation(final PlacementViolation.Rule rule, final int pick, final List<Integer> expected) {
-        return List.of(new PlacementViolation(rule, "%d beside %s instead of one of %s".formatted(pick, placed, expected)));
+    private List<PlacementViolation> violation(
+            final PlacementViolation.Rule rule, final int pick, final List<Integer> expected) {
+        return List.of(
+                new PlacementViolation(rule, "%d beside %s instead of one of %s".formatted(pick, placed, expected)));
     }
 
     private PreferenceRules rules() {

@@ -33,7 +33,8 @@ record LegacyHeadroomRules(ClusterState cluster, AllocationSpec request) {
         final Map<Integer, Long> lossByDomain = new HashMap<>();
         for (final Chunk chunk : inPool()) {
             final Space space = space(chunk);
-            final long freeBytes = isEligible(chunk) ? Math.max(0, Settings.ppm(space.capacity(), ppm) - space.allocated()) : 0;
+            final long freeBytes =
+                    isEligible(chunk) ? Math.max(0, Settings.ppm(space.capacity(), ppm) - space.allocated()) : 0;
             free += freeBytes;
             lossByDomain.merge(domain(chunk), freeBytes + Math.max(space.allocated(), space.nominal()), Long::sum);
         }
@@ -43,7 +44,8 @@ record LegacyHeadroomRules(ClusterState cluster, AllocationSpec request) {
     /** Returns the capacity in bytes that remains after losing the largest failure domain. */
     private long remainingCapacity() {
         final Map<Integer, Long> domains = new HashMap<>();
-        eligibleChunks().forEach(chunk -> domains.merge(domain(chunk), space(chunk).capacity(), Long::sum));
+        eligibleChunks()
+                .forEach(chunk -> domains.merge(domain(chunk), space(chunk).capacity(), Long::sum));
         return domains.values().stream().mapToLong(Long::longValue).sum() - largest(domains.values());
     }
 

@@ -68,7 +68,9 @@ class LegacyRebuildGuaranteeTest {
                             .toList();
             for (final List<Integer> lost : domains) {
                 assertThat(countRefusedRebuilds(fixture, one, extents, lost))
-                        .as("seed %d, %s %s, width %d, rooms %s", seed, level, lost, width, Arrays.toString(freeSegments))
+                        .as(
+                                "seed %d, %s %s, width %d, rooms %s",
+                                seed, level, lost, width, Arrays.toString(freeSegments))
                         .isZero();
             }
             return domains.size();
@@ -87,7 +89,9 @@ class LegacyRebuildGuaranteeTest {
         lost.forEach(chunk -> fixture.isolate(chunk, true));
         final List<Integer> destinations = new ArrayList<>();
         for (final List<Integer> extent : extents) {
-            extent.stream().filter(lost::contains).forEach(chunk -> destinations.add(fixture.rebuild(one, chunk, extent)));
+            extent.stream()
+                    .filter(lost::contains)
+                    .forEach(chunk -> destinations.add(fixture.rebuild(one, chunk, extent)));
         }
         final int requested = destinations.size();
         destinations.removeIf(chunk -> chunk == 0);

@@ -84,7 +84,8 @@ class NewDataInvariantsTest {
 
         void grow(final int index, final long bytes) {
             sizes.set(index, sizes.get(index) + bytes);
-            fixture.keepAlive(chunks.get(index), -1, Map.of(SpaceClass.CAPACITY, new long[] {sizes.get(index), 0}), false);
+            fixture.keepAlive(
+                    chunks.get(index), -1, Map.of(SpaceClass.CAPACITY, new long[] {sizes.get(index), 0}), false);
         }
 
         /** Allocates a random share of the available space, cycling through the kinds of extent. */
@@ -160,7 +161,9 @@ class NewDataInvariantsTest {
                 if (site.allocatableExtents(kind) == 0) {
                     stopped++;
                     site.fixture.set(SettingCodes.REBUILD_HEADROOM, 0);
-                    assertThat(site.allocatableExtents(kind) * site.kinds.getFirst().segments() * EXTENT_BYTES)
+                    assertThat(site.allocatableExtents(kind)
+                                    * site.kinds.getFirst().segments()
+                                    * EXTENT_BYTES)
                             .as("%s without node %d", site.name, lost)
                             .isLessThanOrEqualTo(
                                     site.totalBytes() * TENTH_PPM / 1_000_000 + kind.segments() * EXTENT_BYTES);

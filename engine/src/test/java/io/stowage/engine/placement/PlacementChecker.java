@@ -27,7 +27,8 @@ final class PlacementChecker {
         final PlacementChecker checker = new PlacementChecker(before, request, outcome);
         if (checker.isConsistent()) {
             for (int extent = 0; extent < outcome.extents(); extent++) {
-                checker.cluster = new ExtentChecker(checker.cluster, request, checker.violations).place(outcome.extent(extent));
+                checker.cluster =
+                        new ExtentChecker(checker.cluster, request, checker.violations).place(outcome.extent(extent));
             }
             new RefusalChecker(checker.cluster, request, outcome, checker.violations).check();
         }
@@ -49,7 +50,8 @@ final class PlacementChecker {
                 && (outcome.result() == ResultCode.PARTIAL)
                         == (request.partial() && outcome.extents() > 0 && outcome.extents() < request.extents());
         if (!fits) {
-            violations.add(new PlacementViolation(PlacementViolation.Rule.REFUSAL, "the reply has another shape than the request"));
+            violations.add(new PlacementViolation(
+                    PlacementViolation.Rule.REFUSAL, "the reply has another shape than the request"));
         }
         return fits;
     }

@@ -57,7 +57,8 @@ class PlacementInputTest {
         return outcome;
     }
 
-    private void assertMalformed(final AllocationSpec request, final Reason reason, final long expected, final long found) {
+    private void assertMalformed(
+            final AllocationSpec request, final Reason reason, final long expected, final long found) {
         final AllocationOutcome outcome = assertRefused(request, ResultCode.MALFORMED, reason.value());
         assertThat(outcome.funnel()).isEqualTo(FunnelCounts.NONE);
         assertThat(outcome.expected()).isEqualTo(expected);
@@ -80,7 +81,8 @@ class PlacementInputTest {
 
     @Test
     void shouldRefuseAReplicaIfEveryNodeHasASibling() {
-        final AllocationSpec request = AllocationSpec.replicas(1, 1).withExcludedAndExisting(List.of(), List.of(first, second, third));
+        final AllocationSpec request =
+                AllocationSpec.replicas(1, 1).withExcludedAndExisting(List.of(), List.of(first, second, third));
 
         assertThat(assertRefused(request, ResultCode.NO_DOMAIN, 0).funnel())
                 .isEqualTo(new FunnelCounts(3, 3, 3, 3, 3, 3, 3, 0));
@@ -88,7 +90,8 @@ class PlacementInputTest {
 
     @Test
     void shouldRefuseIfAllChunksAreExcluded() {
-        final AllocationSpec request = AllocationSpec.replicas(1, 1).withExcludedAndExisting(List.of(first, second, third), List.of());
+        final AllocationSpec request =
+                AllocationSpec.replicas(1, 1).withExcludedAndExisting(List.of(first, second, third), List.of());
 
         assertThat(assertRefused(request, ResultCode.NO_DOMAIN, 0).funnel())
                 .isEqualTo(new FunnelCounts(3, 3, 3, 3, 3, 3, 3, 0));
@@ -98,14 +101,16 @@ class PlacementInputTest {
     void shouldRefuseASegmentThatFitsOnNoChunk() {
         final AllocationSpec request = AllocationSpec.replicas(1, 1).sized(10 * EXTENT);
 
-        assertThat(assertRefused(request, ResultCode.NO_SPACE, 0).funnel()).isEqualTo(new FunnelCounts(3, 3, 3, 3, 3, 3, 0, 0));
+        assertThat(assertRefused(request, ResultCode.NO_SPACE, 0).funnel())
+                .isEqualTo(new FunnelCounts(3, 3, 3, 3, 3, 3, 0, 0));
     }
 
     @Test
     void shouldRefuseATierThatNoChunkOffers() {
         final AllocationSpec request = AllocationSpec.replicas(1, 1).of(Purpose.NEW, 4);
 
-        assertThat(assertRefused(request, ResultCode.NO_SPACE, 0).funnel()).isEqualTo(new FunnelCounts(3, 3, 3, 3, 3, 0, 0, 0));
+        assertThat(assertRefused(request, ResultCode.NO_SPACE, 0).funnel())
+                .isEqualTo(new FunnelCounts(3, 3, 3, 3, 3, 0, 0, 0));
     }
 
     @Test
@@ -115,7 +120,8 @@ class PlacementInputTest {
         fixture.remove(second);
         fixture.isolate(third);
 
-        assertThat(assertRefused(AllocationSpec.replicas(1, 1), ResultCode.NO_SPACE, 0).funnel())
+        assertThat(assertRefused(AllocationSpec.replicas(1, 1), ResultCode.NO_SPACE, 0)
+                        .funnel())
                 .isEqualTo(new FunnelCounts(4, 4, 3, 2, 0, 0, 0, 0));
     }
 
@@ -182,9 +188,18 @@ class PlacementInputTest {
         final List<Integer> existing =
                 IntStream.range(0, 33).mapToObj(i -> first).toList();
 
-        assertMalformed(AllocationSpec.replicas(1, 1).withExcludedAndExisting(many, List.of()), Reason.TOO_MANY_ITEMS, 256, 257);
-        assertMalformed(AllocationSpec.replicas(1, 1).withExcludedAndExisting(List.of(), existing), Reason.TOO_MANY_ITEMS, 32, 33);
-        assertThat(fixture.reserve(AllocationSpec.replicas(1, 1).withExcludedAndExisting(many.subList(0, 256), List.of()))
+        assertMalformed(
+                AllocationSpec.replicas(1, 1).withExcludedAndExisting(many, List.of()),
+                Reason.TOO_MANY_ITEMS,
+                256,
+                257);
+        assertMalformed(
+                AllocationSpec.replicas(1, 1).withExcludedAndExisting(List.of(), existing),
+                Reason.TOO_MANY_ITEMS,
+                32,
+                33);
+        assertThat(fixture.reserve(
+                                AllocationSpec.replicas(1, 1).withExcludedAndExisting(many.subList(0, 256), List.of()))
                         .result())
                 .isEqualTo(ResultCode.OK);
     }
@@ -193,7 +208,8 @@ class PlacementInputTest {
     void shouldRollBackAnIncompleteItemUnlessPartialIsAllowed() {
         assertRefused(AllocationSpec.replicas(3, 10), ResultCode.NO_SPACE, 0);
 
-        final AllocationOutcome outcome = fixture.reserve(AllocationSpec.replicas(3, 10).withPartialAndStrict(true, false));
+        final AllocationOutcome outcome =
+                fixture.reserve(AllocationSpec.replicas(3, 10).withPartialAndStrict(true, false));
 
         assertThat(outcome.result()).isEqualTo(ResultCode.PARTIAL);
         assertThat(outcome.extents()).isEqualTo(9);
@@ -204,7 +220,8 @@ class PlacementInputTest {
     void shouldRefuseToShareAZoneWithStrictSpread() {
         fixture.report(List.of(new PlacementFixture.Row(third, 0, 10 * EXTENT)));
 
-        final AllocationOutcome outcome = assertRefused(AllocationSpec.replicas(2, 1).withPartialAndStrict(false, true), ResultCode.NO_DOMAIN, 0);
+        final AllocationOutcome outcome =
+                assertRefused(AllocationSpec.replicas(2, 1).withPartialAndStrict(false, true), ResultCode.NO_DOMAIN, 0);
 
         assertThat(outcome.funnel()).isEqualTo(new FunnelCounts(3, 3, 3, 3, 3, 3, 2, 0));
         assertThat(fixture.reserve(AllocationSpec.replicas(2, 1)).result()).isEqualTo(ResultCode.OK);
@@ -214,7 +231,12 @@ class PlacementInputTest {
     void shouldReportNoSpaceIfStrictSpreadIsNotTheCause() {
         fixture.report(List.of(new PlacementFixture.Row(third, 0, 10 * EXTENT)));
 
-        assertRefused(AllocationSpec.replicas(3, 1).withPartialAndStrict(false, true).withExcludedAndExisting(List.of(first), List.of()), ResultCode.NO_SPACE, 0);
+        assertRefused(
+                AllocationSpec.replicas(3, 1)
+                        .withPartialAndStrict(false, true)
+                        .withExcludedAndExisting(List.of(first), List.of()),
+                ResultCode.NO_SPACE,
+                0);
     }
 
     /** Requesting more replicas must not bypass a refusal by strict spread. */
@@ -223,11 +245,13 @@ class PlacementInputTest {
         fixture.chunk(4, "z2", "r3", 10 * EXTENT);
         fixture.chunk(5, "z2", "r3", 10 * EXTENT);
         for (int replicas = 2; replicas <= 5; replicas++) {
-            final AllocationSpec oneZone =
-                    AllocationSpec.replicas(replicas, 1).withPartialAndStrict(false, true).withExcludedAndExisting(List.of(first, second), List.of());
+            final AllocationSpec oneZone = AllocationSpec.replicas(replicas, 1)
+                    .withPartialAndStrict(false, true)
+                    .withExcludedAndExisting(List.of(first, second), List.of());
             assertRefused(oneZone, ResultCode.NO_DOMAIN, 0);
         }
-        assertThat(fixture.reserve(AllocationSpec.replicas(5, 1).withPartialAndStrict(false, true)).result())
+        assertThat(fixture.reserve(AllocationSpec.replicas(5, 1).withPartialAndStrict(false, true))
+                        .result())
                 .isEqualTo(ResultCode.OK);
     }
 
@@ -251,7 +275,8 @@ class PlacementInputTest {
 
     @Test
     void shouldRefuseToPreferAnExcludedChunk() {
-        final AllocationSpec request = AllocationSpec.replicas(1, 1).withExcludedAndExisting(List.of(first, second), List.of());
+        final AllocationSpec request =
+                AllocationSpec.replicas(1, 1).withExcludedAndExisting(List.of(first, second), List.of());
 
         assertThat(assertRefused(request.preferring(second, 0), ResultCode.MALFORMED, PREFERS_EXCLUDED)
                         .funnel())

@@ -151,7 +151,8 @@ class PlacementLoadTest {
         final int segments = 20 * (1_250 + 2_500 + 5_000) * 8 / 10;
 
         for (int i = 0; i < 10; i++) {
-            assertThat(fixture.reserve(AllocationSpec.replicas(3, segments / 3 / 10)).result())
+            assertThat(fixture.reserve(AllocationSpec.replicas(3, segments / 3 / 10))
+                            .result())
                     .isEqualTo(ResultCode.OK);
         }
 
@@ -222,7 +223,8 @@ class PlacementLoadTest {
         fill(thick, 0, 10 * GIB);
         fixture.report(rows);
         final Map<Integer, long[]> measured = Map.of(SpaceClass.CAPACITY, new long[] {100 * GIB, GIB});
-        sparse.forEach(chunk -> fixture.keepAlive(chunk, fixture.keepAlive(chunk, -1, measured, false), measured, false));
+        sparse.forEach(
+                chunk -> fixture.keepAlive(chunk, fixture.keepAlive(chunk, -1, measured, false), measured, false));
         fixture.set(SettingCodes.OVERSUBSCRIPTION_PPM, 3_000_000);
         final AllocationSpec request = AllocationSpec.replicas(1, 1).of(Purpose.NEW, thin);
 
@@ -247,7 +249,8 @@ class PlacementLoadTest {
         fill(thick, 0, 10 * GIB);
         fixture.report(rows);
         final Map<Integer, long[]> measured = Map.of(SpaceClass.CAPACITY, new long[] {100 * GIB, GIB});
-        sparse.forEach(chunk -> fixture.keepAlive(chunk, fixture.keepAlive(chunk, -1, measured, false), measured, false));
+        sparse.forEach(
+                chunk -> fixture.keepAlive(chunk, fixture.keepAlive(chunk, -1, measured, false), measured, false));
         fixture.set(SettingCodes.OVERSUBSCRIPTION_PPM, 3_000_000);
         fixture.set(SettingCodes.THIN_AMPLE_PPM, 10_000);
 

@@ -207,7 +207,8 @@ class PlacementModelTest {
                         chunk.capacity(),
                         chunk.performance()));
 
-        assertThat(maxSegments(AllocationSpec.replicas(2, 1).withPartialAndStrict(false, true))).isEqualTo(2);
+        assertThat(maxSegments(AllocationSpec.replicas(2, 1).withPartialAndStrict(false, true)))
+                .isEqualTo(2);
     }
 
     private int maxSegments(final AllocationSpec request) {

@@ -109,7 +109,10 @@ class PlacementPropertyTest {
     }
 
     static List<PlacementViolation> violations(
-            final ClusterState before, final AllocationSpec request, final AllocationOutcome outcome, final ClusterState after) {
+            final ClusterState before,
+            final AllocationSpec request,
+            final AllocationOutcome outcome,
+            final ClusterState after) {
         final PlacementChecker.Verdict verdict = PlacementChecker.check(before, request, outcome);
         if (!verdict.violations().isEmpty() || verdict.after().chunks().equals(after.chunks())) {
             return verdict.violations();

@@ -41,7 +41,8 @@ class PlacementStepsTest {
     void shouldDrawAmongTheCandidatesAndTakeTheLeastLoaded() {
         for (long seed = 0; seed < TOPOLOGIES; seed++) {
             final SplittableRandom random = new SplittableRandom(seed);
-            try (PlacementFixture fixture = new PlacementFixture(PlacementFixture.SMALL_LIMITS, seed).atTheNewestLevel()) {
+            try (PlacementFixture fixture =
+                    new PlacementFixture(PlacementFixture.SMALL_LIMITS, seed).atTheNewestLevel()) {
                 if (seed % 3 == 0) {
                     fixture.reportDegradedDisks();
                 }

@@ -12,7 +12,8 @@ import java.util.Set;
  * Checks against the model that a refusal or partial grant was justified, and that its result code and funnel are
  * correct.
  */
-record RefusalChecker(ClusterState cluster, AllocationSpec request, AllocationOutcome outcome, List<PlacementViolation> violations) {
+record RefusalChecker(
+        ClusterState cluster, AllocationSpec request, AllocationOutcome outcome, List<PlacementViolation> violations) {
     void check() {
         if (outcome.result() == ResultCode.OK) {
             if (!outcome.funnel().equals(FunnelCounts.NONE)) {
@@ -32,7 +33,9 @@ record RefusalChecker(ClusterState cluster, AllocationSpec request, AllocationOu
         final long bytes = request.segmentBytes(cluster.settings()) * request.segments();
         final boolean violatesHeadroom = new LegacyHeadroomRules(cluster, request).isViolatedBy(bytes);
         if (maxSegments >= request.segments() && !violatesHeadroom) {
-            report(PlacementViolation.Rule.REFUSAL, "refused, though an extent can get %d segments".formatted(maxSegments));
+            report(
+                    PlacementViolation.Rule.REFUSAL,
+                    "refused, though an extent can get %d segments".formatted(maxSegments));
             return;
         }
         if (outcome.result() != ResultCode.PARTIAL) {
@@ -53,7 +56,10 @@ record RefusalChecker(ClusterState cluster, AllocationSpec request, AllocationOu
                 .mostSegments(request.existing())
                 .size();
         final boolean lacksDomain = !offered.isEmpty()
-                && (maxSegments == rules.mostSegments(offered, request.existing()).size() || maxSegments < maxWithoutStrictSpread);
+                && (maxSegments
+                                == rules.mostSegments(offered, request.existing())
+                                        .size()
+                        || maxSegments < maxWithoutStrictSpread);
         if (maxSegments < request.segments()) {
             allowed.add(lacksDomain ? ResultCode.NO_DOMAIN : ResultCode.NO_SPACE);
         }

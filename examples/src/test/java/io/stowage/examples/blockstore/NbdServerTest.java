@@ -85,9 +85,12 @@ class NbdServerTest {
             assertThat(client.requestOption(99, "0102")).isEqualTo(ERR_UNSUP);
             assertThat(client.requestOption(LIST, "00")).isEqualTo(ERR_INVALID);
             assertThat(client.requestOption(GO, "00")).isEqualTo(ERR_INVALID);
-            assertThat(client.requestOption(GO, "7fffffff" + hex("disk") + "0000")).isEqualTo(ERR_INVALID);
-            assertThat(client.requestOption(GO, "00000004" + hex("disk") + "0001")).isEqualTo(ERR_INVALID);
-            assertThat(client.requestOption(GO, "00000004" + hex("none") + "0000")).isEqualTo(ERR_UNKNOWN);
+            assertThat(client.requestOption(GO, "7fffffff" + hex("disk") + "0000"))
+                    .isEqualTo(ERR_INVALID);
+            assertThat(client.requestOption(GO, "00000004" + hex("disk") + "0001"))
+                    .isEqualTo(ERR_INVALID);
+            assertThat(client.requestOption(GO, "00000004" + hex("none") + "0000"))
+                    .isEqualTo(ERR_UNKNOWN);
             assertThat(client.requestOption(ABORT, "")).isEqualTo(ACK);
         }
     }

@@ -18,6 +18,7 @@ final class CpuMaskLayout {
     static final int CPUS_PER_WORD = Long.SIZE;
     /** glibc's {@code sizeof(cpu_set_t)}: {@code CPU_SETSIZE} / 8. */
     static final int SIZE_BYTES = 128;
+
     static final int ALIGNMENT_BYTES = Long.BYTES;
     /** The largest mask to try. {@code NR_CPUS} is at most 8192 on x86-64 and AArch64. */
     static final int MAX_SIZE_BYTES = 8192 / Byte.SIZE;

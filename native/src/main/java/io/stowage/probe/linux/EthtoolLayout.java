@@ -36,6 +36,7 @@ final class EthtoolLayout {
     static final int ETHTOOL_GLINKSETTINGS = 0x4c;
     /** {@code speed}: Mb/s. */
     static final int SPEED_OFFSET = Integer.BYTES;
+
     static final int DUPLEX_OFFSET = SPEED_OFFSET + Integer.BYTES;
     static final int LINK_MODE_MASKS_NWORDS_OFFSET = 15;
     /** {@code sizeof(struct ethtool_link_settings)}, without the masks. */

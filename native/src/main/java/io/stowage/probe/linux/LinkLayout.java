@@ -26,12 +26,14 @@ final class LinkLayout {
 
     /** The interface is administratively up. */
     static final int IFF_UP = 0x1;
+
     static final int IFF_LOOPBACK = 0x8;
     /** The interface is up and has carrier. */
     static final int IFF_LOWER_UP = 0x10000;
 
     /** {@code IFLA_ADDRESS}: the hardware address. */
     static final int IFLA_ADDRESS = 1;
+
     static final int IFLA_IFNAME = 3;
     static final int IFLA_MTU = 4;
     /** The index of the underlying interface. */
@@ -59,6 +61,7 @@ final class LinkLayout {
     static final int IFLA_INFO_SLAVE_DATA = 5;
     /** {@code IFLA_BOND_SLAVE_STATE}, in the data of a bond's member. */
     static final int IFLA_BOND_SLAVE_STATE = 1;
+
     static final int BOND_STATE_ACTIVE = 0;
 
     static final int RX_PACKETS_OFFSET = 0;
@@ -69,6 +72,7 @@ final class LinkLayout {
     static final int TX_ERRORS_OFFSET = RX_ERRORS_OFFSET + Long.BYTES;
     /** {@code rx_dropped}: dropped by the kernel. */
     static final int RX_DROPPED_OFFSET = TX_ERRORS_OFFSET + Long.BYTES;
+
     static final int TX_DROPPED_OFFSET = RX_DROPPED_OFFSET + Long.BYTES;
     /** {@code rx_missed_errors}: packets that the card dropped because the kernel was too slow. */
     static final int RX_MISSED_ERRORS_OFFSET = 120;

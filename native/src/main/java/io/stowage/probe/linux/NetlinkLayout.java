@@ -19,6 +19,7 @@ package io.stowage.probe.linux;
 final class NetlinkLayout {
     /** {@code nlmsg_len}: the message length, including the header. */
     static final int NLMSG_LEN_OFFSET = 0;
+
     static final int NLMSG_TYPE_OFFSET = NLMSG_LEN_OFFSET + Integer.BYTES;
     static final int NLMSG_FLAGS_OFFSET = NLMSG_TYPE_OFFSET + Short.BYTES;
     /** {@code nlmsg_seq}: the request's sequence number. */
@@ -32,6 +33,7 @@ final class NetlinkLayout {
 
     /** {@code nla_len}: the attribute length, including the header. */
     static final int NLA_LEN_OFFSET = 0;
+
     static final int NLA_TYPE_OFFSET = NLA_LEN_OFFSET + Short.BYTES;
     /** {@code sizeof(struct nlattr)}. */
     static final int ATTRIBUTE_HEADER_BYTES = NLA_TYPE_OFFSET + Short.BYTES;
@@ -58,9 +60,11 @@ final class NetlinkLayout {
 
     /** Requests the network interfaces. The replies have type {@link #RTM_NEWLINK}. */
     static final int RTM_GETLINK = 18;
+
     static final int RTM_NEWLINK = 16;
     /** Requests the addresses. The replies have type {@link #RTM_NEWADDR}. */
     static final int RTM_GETADDR = 22;
+
     static final int RTM_NEWADDR = 20;
 
     private NetlinkLayout() {}

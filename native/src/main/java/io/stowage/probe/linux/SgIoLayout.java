@@ -18,6 +18,7 @@ final class SgIoLayout {
     static final long SG_IO = 0x2285;
     /** The only valid value of {@code interface_id}. */
     static final int INTERFACE_ID = 'S';
+
     static final int SG_DXFER_NONE = -1;
     static final int SG_DXFER_FROM_DEV = -3;
 

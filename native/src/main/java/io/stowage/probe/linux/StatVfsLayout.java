@@ -48,6 +48,7 @@ final class StatVfsLayout {
 
     /** {@code sizeof(struct statvfs)}. */
     static final int SIZE_BYTES = F_NAMEMAX_OFFSET + Long.BYTES + SPARE_BYTES;
+
     static final int ALIGNMENT_BYTES = Long.BYTES;
 
     /** {@code ST_RDONLY}, a bit of {@code f_flag}. */

@@ -41,6 +41,7 @@ final class StatxLayout {
 
     /** {@code sizeof(struct statx)}, which is fixed: new fields replace its padding. */
     static final int SIZE_BYTES = 256;
+
     static final int ALIGNMENT_BYTES = Long.BYTES;
 
     /** {@code STATX_TYPE}: ask for the type bits of the mode. */

@@ -45,7 +45,11 @@ final class ClusterRequests implements AutoCloseable {
         this.backup = new OutgoingBackup(host.context().directory());
     }
 
-    ApiResponse answer(final ClusterRoute route, final List<Role> roles, final RequestHead head, final RequestQuota.Permit permit) {
+    ApiResponse answer(
+            final ClusterRoute route,
+            final List<Role> roles,
+            final RequestHead head,
+            final RequestQuota.Permit permit) {
         try {
             if (roles.stream().noneMatch(route::isAllowed)) {
                 throw new Refused(

@@ -67,7 +67,9 @@ final class Credentials {
             roles = ROLES.stream().filter(certified::contains).toList();
         } else {
             final byte[] secret = secretIn(authorization);
-            roles = ROLES.stream().filter(role -> isSecretOf(role, secret, known)).toList();
+            roles = ROLES.stream()
+                    .filter(role -> isSecretOf(role, secret, known))
+                    .toList();
         }
         if (roles.isEmpty()) {
             throw refuse(address, known.isEmpty(), authorization != null);

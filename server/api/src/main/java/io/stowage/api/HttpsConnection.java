@@ -78,7 +78,8 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private @Nullable Future<?> deadline;
 
-    HttpsConnection(final HttpsListener listener, final Caller caller, final RequestDecoder decoder, final HttpsLimits limits) {
+    HttpsConnection(
+            final HttpsListener listener, final Caller caller, final RequestDecoder decoder, final HttpsLimits limits) {
         this.listener = listener;
         this.caller = caller;
         this.decoder = decoder;

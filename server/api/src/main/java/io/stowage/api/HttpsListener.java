@@ -97,8 +97,9 @@ public final class HttpsListener implements HttpsSide {
     CompletableFuture<ApiResponse> answer(final Admitted request, final byte[] body) {
         return CompletableFuture.supplyAsync(
                         () -> route(request, body), request.head().isForEvents() ? Thread::startVirtualThread : threads)
-                .thenApply(answer ->
-                        isCausedByLostLeadership(answer) ? redirectToLeader(request.target()).answer() : answer)
+                .thenApply(answer -> isCausedByLostLeadership(answer)
+                        ? redirectToLeader(request.target()).answer()
+                        : answer)
                 .exceptionally(failure -> {
                     host.errors().onError(failure);
                     return Refused.unknown("the request failed inside the server; see the server's log")

@@ -50,11 +50,13 @@ final class HttpsRequests {
             final long sentAfterNs) {
         try {
             final RequestLine line = head.line(body);
-            final SessionKey sessionKey = SessionKey.of(roles.contains(line.role()) ? line.role() : roles.getFirst(), line);
+            final SessionKey sessionKey =
+                    SessionKey.of(roles.contains(line.role()) ? line.role() : roles.getFirst(), line);
             final boolean isQuery = Templates.isQuery(line.templateId());
-            final Function<PooledSession, ApiResponse> work = isQuery || head.key().isEmpty()
-                    ? session -> run(line, sessionKey, newExchange(session, sessionKey))
-                    : session -> runOnce(line, sessionKey, head.key(), session);
+            final Function<PooledSession, ApiResponse> work =
+                    isQuery || head.key().isEmpty()
+                            ? session -> run(line, sessionKey, newExchange(session, sessionKey))
+                            : session -> runOnce(line, sessionKey, head.key(), session);
             final ApiResponse answer = sessions.with(sessionKey, isQuery ? System.nanoTime() : sentAfterNs, work);
             if (isQuery) {
                 permit.hold(answer.body().length);
@@ -72,7 +74,8 @@ final class HttpsRequests {
         }
     }
 
-    private static ApiResponse run(final RequestLine line, final SessionKey sessionKey, final SessionExchange exchange) {
+    private static ApiResponse run(
+            final RequestLine line, final SessionKey sessionKey, final SessionExchange exchange) {
         return ApiResponse.ofReply(line.run(sessionKey.role(), exchange));
     }
 
@@ -81,9 +84,10 @@ final class HttpsRequests {
      * serialised, so even a concurrent retry finds the response. The correlation ID is derived from the key, so that
      * the engine detects a repeated release or delta that is no longer in this cache.
      */
-    private ApiResponse runOnce(final RequestLine line, final SessionKey sessionKey, final String key, final PooledSession session) {
-        final IdempotencyCache cache =
-                idempotencyCaches.computeIfAbsent(sessionKey.role(), role -> new IdempotencyCache(limits, System::nanoTime));
+    private ApiResponse runOnce(
+            final RequestLine line, final SessionKey sessionKey, final String key, final PooledSession session) {
+        final IdempotencyCache cache = idempotencyCaches.computeIfAbsent(
+                sessionKey.role(), role -> new IdempotencyCache(limits, System::nanoTime));
         final UUID keyDigest = digest(sessionKey.sender() + " " + key);
         final UUID lineDigest = digest(line.toString());
         final ApiResponse cached = cache.find(keyDigest, lineDigest);
@@ -91,7 +95,8 @@ final class HttpsRequests {
             requireStillReserved(line, newExchange(session, sessionKey));
             return cached.with("idempotent-replayed", "true");
         }
-        final ApiResponse answer = run(line, sessionKey, newExchange(session, sessionKey, keyDigest.getMostSignificantBits()));
+        final ApiResponse answer =
+                run(line, sessionKey, newExchange(session, sessionKey, keyDigest.getMostSignificantBits()));
         // A refused command changed nothing, so a retry should run it again.
         if (answer.isOk()) {
             cache.put(keyDigest, lineDigest, answer);

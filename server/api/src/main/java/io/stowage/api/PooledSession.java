@@ -52,7 +52,11 @@ final class PooledSession implements AutoCloseable {
     private long openedNs;
     private long sentAfterNs;
 
-    PooledSession(final DoorHost host, final SessionKey sessionKey, final Duration timeout, final BooleanSupplier isStopping) {
+    PooledSession(
+            final DoorHost host,
+            final SessionKey sessionKey,
+            final Duration timeout,
+            final BooleanSupplier isStopping) {
         this.host = host;
         this.sessionKey = sessionKey;
         this.timeout = timeout;

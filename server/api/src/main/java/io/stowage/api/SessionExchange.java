@@ -32,7 +32,10 @@ final class SessionExchange implements FrameTarget {
 
     /** Creates an exchange whose frames get consecutive correlation IDs, starting at {@code correlationId}. */
     SessionExchange(
-            final PooledSession session, final SessionKey sessionKey, final long correlationId, final int maxListingBytes) {
+            final PooledSession session,
+            final SessionKey sessionKey,
+            final long correlationId,
+            final int maxListingBytes) {
         this.session = session;
         this.sessionKey = sessionKey;
         this.correlationId = correlationId;

@@ -56,7 +56,8 @@ final class SessionPool {
      * Runs {@code work} with exclusive use of the session for a key, waiting for it if necessary. {@code sentAfterNs}
      * is passed to {@link PooledSession#beginRequest}.
      */
-    ApiResponse with(final SessionKey sessionKey, final long sentAfterNs, final Function<PooledSession, ApiResponse> work) {
+    ApiResponse with(
+            final SessionKey sessionKey, final long sentAfterNs, final Function<PooledSession, ApiResponse> work) {
         final List<PoolEntry> evicted = new ArrayList<>();
         final PoolEntry pooled = acquire(sessionKey, evicted);
         try {

@@ -55,14 +55,19 @@ class HttpsClusterTest {
         final String manager = HttpsTestServer.bearer(secrets, Role.EXTENT_MANAGER);
         final int port = FreePorts.inARow(IDS.size() * HttpsTestServer.PORTS_PER_MEMBER);
         for (final int id : IDS) {
-            members.add(ClusterMember.launch(HttpsTestServer.memberContext(directory, IDS, id, port, secrets, serverCertificate)));
+            members.add(ClusterMember.launch(
+                    HttpsTestServer.memberContext(directory, IDS, id, port, secrets, serverCertificate)));
         }
         final ClusterMember first = awaitLeader();
         try (RawHttpsClient client = new RawHttpsClient(tls, first.tlsPort())) {
-            HttpsTestServer.registerThreeNodes(client, HttpsTestServer.bearer(secrets, Role.OPERATOR), HttpsTestServer.bearer(secrets, Role.CHUNK));
+            HttpsTestServer.registerThreeNodes(
+                    client,
+                    HttpsTestServer.bearer(secrets, Role.OPERATOR),
+                    HttpsTestServer.bearer(secrets, Role.CHUNK));
             client.post("{\"command\":\"connectEm\",\"em\":1}", manager);
             client.post(RESERVE, manager);
-            assertThat(client.post(FREE, manager, "Idempotency-Key: k").statusAndResult()).isEqualTo("200 OK");
+            assertThat(client.post(FREE, manager, "Idempotency-Key: k").statusAndResult())
+                    .isEqualTo("200 OK");
         }
 
         // when: the examples send their requests to a follower
@@ -76,7 +81,8 @@ class HttpsClusterTest {
         members.remove(first);
         first.close();
         try (RawHttpsClient client = new RawHttpsClient(tls, awaitLeader().tlsPort())) {
-            assertThat(client.post(FREE, manager, "Idempotency-Key: k").statusAndResult()).isEqualTo("200 OK");
+            assertThat(client.post(FREE, manager, "Idempotency-Key: k").statusAndResult())
+                    .isEqualTo("200 OK");
 
             // then
             assertThat(client.get("/v1/reservations?em=1", manager)

@@ -124,7 +124,8 @@ class HttpsListenerTest {
                     "{\"command\":\"nodes\"}",
                     "{\"command\":\"config\"}",
                     "{\"command\":\"cancelRemoval\",\"chunk\":1}")) {
-                assertThat(withoutPosition(client.post(line, operator).body())).isEqualTo(withoutPosition(scenario.runLine(line)));
+                assertThat(withoutPosition(client.post(line, operator).body()))
+                        .isEqualTo(withoutPosition(scenario.runLine(line)));
             }
         }
         assertThat(client.get("/v1/space?chunk=2", manager).json().findValuesAsString("chunk"))
@@ -148,7 +149,8 @@ class HttpsListenerTest {
         assertThat(client.post(reserve(10, 1, 1), manager).statusAndResult()).isEqualTo("404 UNKNOWN_EM");
         assertThat(client.post(connectEm(10, 1), manager).statusAndResult()).isEqualTo("200 OK");
         assertThat(client.post(reserve(10, 0, 1), manager).statusAndResult()).isEqualTo("400 MALFORMED");
-        assertThat(client.post(reserve(10, 1, 5_000), manager).statusAndResult()).isEqualTo("507 NO_SPACE");
+        assertThat(client.post(reserve(10, 1, 5_000), manager).statusAndResult())
+                .isEqualTo("507 NO_SPACE");
         assertThat(client.post(report(10, 2), manager).statusAndResult()).isEqualTo("200 OK");
         assertThat(client.post(reserve(10, 1, 1), manager).statusAndResult()).isEqualTo("409 STALE_VERSION");
         assertThat(client.post(connectEm(10, 2), manager).statusAndResult()).isEqualTo("200 OK");
@@ -178,9 +180,10 @@ class HttpsListenerTest {
         %7B%22command%22%3A%22status%22%7D                    | the body is URL-encoded
         '{command:status}'                                    | the shell has changed the quotes
                                                               | the body is empty
-        """.lines().map(row -> row.split(" *\\| ", 2)).forEach(
-                row -> assertThat(client.post(row[0], manager).statusAndMessage()).startsWith("400 " + row[1]));
-        assertThat(client.post("[".repeat(10_000), manager).statusAndMessage()).startsWith("400 the line exceeds a limit");
+        """.lines().map(row -> row.split(" *\\| ", 2)).forEach(row ->
+                assertThat(client.post(row[0], manager).statusAndMessage()).startsWith("400 " + row[1]));
+        assertThat(client.post("[".repeat(10_000), manager).statusAndMessage())
+                .startsWith("400 the line exceeds a limit");
     }
 
     @Test
@@ -219,13 +222,15 @@ class HttpsListenerTest {
 
     @Test
     void shouldExplainInvalidHttpRequests() {
-        assertThat(connect().get("/status", operator).statusAndMessage()).startsWith("404 there is no such address; POST");
+        assertThat(connect().get("/status", operator).statusAndMessage())
+                .startsWith("404 there is no such address; POST");
         assertThat(connect().get("/v1", operator).headers()).containsEntry("allow", "POST");
         assertThat(connect().get("/v1/removeEm?em=7", operator).statusAndMessage())
                 .startsWith("405 'removeEm' changes the state");
         assertThat(connect().get("/v1/status?command=removeEm", operator).statusAndMessage())
                 .isEqualTo("400 the address names 'command' twice");
-        assertThat(connect().get("/v1/space?chunk=%z", operator).statusAndMessage()).startsWith("400 the address has a '%'");
+        assertThat(connect().get("/v1/space?chunk=%z", operator).statusAndMessage())
+                .startsWith("400 the address has a '%'");
         assertThat(connect().post(STATUS, operator, "Content-Encoding: gzip").status())
                 .isEqualTo(415);
         assertThat(connect()
@@ -258,7 +263,8 @@ class HttpsListenerTest {
                         .status())
                 .isEqualTo(405);
         assertThat(client.get("/v1/status", operator).statusAndResult()).isEqualTo("200 OK");
-        assertThat(client.send(head("PUT /v1/status", operator)).read().headers()).containsEntry("allow", "GET, HEAD");
+        assertThat(client.send(head("PUT /v1/status", operator)).read().headers())
+                .containsEntry("allow", "GET, HEAD");
     }
 
     @Test
@@ -342,7 +348,8 @@ class HttpsListenerTest {
 
         for (final String secret : List.of(manager, agent, HttpsTestServer.bearer(secrets, Role.SERVICE_MANAGER))) {
             assertThat(client.post(createPool + "}", secret).statusAndResult()).isEqualTo("403 NOT_AUTHORISED");
-            assertThat(client.post(createPool + ",\"role\":\"OPERATOR\"}", secret).statusAndResult())
+            assertThat(client.post(createPool + ",\"role\":\"OPERATOR\"}", secret)
+                            .statusAndResult())
                     .isEqualTo("403 NOT_AUTHORISED");
         }
         assertThat(client.post(createPool + ",\"role\":\"MEMBER\"}", operator).status())
@@ -361,7 +368,8 @@ class HttpsListenerTest {
                             client.postTo("/v1/cluster/snapshot", "", secret),
                             client.postTo("/v1/cluster/backup", "", secret),
                             client.get("/v1/cluster/backup?offset=0&position=0", secret)))
-                    .allSatisfy(response -> assertThat(response.statusAndResult()).isEqualTo("403 NOT_AUTHORISED"));
+                    .allSatisfy(
+                            response -> assertThat(response.statusAndResult()).isEqualTo("403 NOT_AUTHORISED"));
         }
         assertThat(client.get("/v1/cluster/members", agent).status()).isEqualTo(403);
     }
@@ -369,8 +377,8 @@ class HttpsListenerTest {
     @Test
     void shouldUseTheRoleOfAClientCertificate() {
         final Authority.Issued files = authority.client("extent-manager");
-        final RawHttpsClient client = closeAfterTest(
-                new RawHttpsClient(new TlsFiles(authority.ca(), files.certificate(), files.key()).read(), server.port()));
+        final RawHttpsClient client = closeAfterTest(new RawHttpsClient(
+                new TlsFiles(authority.ca(), files.certificate(), files.key()).read(), server.port()));
 
         assertThat(client.post(connectEm(12, 1)).status()).isEqualTo(200);
         assertThat(client.post("{\"command\":\"removeEm\",\"em\":12}").status()).isEqualTo(403);
@@ -380,14 +388,17 @@ class HttpsListenerTest {
 
     @Test
     void shouldServeOnlyLocalNonBrowserClientsWithoutSecrets() throws IOException {
-        try (HttpsTestServer open = new HttpsTestServer(Files.createDirectory(scratch.resolve("open")), authority, serverCertificate);
+        try (HttpsTestServer open = new HttpsTestServer(
+                        Files.createDirectory(scratch.resolve("open")), authority, serverCertificate);
                 RawHttpsClient client = new RawHttpsClient(tls, open.port())) {
             assertThat(client.post(connectEm(1, 1)).status()).isEqualTo(200);
             assertThat(client.post("{\"command\":\"removeEm\",\"em\":1}").status())
                     .isEqualTo(200);
-            assertThat(client.post("{\"command\":\"status\",\"role\":\"MEMBER\"}").status())
+            assertThat(client.post("{\"command\":\"status\",\"role\":\"MEMBER\"}")
+                            .status())
                     .isEqualTo(403);
-            assertThat(client.post(connectEm(1, 1), "Origin: https://example.org").statusAndMessage())
+            assertThat(client.post(connectEm(1, 1), "Origin: https://example.org")
+                            .statusAndMessage())
                     .startsWith("403 the request has an Origin header");
 
             final Credentials credentials = new Credentials(
@@ -574,7 +585,8 @@ class HttpsListenerTest {
         assertThat(repeat.headers()).containsEntry("idempotent-replayed", "true");
         assertThat(repeat.json().at("/items/0/locations")).hasSize(1);
         assertThat(pendingExtents(13)).isEqualTo(1);
-        assertThat(client.post(reserve(13, 1, 2), manager, key).statusAndMessage()).startsWith("422 this Idempotency-Key");
+        assertThat(client.post(reserve(13, 1, 2), manager, key).statusAndMessage())
+                .startsWith("422 this Idempotency-Key");
     }
 
     @Test
@@ -598,9 +610,11 @@ class HttpsListenerTest {
 
         client.post(report(15, 2), manager);
 
-        assertThat(client.post(reserve(15, 1, 1), manager, key).statusAndResult()).isEqualTo("409 STALE_VERSION");
+        assertThat(client.post(reserve(15, 1, 1), manager, key).statusAndResult())
+                .isEqualTo("409 STALE_VERSION");
         client.post("{\"command\":\"removeEm\",\"em\":15}", operator);
-        assertThat(client.post(reserve(15, 1, 1), manager, key).statusAndResult()).isEqualTo("409 STALE_VERSION");
+        assertThat(client.post(reserve(15, 1, 1), manager, key).statusAndResult())
+                .isEqualTo("409 STALE_VERSION");
     }
 
     @Test
@@ -638,8 +652,8 @@ class HttpsListenerTest {
             answers.put(new UUID(0, key), line, small);
         }
         assertThat(isKept).rejects(0).accepts(1);
-        final ApiResponse large =
-                Refused.busy("x".repeat(HttpsLimits.DEFAULT.keptBytes() - 1_000)).answer();
+        final ApiResponse large = Refused.busy("x".repeat(HttpsLimits.DEFAULT.keptBytes() - 1_000))
+                .answer();
         answers.put(new UUID(0, -1), line, large);
         assertThat(isKept).rejects(16_000).accepts(-1);
         nowNs.set(HttpsLimits.DEFAULT.keptFor().toNanos() + 1);
@@ -681,7 +695,8 @@ class HttpsListenerTest {
     @Test
     void shouldReportAnUnknownOutcomeIfNoReplyArrives() {
         final AtomicBoolean givesUp = new AtomicBoolean();
-        try (PooledSession session = new PooledSession(server.host(), new SessionKey(Role.OPERATOR, 0), LONG, givesUp::get)) {
+        try (PooledSession session =
+                new PooledSession(server.host(), new SessionKey(Role.OPERATOR, 0), LONG, givesUp::get)) {
             new SessionExchange(session, new SessionKey(Role.OPERATOR, 0), 1, 0)
                     .queries()
                     .status();
@@ -715,7 +730,8 @@ class HttpsListenerTest {
         final byte[] body = new byte[HttpsLimits.DEFAULT.bodyBytes() + 1];
 
         announceBody(operator, body.length, 413);
-        assertThat(connect().sendPost(body, operator).read().statusAndMessage()).startsWith("413 the body is longer than");
+        assertThat(connect().sendPost(body, operator).read().statusAndMessage())
+                .startsWith("413 the body is longer than");
         assertThat(connect()
                         .send(head("POST /v1", operator, "Transfer-Encoding: chunked"))
                         .send(Integer.toHexString(body.length) + "\r\n")
@@ -777,7 +793,8 @@ class HttpsListenerTest {
         final List<String> names = new ArrayList<>();
         int after = 0;
         do {
-            final JsonNode page = client.get("/v1/nodes?after=" + after, manager).json();
+            final JsonNode page =
+                    client.get("/v1/nodes?after=" + after, manager).json();
             names.addAll(page.findValuesAsString("name"));
             after = page.get("next").intValue();
         } while (after != 0);
@@ -801,8 +818,8 @@ class HttpsListenerTest {
             final int sessions,
             final Duration idle,
             final Duration timeout) {
-        server.replace(
-                host -> new HttpsListener(host, "", HttpsTestServer.limits(requests, listingBytes, sessions, idle, timeout)));
+        server.replace(host ->
+                new HttpsListener(host, "", HttpsTestServer.limits(requests, listingBytes, sessions, idle, timeout)));
     }
 
     /**

@@ -98,7 +98,8 @@ class HttpsOperationsTest {
             reserveForAllocation | 'items':[{ROW,'replicas':5}] | 507 | items[0]
             reserveForReposition | 'kind':'RECOVER','items':[{ROW,'replicas':3,'replace':1,'sources':[2,9999]}] | 404 | items[0].sources[1]
             """)
-    void shouldNameTheInvalidFieldAndItsRow(final String command, final String fields, final int status, final String field) {
+    void shouldNameTheInvalidFieldAndItsRow(
+            final String command, final String fields, final int status, final String field) {
         final String body = ("{'em':1,'version':1," + fields + "}")
                 .replace("OK", "{ROW,'chunk':1,'segments':1,'bytes':4096}")
                 .replace("ROW", "'tier':'CAPACITY','provision':'THICK'");
@@ -124,14 +125,16 @@ class HttpsOperationsTest {
                 .contains("connectEm");
         assertThat(post("connectEm", "{'command':'removeEm','em':1}", operator).statusAndMessage())
                 .startsWith("400 field 'command' differs from the command in the URL");
-        assertThat(post("connectEm", "[]", manager).statusAndMessage()).startsWith("400 the body must be a JSON object");
+        assertThat(post("connectEm", "[]", manager).statusAndMessage())
+                .startsWith("400 the body must be a JSON object");
         assertThat(post("connectEm", "", manager).statusAndMessage()).startsWith("400 field 'em' is missing");
         assertThat(post("removeEm", "{'em':1}", manager).status()).isEqualTo(403);
         assertThat(post("status", "{}", operator).headers()).containsEntry("allow", "GET, HEAD");
         assertThat(post("events", "{}", operator).status()).isEqualTo(405);
         assertThat(get("/v1/events?since=1", operator).statusAndMessage()).startsWith("400 unknown parameter 'since'");
         assertThat(get("/v1/events?waitMs=60001", operator).statusAndMessage()).startsWith("400 'waitMs' must be");
-        assertThat(get("/v1/chunks?health=lost", operator).statusAndMessage()).startsWith("400 field 'health' must be one of");
+        assertThat(get("/v1/chunks?health=lost", operator).statusAndMessage())
+                .startsWith("400 field 'health' must be one of");
     }
 
     @Test
@@ -207,7 +210,8 @@ class HttpsOperationsTest {
                 final RawHttpsClient poll = connect();
                 polls.add(poll);
                 // The interim response shows that the poll was admitted.
-                poll.send(RawHttpsClient.head("GET /v1/events?waitMs=60000&" + cursor, operator, "Expect: 100-continue"));
+                poll.send(
+                        RawHttpsClient.head("GET /v1/events?waitMs=60000&" + cursor, operator, "Expect: 100-continue"));
                 assertThat(poll.read().status()).isEqualTo(100);
             }
 

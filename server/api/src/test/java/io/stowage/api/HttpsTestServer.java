@@ -49,8 +49,8 @@ final class HttpsTestServer implements AutoCloseable {
     private boolean isDefault = true;
 
     HttpsTestServer(final Path directory, final Authority authority, final Authority.Issued serverCertificate) {
-        final HostConfig config =
-                config(serverCertificate, 0).set(Key.TLS_CLIENT_CA, authority.ca().toString());
+        final HostConfig config = config(serverCertificate, 0)
+                .set(Key.TLS_CLIENT_CA, authority.ca().toString());
         final StandaloneServer.Context context = new StandaloneServer.Context(config)
                 .directory(directory)
                 .endpoint("localhost:0")
@@ -91,7 +91,8 @@ final class HttpsTestServer implements AutoCloseable {
             final Authority.Issued serverCertificate)
             throws IOException {
         final Path home = Files.createDirectory(directory.resolve("member-" + id));
-        final ClusterMemberContext context = new ClusterMemberContext(config(serverCertificate, port + PORTS_PER_MEMBER * id + 1))
+        final ClusterMemberContext context = new ClusterMemberContext(
+                        config(serverCertificate, port + PORTS_PER_MEMBER * id + 1))
                 .directory(home)
                 .clusterId(new UUID(1, 2))
                 .members(ids.stream()
@@ -153,8 +154,8 @@ final class HttpsTestServer implements AutoCloseable {
             {"command":"registerNode","name":"n@","dataIp":"10.0.0.@","zone":"z1","rack":"r@"}
             {"command":"registerChunk","ip":"10.0.0.@","port":10201}
             {"command":"keepAlive","chunk":@,"fence":"none","tiers":{"CAPACITY":{"total":1099511627776}}}
-            """.replace("@", Integer.toString(n)).lines().forEach(
-                    line -> assertThat(client.post(line, agent).statusAndMessage()).startsWith("200"));
+            """.replace("@", Integer.toString(n)).lines().forEach(line ->
+                    assertThat(client.post(line, agent).statusAndMessage()).startsWith("200"));
         }
     }
 

@@ -82,11 +82,12 @@ class OpenApiTest {
     @Test
     void shouldDescribeTheRealRepliesOfEveryOperation(@TempDir final Path directory) throws IOException {
         final Authority authority = new Authority(directory.resolve("ca"));
-        final ClusterMember member = ClusterMember.launch(
-                HttpsTestServer.memberContext(directory, List.of(0), 0, FreePorts.inARow(10), secrets, authority.server()));
+        final ClusterMember member = ClusterMember.launch(HttpsTestServer.memberContext(
+                directory, List.of(0), 0, FreePorts.inARow(10), secrets, authority.server()));
         try {
             await(member::isLeader);
-            try (RawHttpsClient client = new RawHttpsClient(new TlsFiles(authority.ca(), null, null).read(), member.tlsPort())) {
+            try (RawHttpsClient client =
+                    new RawHttpsClient(new TlsFiles(authority.ca(), null, null).read(), member.tlsPort())) {
                 await(() -> client.get("/v1/stopLock", operator).status() == 200);
                 final long start = check("events", client.get("/v1/events", operator))
                         .get("position")

@@ -65,8 +65,9 @@ final class OpenApiValidator {
     List<String> responseViolations(final String id, final int status, final JsonNode body) {
         final JsonNode responses = operation(id).json().get("responses");
         final JsonNode declared = responses.has("" + status) ? responses.get("" + status) : responses.get("default");
-        final JsonNode response =
-                declared.has("$ref") ? document.at(declared.get("$ref").stringValue().substring(1)) : declared;
+        final JsonNode response = declared.has("$ref")
+                ? document.at(declared.get("$ref").stringValue().substring(1))
+                : declared;
         return violations(response.at(SCHEMA), body);
     }
 

@@ -260,7 +260,9 @@ final class ClusterMetricsCollector {
         final Map<Integer, String> pools = new HashMap<>();
         state.pools().forEach(row -> pools.put(row.pool(), row.name()));
         final Map<Integer, NodeLocation> nodes = new HashMap<>();
-        state.nodes().forEach(row -> nodes.put(row.node(), new NodeLocation(row.name(), row.zone(), row.rack(), row.brick())));
+        state.nodes()
+                .forEach(row ->
+                        nodes.put(row.node(), new NodeLocation(row.name(), row.zone(), row.rack(), row.brick())));
         final Map<Integer, Sums> sumsOfChunk = new HashMap<>();
         final Map<List<String>, Sums> all = new LinkedHashMap<>();
         state.readChunks(row -> {

@@ -122,7 +122,9 @@ public final class HostStatus {
         if (fault != null) {
             return "a restart, because it has stopped: " + fault.getMessage();
         }
-        return isStalled.getAsBoolean() ? "the engine's thread, which is blocked; check the disk" : notReadyReason.get();
+        return isStalled.getAsBoolean()
+                ? "the engine's thread, which is blocked; check the disk"
+                : notReadyReason.get();
     }
 
     @Nullable

@@ -53,7 +53,8 @@ public final class StateQueries {
      * @param frame the query's SBE header and message.
      * @return a copy of the reply, or null if the engine thread did not answer in time.
      */
-    public synchronized @Nullable DirectBuffer submit(final DirectBuffer frame, final int length, final long timeoutNs) {
+    public synchronized @Nullable DirectBuffer submit(
+            final DirectBuffer frame, final int length, final long timeoutNs) {
         query.putBytes(0, frame, 0, length);
         queryLength = length;
         replyLength = 0;

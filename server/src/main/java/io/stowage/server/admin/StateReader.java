@@ -52,7 +52,8 @@ final class StateReader {
         final Map<ByteBuffer, DirectBuffer> replies = new HashMap<>();
         return BlockingQueries.over((frame, length) -> {
             final ByteBuffer query = fillHeader(frame, length, cluster);
-            return POOL_QUERIES.contains(new MessageHeaderDecoder().wrap(frame, 0).templateId())
+            return POOL_QUERIES.contains(
+                            new MessageHeaderDecoder().wrap(frame, 0).templateId())
                     ? poolReplies.computeIfAbsent(query, first -> measurePools(frame, length))
                     : replies.computeIfAbsent(query, first -> submit(frame, length));
         });

@@ -4,9 +4,9 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.server.ingress.JournalState;
-import io.stowage.server.ingress.UnloggedKeepAlives;
-import io.stowage.server.ingress.RequestValidator;
 import io.stowage.server.ingress.RequestSink;
+import io.stowage.server.ingress.RequestValidator;
+import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.RefusalFrame;
 import io.stowage.server.session.SessionIdentity;
@@ -99,7 +99,8 @@ public final class DatagramAdapter implements ControlledMessageHandler, SessionI
                 }
             }
             case QUERY -> requests.addQuery(sessionId, buffer, offset, frameLength);
-            case REFUSE -> refuse(sessionId, validator.result(), validator.reason(), validator.expected(), validator.found());
+            case REFUSE ->
+                refuse(sessionId, validator.result(), validator.reason(), validator.expected(), validator.found());
             case DROP -> droppedCount++;
         }
         return Action.CONTINUE;

@@ -55,7 +55,8 @@ public final class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     }
 
     /** Returns the endpoint factory for one driver. */
-    public static ReceiveChannelEndpointSupplier supplier(final DriverActivityIdleStrategy activity, final DatagramFilter filter) {
+    public static ReceiveChannelEndpointSupplier supplier(
+            final DriverActivityIdleStrategy activity, final DatagramFilter filter) {
         final Received received = new Received();
         return (channel, dispatcher, status, context) ->
                 new DrainingReceiveEndpoint(channel, dispatcher, status, context, received, activity, filter);

@@ -47,9 +47,11 @@ public final class DrainingSendEndpoint extends SendChannelEndpoint {
     }
 
     /** Returns the endpoint factory for one driver. */
-    public static SendChannelEndpointSupplier supplier(final DriverActivityIdleStrategy activity, final DatagramFilter filter) {
+    public static SendChannelEndpointSupplier supplier(
+            final DriverActivityIdleStrategy activity, final DatagramFilter filter) {
         final Received received = new Received();
-        return (channel, status, context) -> new DrainingSendEndpoint(channel, status, context, received, activity, filter);
+        return (channel, status, context) ->
+                new DrainingSendEndpoint(channel, status, context, received, activity, filter);
     }
 
     @Override

@@ -47,7 +47,8 @@ public final class OwnerOnly {
     public static List<String> warnings(final Path directory) {
         try {
             return isPosix(directory) && !PERMISSIONS.containsAll(Files.getPosixFilePermissions(directory))
-                    ? List.of("other users of this machine can access " + directory + "; run 'chmod 700 " + directory + "'")
+                    ? List.of("other users of this machine can access " + directory + "; run 'chmod 700 " + directory
+                            + "'")
                     : List.of();
         } catch (final IOException unreadable) {
             // The code that uses the directory will report the error.

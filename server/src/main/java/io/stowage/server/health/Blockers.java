@@ -71,7 +71,8 @@ public final class Blockers {
         final ResultCode refusal = work != null && work.repositions() > 0 ? ResultCode.OK : refusal(em);
         final Blocker blocker;
         if (unresponsiveMs(em) > 0) {
-            blocker = new Blocker(em, Cause.SILENT, "has been unresponsive for " + Figures.duration(unresponsiveMs(em)));
+            blocker =
+                    new Blocker(em, Cause.SILENT, "has been unresponsive for " + Figures.duration(unresponsiveMs(em)));
         } else if (!hasSegments) {
             blocker = new Blocker(em, Cause.UNREPORTED, "has not reported what it reserved");
         } else if (obstacle != null && obstacle.unrecoverable() > 0) {

@@ -13,7 +13,8 @@ final class Causes {
         findings.replaceAll(finding -> finding.causedBy(causeOf(finding, seen, missing)));
     }
 
-    private static @Nullable HealthCode causeOf(final Finding finding, final Observation seen, final MissingSegments missing) {
+    private static @Nullable HealthCode causeOf(
+            final Finding finding, final Observation seen, final MissingSegments missing) {
         final HealthCode unresponsive = concernsOnlyUnresponsive(finding, missing) ? HealthCode.EM_SILENT : null;
         return switch (finding.code()) {
             case SPREAD_UNKNOWN, REMOVAL_STUCK -> unresponsive;
@@ -30,7 +31,10 @@ final class Causes {
                 .map(Concern::id)
                 .toList();
         return !ems.isEmpty()
-                && missing.unresponsive().stream().map(MissingSegments.EmCount::em).toList().containsAll(ems);
+                && missing.unresponsive().stream()
+                        .map(MissingSegments.EmCount::em)
+                        .toList()
+                        .containsAll(ems);
     }
 
     private static boolean hasOtherObstacle(final Moves moves) {
@@ -41,6 +45,7 @@ final class Causes {
     }
 
     private static boolean areAllOnLostChunks(final MissingSegments missing) {
-        return missing.unresponsiveWithMissing().isEmpty() && missing.ems().stream().allMatch(em -> em.reported() <= em.onLost());
+        return missing.unresponsiveWithMissing().isEmpty()
+                && missing.ems().stream().allMatch(em -> em.reported() <= em.onLost());
     }
 }

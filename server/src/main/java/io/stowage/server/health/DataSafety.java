@@ -45,7 +45,8 @@ public record DataSafety(
     public static DataSafety of(final BlockingQueries state, final List<HeadroomRow> headroom) {
         final ClusterStatus status = state.status();
         final boolean hasSpreadReports = hasSpreadReports(state);
-        final List<SpreadRow> rows = new ArrayList<>(hasSpreadReports ? state.safety().spread() : List.of());
+        final List<SpreadRow> rows =
+                new ArrayList<>(hasSpreadReports ? state.safety().spread() : List.of());
         for (final HeadroomRow headroomRow : headroom) {
             if (rows.stream().noneMatch(row -> row.pool() == headroomRow.pool() && row.tier() == headroomRow.tier())) {
                 rows.add(withoutCounts(headroomRow));
@@ -84,7 +85,9 @@ public record DataSafety(
      * sets all {@code losable} figures to 0.
      */
     public boolean isUnprotected(final HeadroomRow headroomRow) {
-        return pool(headroomRow.pool(), headroomRow.tier()).filter(PoolSafety::isUnprotected).isPresent();
+        return pool(headroomRow.pool(), headroomRow.tier())
+                .filter(PoolSafety::isUnprotected)
+                .isPresent();
     }
 
     private static boolean hasSpreadReports(final BlockingQueries state) {

@@ -134,9 +134,7 @@ public record Diagnosis(List<Finding> findings) {
                                 seen,
                                 fault,
                                 "refused at "
-                                        + (fault.port() == 0
-                                                ? fault.ip()
-                                                : Figures.address(fault.ip(), fault.port()))))
+                                        + (fault.port() == 0 ? fault.ip() : Figures.address(fault.ip(), fault.port()))))
                         .toList());
     }
 
@@ -167,8 +165,7 @@ public record Diagnosis(List<Finding> findings) {
                                     "extent manager",
                                     em,
                                     "",
-                                    faults(seen, TroubleKind.REPORT_REFUSED)
-                                                    .anyMatch(report -> report.subject() == em)
+                                    faults(seen, TroubleKind.REPORT_REFUSED).anyMatch(report -> report.subject() == em)
                                             ? "is running, but its report is refused"
                                             : ""))
                             .toList()));
@@ -214,8 +211,9 @@ public record Diagnosis(List<Finding> findings) {
             final SilenceHold hold,
             final HealthCode code,
             final String how) {
-        final List<SilentChunk> unresponsive =
-                seen.unresponsive().stream().filter(chunk -> holdOf(chunk) == hold).toList();
+        final List<SilentChunk> unresponsive = seen.unresponsive().stream()
+                .filter(chunk -> holdOf(chunk) == hold)
+                .toList();
         if (unresponsive.isEmpty()) {
             return;
         }
@@ -348,7 +346,9 @@ public record Diagnosis(List<Finding> findings) {
                                                         : "only " + Figures.bytes(row.newBytes()) + " of")
                                                 + " new data",
                                         fill.text()
-                                                + (row.newBytes() + row.keptBytes() == 0 ? "; " + noSpaceText(seen) : ""))
+                                                + (row.newBytes() + row.keptBytes() == 0
+                                                        ? "; " + noSpaceText(seen)
+                                                        : ""))
                                 .withRemedy(fill.usedBytes(), fill.usableBytes(), capacity, ""));
             }
             final @Nullable WorstLoss loss = seen.worstLoss(row);
@@ -375,7 +375,8 @@ public record Diagnosis(List<Finding> findings) {
      * Marks a pool as full if its free space, whatever the total, is in pieces too small for an extent. Chunks that are
      * too small have their own finding.
      */
-    private static void addFragmented(final List<PoolIssue> full, final List<PoolIssue> nearlyFull, final Observation seen) {
+    private static void addFragmented(
+            final List<PoolIssue> full, final List<PoolIssue> nearlyFull, final Observation seen) {
         for (final HeadroomRow row : seen.headroom()) {
             if (row.chunks() == 0 || !seen.takesNoExtent(row) || IdleFindings.hasTooSmall(seen, row.pool())) {
                 continue;

@@ -36,8 +36,8 @@ final class DiskFindings {
         final List<Concern> chunks = seen.degradedDisks().stream()
                 .filter(disk -> codeOf(disk.ailment()) == code && isInUse(fleet, disk))
                 .sorted(Comparator.comparingInt(DiskRow::deservedScore))
-                .map(disk ->
-                        new Concern("chunk", disk.chunk(), fleet.chunkName(disk.chunk()), DiskHealthText.of(disk, fleet)))
+                .map(disk -> new Concern(
+                        "chunk", disk.chunk(), fleet.chunkName(disk.chunk()), DiskHealthText.of(disk, fleet)))
                 .toList();
         if (!chunks.isEmpty()) {
             findings.add(Finding.of(code, Figures.count(chunks.size(), "chunk") + where, chunks));

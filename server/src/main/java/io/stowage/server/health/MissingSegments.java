@@ -57,7 +57,8 @@ public record MissingSegments(List<EmCount> ems, long unattributed) {
 
     public static MissingSegments of(
             final List<RecoveryRow> recovery, final List<ObstacleRow> obstacles, final List<HoldingRow> holdings) {
-        final Map<Integer, RecoveryRow> reported = recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
+        final Map<Integer, RecoveryRow> reported =
+                recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
         final Map<Integer, ObstacleRow> held =
                 obstacles.stream().collect(Collectors.toMap(ObstacleRow::em, row -> row));
         final Map<Integer, HoldingRow> counted =
@@ -114,12 +115,14 @@ public record MissingSegments(List<EmCount> ems, long unattributed) {
      */
     public String notRebuildingText() {
         final List<EmCount> unresponsiveWithMissing = unresponsiveWithMissing();
-        final long left = unresponsiveWithMissing.stream().mapToLong(EmCount::segments).sum();
+        final long left =
+                unresponsiveWithMissing.stream().mapToLong(EmCount::segments).sum();
         if (left > 0) {
             return "; "
                     + (unresponsiveWithMissing.size() == 1
                             ? "extent manager "
-                                    + Integer.toUnsignedString(unresponsiveWithMissing.getFirst().em()) + ' '
+                                    + Integer.toUnsignedString(
+                                            unresponsiveWithMissing.getFirst().em()) + ' '
                                     + unresponsiveWithMissing.getFirst().unresponsiveText()
                             : Figures.count(unresponsiveWithMissing.size(), "extent manager") + " are unresponsive")
                     + ", so nothing rebuilds " + some(left);

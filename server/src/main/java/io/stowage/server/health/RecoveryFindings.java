@@ -38,9 +38,12 @@ final class RecoveryFindings {
         }
     }
 
-    private static void addSegments(final List<Finding> findings, final List<RecoveryRow> reports, final MissingSegments missing) {
-        final long atRisk = reports.stream().mapToLong(RecoveryRow::missingAtRisk).sum();
-        final long stuck = reports.stream().mapToLong(RecoveryRow::waitingForSpace).sum();
+    private static void addSegments(
+            final List<Finding> findings, final List<RecoveryRow> reports, final MissingSegments missing) {
+        final long atRisk =
+                reports.stream().mapToLong(RecoveryRow::missingAtRisk).sum();
+        final long stuck =
+                reports.stream().mapToLong(RecoveryRow::waitingForSpace).sum();
         final List<Concern> ems = missing.ems().stream()
                 .filter(em -> em.segments() > 0)
                 .map(em -> new Concern("extent manager", em.em(), "", Figures.count(em.segments(), "segment")))
@@ -55,8 +58,9 @@ final class RecoveryFindings {
             findings.add(finding.withHint("start "
                     + (missing.unresponsiveWithMissing().size() == 1
                             ? "extent manager "
-                                    + Integer.toUnsignedString(
-                                            missing.unresponsiveWithMissing().getFirst().em())
+                                    + Integer.toUnsignedString(missing.unresponsiveWithMissing()
+                                            .getFirst()
+                                            .em())
                             : "the unresponsive extent managers")
                     + ": the server does not know which extents are affected"));
         } else if (missing.unreported() > 0) {
@@ -112,8 +116,7 @@ final class RecoveryFindings {
         final List<Concern> nodes = seen.faults().stream()
                 .filter(fault -> fault.kind() == TroubleKind.NODE_NEEDED)
                 .sorted(Comparator.comparingInt(TroubleRow::subject))
-                .map(fault ->
-                        Concern.of("node", fault.subject(), seen.fleet().nodeName(fault.subject())))
+                .map(fault -> Concern.of("node", fault.subject(), seen.fleet().nodeName(fault.subject())))
                 .toList();
         if (!nodes.isEmpty()) {
             findings.add(Finding.of(

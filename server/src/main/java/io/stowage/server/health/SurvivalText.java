@@ -118,7 +118,8 @@ public final class SurvivalText {
     private static String either(final List<String> survivedFailures) {
         return survivedFailures.size() < 2
                 ? String.join("", survivedFailures)
-                : String.join(", ", survivedFailures.subList(0, survivedFailures.size() - 1)) + " or " + survivedFailures.getLast();
+                : String.join(", ", survivedFailures.subList(0, survivedFailures.size() - 1)) + " or "
+                        + survivedFailures.getLast();
     }
 
     private static String risks(final PoolSafety pool) {

@@ -120,7 +120,8 @@ public record ThinSpace(
             final long promisedPpm = setting(ConfigKey.OVERSUBSCRIPTION_PPM);
             final ToLongFunction<Disk> toWatermark = disk -> disk.share(watermarkPpm) - disk.allocated();
             final ToLongFunction<Disk> toPromise = disk -> disk.share(promisedPpm) - disk.nominal();
-            final long thin = fittingBytes(disk -> Math.min(toWatermark.applyAsLong(disk), toPromise.applyAsLong(disk)));
+            final long thin =
+                    fittingBytes(disk -> Math.min(toWatermark.applyAsLong(disk), toPromise.applyAsLong(disk)));
             if (thin >= Math.min(row.newBytes(), fittingBytes(disk -> disk.share(thickPpm) - disk.allocated()))) {
                 return Optional.empty();
             }

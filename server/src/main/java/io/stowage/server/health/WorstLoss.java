@@ -53,7 +53,8 @@ public record WorstLoss(HeadroomRow headroom, LossRow loss, Fleet fleet, boolean
      * remain than an extent has segments.
      */
     private boolean needsAnotherHost() {
-        return loss.rebuiltBytes() == 0 && (hostCount() <= loss.widest() || loss.missingBytes() >= headroom.allocatedBytes());
+        return loss.rebuiltBytes() == 0
+                && (hostCount() <= loss.widest() || loss.missingBytes() >= headroom.allocatedBytes());
     }
 
     /**

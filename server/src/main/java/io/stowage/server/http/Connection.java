@@ -237,7 +237,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     boolean isOverdue(final long nowNs) {
         return state != State.WAITING
-                && (nowNs - lastProgressNs >= IDLE_NS || (state == State.SENDING && nowNs - answeredNs >= RESPONSE_TIMEOUT_NS));
+                && (nowNs - lastProgressNs >= IDLE_NS
+                        || (state == State.SENDING && nowNs - answeredNs >= RESPONSE_TIMEOUT_NS));
     }
 
     /** Returns whether the connection is only waiting for its client, and has no response in progress. */

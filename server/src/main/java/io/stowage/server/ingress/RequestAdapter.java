@@ -102,7 +102,8 @@ public final class RequestAdapter implements ControlledFragmentHandler {
      * Reassembles fragmented frames only for open sessions, and drops other fragments. Handshake frames are never
      * fragmented.
      */
-    private Action onRawFragment(final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader) {
+    private Action onRawFragment(
+            final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader) {
         if ((aeronHeader.flags() & FrameDescriptor.UNFRAGMENTED) != FrameDescriptor.UNFRAGMENTED) {
             final Session session = origin.sessionOf(aeronHeader.sessionId());
             if (session == null || !session.isOpen()) {
@@ -153,7 +154,8 @@ public final class RequestAdapter implements ControlledFragmentHandler {
                 }
             }
             case QUERY -> batch.addQuery(session.id(), buffer, offset, length);
-            case REFUSE -> refuse(session, validator.result(), validator.reason(), validator.expected(), validator.found());
+            case REFUSE ->
+                refuse(session, validator.result(), validator.reason(), validator.expected(), validator.found());
             case DROP -> droppedCount++;
         }
     }

@@ -76,7 +76,8 @@ public final class RequestValidator {
     }
 
     /** Validates a frame, and returns what to do with it. */
-    public Verdict check(final SessionIdentity identity, final DirectBuffer buffer, final int offset, final int length) {
+    public Verdict check(
+            final SessionIdentity identity, final DirectBuffer buffer, final int offset, final int length) {
         if (length < ANSWERABLE_LENGTH) {
             return Verdict.DROP;
         }

@@ -67,8 +67,8 @@ final class BlockPremapper {
     }
 
     private void map() throws IOException {
-        final MappedBlock next =
-                new MappedBlock(Objects.requireNonNull(file, "in a file").acquireByteStore(owner, requestedBlock * blockBytes));
+        final MappedBlock next = new MappedBlock(
+                Objects.requireNonNull(file, "in a file").acquireByteStore(owner, requestedBlock * blockBytes));
         release(behind);
         behind = ahead;
         ahead = next;

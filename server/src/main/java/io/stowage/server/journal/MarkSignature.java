@@ -51,7 +51,8 @@ final class MarkSignature {
         // Where a file system keeps no birth time, Java gives the time of the last write in its place.
         final boolean isYounger = !times.creationTime().equals(times.lastModifiedTime())
                 && times.creationTime().toMillis() > mark.startTimeMs() + TOLERANCE_MS;
-        return isYounger || changeTime(file).toMillis() > times.lastModifiedTime().toMillis() + TOLERANCE_MS;
+        return isYounger
+                || changeTime(file).toMillis() > times.lastModifiedTime().toMillis() + TOLERANCE_MS;
     }
 
     /** Marks the directory as the original, by recreating the stamp file and recording its change time. */

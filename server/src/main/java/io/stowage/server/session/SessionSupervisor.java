@@ -162,7 +162,8 @@ public final class SessionSupervisor {
         } else if (session.transitionTo(SessionState.ENDING, why)) {
             session.deadlineNs(nowNs + ENDING_TIMEOUT_NS);
             leave(session, why, before == SessionState.OPEN);
-            onSendOutcome(session, before == SessionState.OPEN ? events.closed(session, why) : events.refused(session, why));
+            onSendOutcome(
+                    session, before == SessionState.OPEN ? events.closed(session, why) : events.refused(session, why));
             markPending(session);
         }
     }

@@ -1,8 +1,8 @@
 package io.stowage.server.standalone;
 
 import io.stowage.server.host.HostEntryFrames;
-import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.ingress.RequestBatch;
+import io.stowage.server.ingress.UnloggedKeepAlives;
 import org.agrona.collections.LongArrayList;
 
 /**

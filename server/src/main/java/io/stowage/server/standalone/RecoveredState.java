@@ -9,10 +9,10 @@ import io.stowage.server.StandaloneServer;
 import io.stowage.server.UpgradePolicy;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.LoopMeter;
+import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.host.LimitsFile;
 import io.stowage.server.host.NewChunkIds;
-import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
@@ -86,7 +86,8 @@ record RecoveredState(
             }
             final FeatureLevelUpgrade upgrade = new FeatureLevelUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
             upgrade.markLoaded();
-            final int level = upgrade.raiseStandalone((raised, release) -> entries.addRaiseLevel(batch, raised, release));
+            final int level =
+                    upgrade.raiseStandalone((raised, release) -> entries.addRaiseLevel(batch, raised, release));
             final boolean isCopy = journal.lock().isCopy() && engine.isStarted();
             final boolean canRaiseIds = level >= FeatureLevel.V0_3;
             if (isCopy && canRaiseIds) {

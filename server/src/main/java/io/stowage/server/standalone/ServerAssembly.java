@@ -14,9 +14,9 @@ import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.admin.ServerCounters;
 import io.stowage.server.datagram.DatagramAdapter;
-import io.stowage.server.datagram.DatagramListener;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
+import io.stowage.server.datagram.DatagramListener;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.driver.EmbeddedDriver;
@@ -25,8 +25,8 @@ import io.stowage.server.driver.UdpEndpoint;
 import io.stowage.server.host.Host;
 import io.stowage.server.host.LimitsFile;
 import io.stowage.server.host.MachineSetup;
-import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.ingress.RequestAdapter;
+import io.stowage.server.ingress.UnloggedKeepAlives;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalDurability;
@@ -155,7 +155,14 @@ public final class ServerAssembly implements AutoCloseable {
         final DatagramAdapter datagramAdapter = datagrams == null
                 ? null
                 : new DatagramAdapter(
-                        datagrams, authorisation, high, low, ctx.maxCommandBytes(), state.batch(), state.log(), keepAlives);
+                        datagrams,
+                        authorisation,
+                        high,
+                        low,
+                        ctx.maxCommandBytes(),
+                        state.batch(),
+                        state.log(),
+                        keepAlives);
         final ServerAgent.Clients clients =
                 new ServerAgent.Clients(ingresses, datagramAdapter, supervisor, keepAlives, replies);
         this.agent = new ServerAgent(ctx, aeron, driverInvoker, host, state, clients, counters);
@@ -164,7 +171,8 @@ public final class ServerAssembly implements AutoCloseable {
         final DoorHost.ChunkWay chunks = datagrams == null
                 ? null
                 : new DoorHost.ChunkWay(datagrams, new StandaloneDatagramHost(table, counters, ctx.maxCommandBytes()));
-        this.datagramListener = chunks == null || udp == null ? null : openDatagramListener(ctx, udp, high, low, chunks, errors);
+        this.datagramListener =
+                chunks == null || udp == null ? null : openDatagramListener(ctx, udp, high, low, chunks, errors);
         if (datagramListener != null) {
             host.keep(datagramListener);
             status.overflowCount(datagramListener::overflowCount);
@@ -316,7 +324,8 @@ public final class ServerAssembly implements AutoCloseable {
     }
 
     /** Supplies a standalone server's session IDs and log position to the datagram listener. */
-    private record StandaloneDatagramHost(SessionTable table, ServerCounters counters, int maxCommandLength) implements DatagramHost {
+    private record StandaloneDatagramHost(SessionTable table, ServerCounters counters, int maxCommandLength)
+            implements DatagramHost {
         @Override
         public int member() {
             return STANDALONE;

@@ -154,7 +154,10 @@ final class Certificates implements AutoCloseable {
         caExpiry = Stream.concat(ofClients, issuerExpiry(chain.getLast()).stream())
                 .min(Instant::compareTo)
                 .orElse(null);
-        expiry = chain.stream().map(Certificates::expiryOf).min(Instant::compareTo).orElseThrow();
+        expiry = chain.stream()
+                .map(Certificates::expiryOf)
+                .min(Instant::compareTo)
+                .orElseThrow();
         names = CertificateNames.of(chain.getFirst());
         return read;
     }

@@ -42,10 +42,13 @@ public final class Connections {
     Caller register(final Channel channel, final long nowNs) {
         final Caller caller = new Caller(this, channel, nowNs);
         final SequencedSet<Caller> sameAddress = unauthenticatedByAddress.get(caller.address());
-        if (sameAddress != null && sameAddress.size() >= MAX_UNAUTHENTICATED_PER_ADDRESS && !evictOldest(sameAddress, nowNs)) {
+        if (sameAddress != null
+                && sameAddress.size() >= MAX_UNAUTHENTICATED_PER_ADDRESS
+                && !evictOldest(sameAddress, nowNs)) {
             return null;
         }
-        if ((unauthenticated.size() >= MAX_UNAUTHENTICATED || all.size() >= maxConnections) && !evictOldest(unauthenticated, nowNs)) {
+        if ((unauthenticated.size() >= MAX_UNAUTHENTICATED || all.size() >= maxConnections)
+                && !evictOldest(unauthenticated, nowNs)) {
             return null;
         }
         all.add(caller);

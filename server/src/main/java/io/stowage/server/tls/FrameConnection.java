@@ -67,7 +67,8 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     private boolean isUnflushed;
     private boolean isClosing;
 
-    FrameConnection(final FrameServer server, final FrameHandshakes handshakes, final DoorHost host, final Caller caller) {
+    FrameConnection(
+            final FrameServer server, final FrameHandshakes handshakes, final DoorHost host, final Caller caller) {
         this.server = server;
         this.host = host;
         this.handshakes = handshakes;
@@ -337,7 +338,8 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         for (final TlsClientSession session : new ArrayList<>(sessions.values())) {
             if (session.upstream == null && nowNs - session.lastReceivedNs > settings.handshakeTimeoutNs()) {
                 end(session, refusalOf(EndReason.HANDSHAKE_TIMEOUT));
-            } else if (nowNs - session.lastReceivedNs > settings.sessionTimeoutNs() && !(isStalled && session.isOpen())) {
+            } else if (nowNs - session.lastReceivedNs > settings.sessionTimeoutNs()
+                    && !(isStalled && session.isOpen())) {
                 end(session, refusalOf(session.isOpen() ? EndReason.TIMED_OUT : EndReason.HANDSHAKE_TIMEOUT));
             }
         }

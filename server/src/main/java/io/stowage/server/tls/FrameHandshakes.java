@@ -117,7 +117,8 @@ final class FrameHandshakes {
      * @param session the session, or null for the whole connection.
      * @param why the reason, or null if the session is open.
      */
-    void sendSessionEvent(final FrameConnection connection, final @Nullable TlsClientSession session, final @Nullable Refusal why) {
+    void sendSessionEvent(
+            final FrameConnection connection, final @Nullable TlsClientSession session, final @Nullable Refusal why) {
         final SessionEventFrame event = new SessionEventFrame(
                 host.clusterId().getMostSignificantBits(),
                 host.clusterId().getLeastSignificantBits(),

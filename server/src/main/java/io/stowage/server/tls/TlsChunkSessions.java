@@ -117,7 +117,8 @@ final class TlsChunkSessions implements MessageHandler {
         }
     }
 
-    private static void send(final TlsClientSession session, final DirectBuffer buffer, final int index, final int length) {
+    private static void send(
+            final TlsClientSession session, final DirectBuffer buffer, final int index, final int length) {
         session.connection.send(
                 session.stream, buffer, index + DatagramLink.ANSWER_OFFSET, length - DatagramLink.ANSWER_OFFSET);
     }

@@ -161,7 +161,8 @@ class ClusterLeadershipTransferTest {
     private void registerNode(final RawClusterClient client, final String name) {
         registered++;
         final String ip = "10.0." + registered / 250 + "." + (1 + registered % 250);
-        assertThat(client.sendWithRetry(() -> client.frames.registerNode(ip, name))).isEqualTo(ResultCode.OK);
+        assertThat(client.sendWithRetry(() -> client.frames.registerNode(ip, name)))
+                .isEqualTo(ResultCode.OK);
     }
 
     private static void putIntoMaintenance(final RawClusterClient operator, final int node) {

@@ -555,7 +555,8 @@ class ClusterMemberTest {
     private void assertJournalReplaysTo(final ServerSummary summary) {
         final Path memberDirectory = directory.resolve("0");
         assertThat(JournalVerifier.verify(memberDirectory).damage()).isNull();
-        try (Engine engine = new SnapshotStore(memberDirectory).restore(Limits.small()).engine()) {
+        try (Engine engine =
+                new SnapshotStore(memberDirectory).restore(Limits.small()).engine()) {
             JournalReplay.run(memberDirectory, engine);
             assertThat(engine.position()).isEqualTo(summary.position());
             assertThat(engine.commands()).isEqualTo(summary.commands());

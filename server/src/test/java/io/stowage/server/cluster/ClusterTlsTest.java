@@ -58,7 +58,9 @@ class ClusterTlsTest {
                 endpoints.add("localhost:" + (ctx.members().member(id).port() + 1));
                 ctx.config()
                         .set(Key.TLS_ENDPOINT, endpoints.getLast())
-                        .set(Key.TLS_CERTIFICATE, serverCertificate.certificate().toString())
+                        .set(
+                                Key.TLS_CERTIFICATE,
+                                serverCertificate.certificate().toString())
                         .set(Key.TLS_KEY, serverCertificate.key().toString());
                 cluster.start(id, ctx);
             }
@@ -77,7 +79,8 @@ class ClusterTlsTest {
             final List<Integer> ids = chunks.ids();
             final int leader = cluster.awaitLeader().memberId();
             final ClusterMember follower = cluster.member((leader + 1) % MEMBERS);
-            cluster.await(() -> redirectOf(follower, caOnly).equals(leader + " " + endpoints.get(leader)), "no redirect");
+            cluster.await(
+                    () -> redirectOf(follower, caOnly).equals(leader + " " + endpoints.get(leader)), "no redirect");
 
             // when: the leader is asked, over its own TLS listener, to transfer leadership
             try (StowageClient operator = StowageClient.connect(sessions.apply(Role.OPERATOR))) {
@@ -85,7 +88,8 @@ class ClusterTlsTest {
                 final UnsafeBuffer transferRequest = new FrameBuilder()
                         .as(TestCluster.CLUSTER, Role.OPERATOR, 0)
                         .transferLeadership(leader);
-                assertThat(operator.offer(transferRequest, 0, transferRequest.capacity())).isPositive();
+                assertThat(operator.offer(transferRequest, 0, transferRequest.capacity()))
+                        .isPositive();
                 chunks.await(() -> operator.poll((frame, offset, length) -> true) >= 0
                         && operator.state() == StowageClient.State.LOST);
             }

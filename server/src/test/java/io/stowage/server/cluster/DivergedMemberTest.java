@@ -247,7 +247,8 @@ class DivergedMemberTest {
     /** Registers the next chunk. The addresses repeat before {@code limits.chunks} is reached. */
     private void registerChunk(final RawClusterClient client) {
         final int number = registered++ % 10_000;
-        assertThat(client.sendWithRetry(() -> client.frames.registerChunk("10.0.0." + (1 + number % 250), 1_000 + number)))
+        assertThat(client.sendWithRetry(
+                        () -> client.frames.registerChunk("10.0.0." + (1 + number % 250), 1_000 + number)))
                 .isEqualTo(ResultCode.OK);
     }
 

@@ -37,7 +37,8 @@ class StuckMemberTest {
             final ClusterMember leader = cluster.awaitLeader();
             cluster.await(leader::takeSnapshot, "no snapshot is begun");
             cluster.await(() -> leader.snapshotCount() > 0, "no snapshot is taken");
-            final BlockingAppender appender = new BlockingAppender("member " + formerLeader + ": member " + leader.memberId() + " leads");
+            final BlockingAppender appender =
+                    new BlockingAppender("member " + formerLeader + ": member " + leader.memberId() + " leads");
             appender.start();
             log.setLevel(Level.INFO);
             log.addAppender(appender);
@@ -48,7 +49,8 @@ class StuckMemberTest {
             final ClusterMember restarted = cluster.start(formerLeader, shortTimeout);
 
             // then
-            cluster.await(() -> appender.lines.stream().anyMatch(line -> line.endsWith("and rejoin")), "it stands silent");
+            cluster.await(
+                    () -> appender.lines.stream().anyMatch(line -> line.endsWith("and rejoin")), "it stands silent");
             final long position = leader.position();
             cluster.await(
                     () -> restarted.position() > position && !MembersQuery.isInElection(restarted.aeronDirectoryName()),

@@ -21,7 +21,8 @@ class DatagramSessionsTest {
 
     @Test
     void shouldAcceptAuthenticatedFrameOnlyOnce() {
-        final byte[] datagram = DatagramListenerFixture.sealed(listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
+        final byte[] datagram = DatagramListenerFixture.sealed(
+                listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
 
         assertThat(listener.receive(CHUNK_ADDRESS, datagram, 1)).isTrue();
         assertThat(listener.receive(CHUNK_ADDRESS, datagram, 2)).isFalse();
@@ -49,7 +50,8 @@ class DatagramSessionsTest {
 
     @Test
     void shouldDropAFrameOfASessionFromAnEarlierLeadership() {
-        final byte[] delayed = DatagramListenerFixture.sealed(listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
+        final byte[] delayed = DatagramListenerFixture.sealed(
+                listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
 
         listener.firstSessionId = listener.sessionCount + 1;
 
@@ -73,7 +75,9 @@ class DatagramSessionsTest {
                 CHUNK_ADDRESS,
                 DatagramListenerFixture.sealed(
                         seal,
-                        listener.frames.as(DatagramListenerFixture.CLUSTER, Role.CHUNK, chunk).keepAlive(chunk)),
+                        listener.frames
+                                .as(DatagramListenerFixture.CLUSTER, Role.CHUNK, chunk)
+                                .keepAlive(chunk)),
                 1);
         return listener.nextForwardedSender();
     }
@@ -91,7 +95,10 @@ class DatagramSessionsTest {
         assertThat(listener.receive(CHUNK_ADDRESS, proof, 2)).isFalse();
 
         // then: the chunk's newer session is unaffected
-        assertThat(listener.receive(CHUNK_ADDRESS, DatagramListenerFixture.sealed(newer, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)), 3))
+        assertThat(listener.receive(
+                        CHUNK_ADDRESS,
+                        DatagramListenerFixture.sealed(newer, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)),
+                        3))
                 .isTrue();
         assertThat(listener.sessions.size()).isEqualTo(1);
     }
@@ -120,14 +127,19 @@ class DatagramSessionsTest {
 
         // then
         assertThat(accepted).isEqualTo(SourceRateLimiter.MAX_PER_SECOND);
-        assertThat(listener.receive(OTHER_ADDRESS, request, TimeUnit.SECONDS.toNanos(1))).isTrue();
-        assertThat(listener.receive(CHUNK_ADDRESS, DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)), 1))
+        assertThat(listener.receive(OTHER_ADDRESS, request, TimeUnit.SECONDS.toNanos(1)))
+                .isTrue();
+        assertThat(listener.receive(
+                        CHUNK_ADDRESS,
+                        DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)),
+                        1))
                 .isTrue();
     }
 
     @Test
     void shouldNotReplyToDatagramReturnedByAnotherServer() {
-        final byte[] keepAlive = DatagramListenerFixture.sealed(listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
+        final byte[] keepAlive = DatagramListenerFixture.sealed(
+                listener.open(CHUNK_ADDRESS, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
         final DatagramListenerFixture other = new DatagramListenerFixture();
         other.receive(CHUNK_ADDRESS, keepAlive, 1);
         final byte[] returned = other.sent.removeLast();
@@ -193,7 +205,8 @@ class DatagramSessionsTest {
         assertThat(listener.event().result()).isEqualTo(ResultCode.NOT_LEADER);
 
         // when
-        final byte[] keepAlive = DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
+        final byte[] keepAlive =
+                DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
         listener.receive(CHUNK_ADDRESS, keepAlive, 2);
 
         // then

@@ -42,7 +42,10 @@ public final class FuzzedDatagrams {
         if (listener.drainForwarded() > 0 || listener.sessions.size() != 1) {
             throw new AssertionError("somebody got in without a seal");
         }
-        if (!listener.receive(CHUNK, DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)), at)) {
+        if (!listener.receive(
+                CHUNK,
+                DatagramListenerFixture.sealed(seal, listener.frames.keepAlive(DatagramListenerFixture.CHUNK)),
+                at)) {
             throw new AssertionError("the chunk's session has ended");
         }
     }
@@ -53,7 +56,8 @@ public final class FuzzedDatagrams {
         final byte[] request = listener.connectRequest();
         listener.receive(OTHER_ADDRESS, request, 0);
         final byte[] proof = listener.proof(request);
-        final byte[] sealed = DatagramListenerFixture.sealed(listener.open(CHUNK, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
+        final byte[] sealed = DatagramListenerFixture.sealed(
+                listener.open(CHUNK, 0), listener.frames.keepAlive(DatagramListenerFixture.CHUNK));
         final List<byte[]> inputs = new ArrayList<>();
         for (final byte[] datagram : List.of(request, proof, sealed)) {
             final byte[] input = new byte[Short.BYTES + datagram.length];

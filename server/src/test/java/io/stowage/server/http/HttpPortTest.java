@@ -160,7 +160,8 @@ class HttpPortTest {
     @Test
     void shouldDecompressOnlyIfClientDoesNotAcceptGzip() throws IOException {
         final String plain = readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nAccept-Encoding: gzip;q=0\r\n\r\n"));
-        final String compressed = readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nACCEPT-ENCODING: br, gzip\r\n\r\n"));
+        final String compressed =
+                readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nACCEPT-ENCODING: br, gzip\r\n\r\n"));
 
         assertThat(plain.substring(0, 200))
                 .contains("Content-Length: " + LARGE_BYTES)
@@ -186,7 +187,8 @@ class HttpPortTest {
         }
         assertThat(readToEnd(send(CLIENT_IP, "POST /livez HTTP/1.1\r\nContent-Length: 2\r\n\r\nno")))
                 .startsWith("HTTP/1.1 200");
-        assertThat(readToEnd(send(CLIENT_IP, "OPTIONS /livez HTTP/1.0\r\n\r\n"))).startsWith("HTTP/1.1 200");
+        assertThat(readToEnd(send(CLIENT_IP, "OPTIONS /livez HTTP/1.0\r\n\r\n")))
+                .startsWith("HTTP/1.1 200");
         assertThat(readToEnd(send(CLIENT_IP, "HEAD /livez HTTP/1.0\n\n")))
                 .contains("Content-Length: 5")
                 .endsWith("\r\n\r\n");
@@ -235,8 +237,8 @@ class HttpPortTest {
                         .containsPattern("\r\nDate: \\w{3}, \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT\r\n")
                         .doesNotContain("Vary"));
         assertThat(List.of("gzip", "identity"))
-                .allSatisfy(encoding -> assertThat(
-                                readToEnd(send(CLIENT_IP, "HEAD /large HTTP/1.1\r\nAccept-Encoding: " + encoding + "\r\n\r\n")))
+                .allSatisfy(encoding -> assertThat(readToEnd(
+                                send(CLIENT_IP, "HEAD /large HTTP/1.1\r\nAccept-Encoding: " + encoding + "\r\n\r\n")))
                         .contains("\r\nVary: Accept-Encoding\r\n"));
     }
 

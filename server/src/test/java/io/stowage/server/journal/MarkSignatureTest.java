@@ -27,9 +27,7 @@ class MarkSignatureTest {
                 Files.copy(original.resolve(name), copy.resolve(name));
             }
 
-            assertThat(MarkSignature.isCopy(copy, mark))
-                    .as("round %d", round)
-                    .isTrue();
+            assertThat(MarkSignature.isCopy(copy, mark)).as("round %d", round).isTrue();
             assertThat(MarkSignature.isCopy(original, mark)).isFalse();
         }
     }

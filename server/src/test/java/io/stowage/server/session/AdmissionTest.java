@@ -169,7 +169,9 @@ class AdmissionTest {
         response.sessionId(5)
                 .putProof(SessionProof.compute(secret, NONCE, 5, role.value(), SENDER), 0, SessionProof.LENGTH);
         final ProofFrame proofFrame = new ProofFrame();
-        assertThat(proofFrame.wrap(frame, 0, frame.capacity() - 1)).as("cut off").isFalse();
+        assertThat(proofFrame.wrap(frame, 0, frame.capacity() - 1))
+                .as("cut off")
+                .isFalse();
         assertThat(proofFrame.wrap(frame, 0, frame.capacity())).isTrue();
         return proofFrame;
     }

@@ -46,10 +46,13 @@ class SessionStateTest {
         // when
         assertThat(session.transitionTo(SessionState.CHALLENGED, null)).isTrue();
         assertThat(session.transitionTo(SessionState.OPEN, null)).isTrue();
-        assertThat(session.transitionTo(SessionState.ENDING, EndReason.TIMED_OUT)).isTrue();
+        assertThat(session.transitionTo(SessionState.ENDING, EndReason.TIMED_OUT))
+                .isTrue();
         assertThat(session.transitionTo(SessionState.OPEN, null)).isFalse();
-        assertThat(session.transitionTo(SessionState.CLOSED, EndReason.RESPONSE_LOST)).isTrue();
-        assertThat(session.transitionTo(SessionState.ENDING, EndReason.TOO_SLOW)).isFalse();
+        assertThat(session.transitionTo(SessionState.CLOSED, EndReason.RESPONSE_LOST))
+                .isTrue();
+        assertThat(session.transitionTo(SessionState.ENDING, EndReason.TOO_SLOW))
+                .isFalse();
 
         // then
         assertThat(session.state()).isEqualTo(SessionState.CLOSED);

@@ -57,7 +57,8 @@ class SnapshotMakerTest {
         final SnapshotStore store = new SnapshotStore(directory);
         final Deque<SnapshotStore.Restored> starts = new ArrayDeque<>();
         starts.add(store.restore(Limits.small()));
-        final SnapshotMaker.Result serverSnapshot = new SnapshotMaker(directory, Limits.small()).make(ReplayProgress.NONE);
+        final SnapshotMaker.Result serverSnapshot =
+                new SnapshotMaker(directory, Limits.small()).make(ReplayProgress.NONE);
         assertThat(JournalRetention.remove(directory, serverSnapshot.file().position(), 0, 0))
                 .isPositive();
         write();

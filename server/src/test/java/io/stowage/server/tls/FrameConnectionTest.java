@@ -85,7 +85,8 @@ class FrameConnectionTest {
     @Test
     void shouldEndASessionAfterAnElectionThatTheListenerDidNotSee() {
         // given
-        final FrameConnection connection = frameServer.accept(Objects.requireNonNull(new Connections(1).register(channel, 0)));
+        final FrameConnection connection =
+                frameServer.accept(Objects.requireNonNull(new Connections(1).register(channel, 0)));
         channel.pipeline().addLast(connection);
         final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.CHUNK, 1);
         final DirectBuffer request = frames.connect(Protocol.VERSION, 0, "");

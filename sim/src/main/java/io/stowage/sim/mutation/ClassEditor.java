@@ -112,6 +112,7 @@ final class ClassEditor {
         return slash < 0
                 ? method.methodName().equalsString(targetName)
                 : method.methodName().equalsString(targetName.substring(0, slash))
-                        && method.methodTypeSymbol().parameterCount() == Integer.parseInt(targetName.substring(slash + 1));
+                        && method.methodTypeSymbol().parameterCount()
+                                == Integer.parseInt(targetName.substring(slash + 1));
     }
 }

@@ -36,7 +36,9 @@ record EngineFault(String name, Invariant invariant, String description, ClassEd
 
     @Override
     public FaultyShrink openShrinker() {
-        return invariant.needsSafetySimulation() ? (_, _, _) -> Optional.empty() : FaultyEngineLoader.openShrinker(name, List.of(edit));
+        return invariant.needsSafetySimulation()
+                ? (_, _, _) -> Optional.empty()
+                : FaultyEngineLoader.openShrinker(name, List.of(edit));
     }
 
     @Override

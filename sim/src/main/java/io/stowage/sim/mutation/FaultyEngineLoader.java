@@ -32,8 +32,8 @@ final class FaultyEngineLoader extends ClassLoader {
     /** Creates a runner in a new loader. All edited classes are loaded and verified immediately. */
     static FaultyRun open(final String fault, final Invariant invariant, final List<ClassEdit> edits) {
         @SuppressWarnings("unchecked") // the object is the new loader's LoadedRun or LoadedSafetyRun
-        final BiFunction<Long, Integer, String> run = (BiFunction<Long, Integer, String>)
-                load(fault, edits, (invariant.needsSafetySimulation() ? LoadedSafetyRun.class : LoadedRun.class).getName());
+        final BiFunction<Long, Integer, String> run = (BiFunction<Long, Integer, String>) load(
+                fault, edits, (invariant.needsSafetySimulation() ? LoadedSafetyRun.class : LoadedRun.class).getName());
         return run::apply;
     }
 

@@ -76,7 +76,8 @@ public final class MutationCheck {
         if (first == null || first.check().equals(fault.invariant().name())) {
             return new MutationResult(fault, first, first, seeds);
         }
-        return new MutationResult(fault, first, firstFinding(fault.invariant(), fault.openWithOwnInvariantOnly()), seeds);
+        return new MutationResult(
+                fault, first, firstFinding(fault.invariant(), fault.openWithOwnInvariantOnly()), seeds);
     }
 
     private @Nullable Finding firstFinding(final Invariant invariant, final FaultyRun run) {
@@ -92,7 +93,8 @@ public final class MutationCheck {
 
     private void requireClean(final Invariant invariant, final long seed) {
         if ((invariant.needsSafetySimulation() ? cleanSafetySeeds : cleanSeeds).add(seed)) {
-            final String violation = (invariant.needsSafetySimulation() ? new LoadedSafetyRun() : new LoadedRun()).apply(seed, steps);
+            final String violation =
+                    (invariant.needsSafetySimulation() ? new LoadedSafetyRun() : new LoadedRun()).apply(seed, steps);
             if (!violation.isEmpty()) {
                 throw new IllegalStateException("the engine breaks a law without any fault, so that nothing can be told"
                         + " of the faults: seed " + seed + ", " + violation);

@@ -59,6 +59,13 @@ public final class MutationTable {
         table.append(name)
                 .repeat(' ', width - name.length() + 2)
                 .append(String.format(
-                        Locale.ROOT, "%-3s  %-9s  %5s  %5s  %-9s  %5s\n", invariant, check, seeds, step, alone, seedsAlone));
+                        Locale.ROOT,
+                        "%-3s  %-9s  %5s  %5s  %-9s  %5s\n",
+                        invariant,
+                        check,
+                        seeds,
+                        step,
+                        alone,
+                        seedsAlone));
     }
 }

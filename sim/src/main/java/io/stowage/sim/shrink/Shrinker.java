@@ -39,13 +39,14 @@ public final class Shrinker {
                     arguments,
                     violation.text(),
                     List.of(),
-                    violation.invariant() + " shows only where the tables of extent managers and the disks are known: the log"
+                    violation.invariant()
+                            + " shows only where the tables of extent managers and the disks are known: the log"
                             + " alone breaks no law, so that there is no scenario"));
         }
         log.shrink();
         final FailingScenario scenario = FailingScenario.of(log.log(), log.outcome());
-        return Optional.of(
-                new ShrunkFailure(arguments, violation.text(), commented(scenario, arguments, violation), scenario.note()));
+        return Optional.of(new ShrunkFailure(
+                arguments, violation.text(), commented(scenario, arguments, violation), scenario.note()));
     }
 
     private static List<String> commented(

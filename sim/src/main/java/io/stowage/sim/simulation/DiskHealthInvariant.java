@@ -114,7 +114,8 @@ final class DiskHealthInvariant {
             throw new InvariantBroken(
                     "S15",
                     "chunk " + chunk + " has been " + disk.condition + " for " + disk.periods + " periods, of "
-                            + disk.conditionsSeen + ": expected a score of " + min + " to " + max + ", found " + row.score());
+                            + disk.conditionsSeen + ": expected a score of " + min + " to " + max + ", found "
+                            + row.score());
         }
         if (row.score() < disk.score) {
             seen.add("score lowered, " + disk.condition.fault());

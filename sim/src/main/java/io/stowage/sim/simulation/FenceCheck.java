@@ -71,7 +71,8 @@ final class FenceCheck {
 
     /** Forgets the session IDs, which are meaningless after a server restart. */
     void forgetSessions() {
-        known.values().forEach(of -> of.replaceAll((sender, client) -> new KnownClient(client.incarnation(), NO_SESSION)));
+        known.values()
+                .forEach(of -> of.replaceAll((sender, client) -> new KnownClient(client.incarnation(), NO_SESSION)));
     }
 
     private void remember(final CommandHeaderDecoder header, final long sessionId) {

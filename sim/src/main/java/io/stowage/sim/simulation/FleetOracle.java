@@ -140,7 +140,8 @@ final class FleetOracle {
     int gain(final List<Integer> siblings, final int source, final int destination) {
         int gain = 0;
         for (int level = 0; level < LEVELS.size(); level++) {
-            final int fewer = siblingsInDomain(siblings, source, level) - siblingsInDomain(siblings, destination, level);
+            final int fewer =
+                    siblingsInDomain(siblings, source, level) - siblingsInDomain(siblings, destination, level);
             if (fewer < 0) {
                 return -1;
             }
@@ -180,8 +181,9 @@ final class FleetOracle {
 
     /** Returns how many of the siblings are in the chunk's failure domain at the level. */
     int siblingsInDomain(final List<Integer> siblings, final int chunk, final int level) {
-        return (int)
-                siblings.stream().filter(sibling -> shareDomain(sibling, chunk, level)).count();
+        return (int) siblings.stream()
+                .filter(sibling -> shareDomain(sibling, chunk, level))
+                .count();
     }
 
     private boolean shareDomain(final int one, final int other, final int level) {

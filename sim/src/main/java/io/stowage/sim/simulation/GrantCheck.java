@@ -371,7 +371,8 @@ final class GrantCheck {
      * Checks that a refused item was infeasible, for lack of separate chunks or of rebuild headroom. Only items for a
      * single extent are checked.
      */
-    private void onRefused(final DecodedItem wanted, final Request modelRequest, final Map<Integer, EngineView.ChunkRow> chunks) {
+    private void onRefused(
+            final DecodedItem wanted, final Request modelRequest, final Map<Integer, EngineView.ChunkRow> chunks) {
         if (wanted.extents() != 1) {
             return;
         }

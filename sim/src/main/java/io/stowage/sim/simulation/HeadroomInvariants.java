@@ -131,13 +131,15 @@ final class HeadroomInvariants {
     }
 
     private void requireWidest(final EngineView.HeadroomRow row) {
-        final int widest = modelCheck.widths().inUse(row.pool(), row.tier()).stream().reduce(0, Math::max);
+        final int widest =
+                modelCheck.widths().inUse(row.pool(), row.tier()).stream().reduce(0, Math::max);
         if (row.widest() != widest) {
             throw new InvariantBroken("twin", "expected the widest extent to have " + widest + ", found " + row);
         }
     }
 
-    private void requireJustifiedRefusal(final EngineView.HeadroomRow row, final Map<Integer, EngineView.ChunkRow> chunks) {
+    private void requireJustifiedRefusal(
+            final EngineView.HeadroomRow row, final Map<Integer, EngineView.ChunkRow> chunks) {
         final int hosts = model.settings().value(ConfigKey.MIN_SPREAD) == 1 ? row.nodes() : row.chunks();
         final int width = Math.max(1, Math.min(row.widest() == 0 ? DEFAULT_WIDTH : row.widest(), hosts));
         final long extent = width * model.settings().value(ConfigKey.EXTENT_BYTES);
@@ -152,7 +154,8 @@ final class HeadroomInvariants {
         final long free = usableBytes - headroom.allocatedBytes();
         if (free > Settings.ppm(usableBytes, headroom.maxHeadroomPpm()) + extent) {
             throw new InvariantBroken(
-                    "S11", "new data is refused for a rebuild, though " + free + " of " + usableBytes + " are free: " + row);
+                    "S11",
+                    "new data is refused for a rebuild, though " + free + " of " + usableBytes + " are free: " + row);
         }
     }
 }

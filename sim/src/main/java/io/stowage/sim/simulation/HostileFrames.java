@@ -162,7 +162,8 @@ final class HostileFrames {
         final CheckStopEncoder encoder = new CheckStopEncoder();
         final int fault = world.below(8);
         clear();
-        fillHeader(Blank.message(encoder, buffer, messageHeader).header(), fault == 0 ? Role.CHUNK : Role.OPERATOR, 0, 0);
+        fillHeader(
+                Blank.message(encoder, buffer, messageHeader).header(), fault == 0 ? Role.CHUNK : Role.OPERATOR, 0, 0);
         encoder.owner(fault == 1 ? 0 : 1)
                 .durationMs(fault == 2 ? -1 : fault == 3 ? Long.MAX_VALUE : 1_000)
                 .domain(fault == 4 ? 60_000 : 0)

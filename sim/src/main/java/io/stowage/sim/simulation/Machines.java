@@ -24,7 +24,12 @@ final class Machines {
     private int serials;
 
     /** Creates machines with two disks and one empty bay each. */
-    Machines(final World world, final Network network, final DiskInvariant invariant, final int disks, final boolean claimsId) {
+    Machines(
+            final World world,
+            final Network network,
+            final DiskInvariant invariant,
+            final int disks,
+            final boolean claimsId) {
         this.world = world;
         final int count = (disks + 1) / 2;
         addresses = IntStream.rangeClosed(1, count + SPARE_ADDRESSES)
@@ -32,7 +37,8 @@ final class Machines {
                 .toList();
         for (int machine = 0; machine < count; machine++) {
             for (int slot = 0; slot < BAYS; slot++) {
-                final DriveBay bay = new DriveBay(world, network, invariant, machine, addresses.get(machine), FIRST_PORT + slot, claimsId);
+                final DriveBay bay = new DriveBay(
+                        world, network, invariant, machine, addresses.get(machine), FIRST_PORT + slot, claimsId);
                 bay.swapDrive(slot < BAYS - 1 && serials < disks ? new Drive(++serials) : null);
                 bays.add(bay);
             }
@@ -60,7 +66,10 @@ final class Machines {
             put(bay, shelf.remove(world.below(shelf.size())));
         } else if (isAPair && other.drive() != null && world.drawAndCountFault("disks swapped", 12)) {
             bay.swapDrive(other.swapDrive(drive));
-        } else if (drive != null && isAPair && bay.machine != other.machine && world.drawAndCountFault("disk moved", 12)) {
+        } else if (drive != null
+                && isAPair
+                && bay.machine != other.machine
+                && world.drawAndCountFault("disk moved", 12)) {
             bay.swapDrive(null);
             put(other, drive);
         } else if (drive != null && isAPair && drive.id != 0 && world.drawAndCountFault("disk cloned", 8)) {

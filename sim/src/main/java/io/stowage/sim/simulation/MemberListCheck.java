@@ -24,11 +24,13 @@ final class MemberListCheck {
         final long sentGeneration = list.generation();
         final Map<Integer, String> sentHosts = new TreeMap<>();
         list.members().forEach(member -> sentHosts.put(member.member(), member.host()));
-        final boolean mustBeAccepted = sentGeneration > generation || (sentGeneration == generation && sentHosts.equals(hosts));
+        final boolean mustBeAccepted =
+                sentGeneration > generation || (sentGeneration == generation && sentHosts.equals(hosts));
         if (mustBeAccepted != FrameFields.isOk(reply)) {
             throw new InvariantBroken(
                     "S7",
-                    "member list of generation " + sentGeneration + " " + sentHosts + " after that of generation " + generation
+                    "member list of generation " + sentGeneration + " " + sentHosts + " after that of generation "
+                            + generation
                             + " "
                             + hosts + ": expected " + (mustBeAccepted ? "it to be taken" : "a refusal") + ", found "
                             + FrameFields.result(reply));

@@ -42,7 +42,8 @@ record MoveCheck(SlotModel slots) {
         final MoveRules rules = new MoveRules(cluster, request, cluster.chunk(source));
         if (rules.source().isReady()
                 || !rules.mayWait()
-                || cluster.inPool(request.pool()).stream().noneMatch(chunk -> chunk.isTemporarilyUnavailable() && chunk.id() != source)) {
+                || cluster.inPool(request.pool()).stream()
+                        .noneMatch(chunk -> chunk.isTemporarilyUnavailable() && chunk.id() != source)) {
             throw new InvariantBroken("S5", "a segment waits on chunk " + source + " without cause: " + request);
         }
     }

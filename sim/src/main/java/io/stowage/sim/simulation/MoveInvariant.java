@@ -161,7 +161,10 @@ final class MoveInvariant {
                 move.siblings.stream().anyMatch(sibling -> oracle.chunk(sibling).node() == move.node);
         if (move.goal == MoveGoal.SPREAD) {
             require(gain > 0, move, "does not improve the spread");
-            require(fillPercent(move.destination, move.tier, later, 0) <= HIGH_WATER_PERCENT, move, "passes high water");
+            require(
+                    fillPercent(move.destination, move.tier, later, 0) <= HIGH_WATER_PERCENT,
+                    move,
+                    "passes high water");
         } else if (move.goal == MoveGoal.LOCALITY) {
             require(
                     oracle.chunk(move.destination).node() == move.node && !hasOtherLocal,
@@ -193,7 +196,9 @@ final class MoveInvariant {
         final long arrived = later.stream()
                 .filter(move -> move.destination == chunk && move.tier == tier)
                 .count();
-        return 100.0 * (row.allocated() - row.prefetched() + (extraSegments - arrived) * SEGMENT_BYTES) / row.capacity();
+        return 100.0
+                * (row.allocated() - row.prefetched() + (extraSegments - arrived) * SEGMENT_BYTES)
+                / row.capacity();
     }
 
     /** Describes an extent that could still gain a local replica by a move, or returns null if there is none. */

@@ -74,8 +74,12 @@ final class Operator {
         }
         switch (world.below(12)) {
             case 0 ->
-                submit(OperatorEffects.MAINTENANCE, "maintenance", "\"node\":" + row.node() + ",\"on\":" + world.chance(400));
-            case 1 -> submit(OperatorEffects.ISOLATION, "isolate", "\"chunk\":" + chunk + ",\"on\":" + world.chance(400));
+                submit(
+                        OperatorEffects.MAINTENANCE,
+                        "maintenance",
+                        "\"node\":" + row.node() + ",\"on\":" + world.chance(400));
+            case 1 ->
+                submit(OperatorEffects.ISOLATION, "isolate", "\"chunk\":" + chunk + ",\"on\":" + world.chance(400));
             case 2, 3 -> submit(OperatorEffects.CHUNK_DRAIN_STARTED, "removeChunk", "\"chunk\":" + chunk);
             case 4 -> submit(OperatorEffects.DECLARED_LOST, "declareLost", "\"chunk\":" + chunk);
             case 5 ->
@@ -92,7 +96,10 @@ final class Operator {
             case 8 -> changeLicence();
             case 9 -> removeExtentManager();
             case 10 ->
-                submit(OperatorEffects.CHUNK_MOVED, "moveChunk", "\"chunk\":" + chunk + ",\"pool\":" + (1 + world.below(POOLS)));
+                submit(
+                        OperatorEffects.CHUNK_MOVED,
+                        "moveChunk",
+                        "\"chunk\":" + chunk + ",\"pool\":" + (1 + world.below(POOLS)));
             default -> {
                 if (world.drawAndCountFault("command of another cluster", 1000)) {
                     run("{\"command\":\"removeEm\",\"em\":1,\"cluster\":\"00000000-0000-0000-0000-0000000000"
@@ -123,7 +130,10 @@ final class Operator {
             members.append(member == 0 ? "" : ",").append("{\"member\":").append(member);
             members.append(member == place % MEMBERS ? ",\"host\":\"m" + place + "\"}" : "}");
         }
-        submit(OperatorEffects.MEMBERS_MOVED, "setMemberList", "\"generation\":" + generation + ",\"members\":[" + members + ']');
+        submit(
+                OperatorEffects.MEMBERS_MOVED,
+                "setMemberList",
+                "\"generation\":" + generation + ",\"members\":[" + members + ']');
     }
 
     /** Lifts all licence limits, so that they cannot prevent convergence. */
@@ -143,7 +153,10 @@ final class Operator {
                     "completeRemoval",
                     "\"chunk\":" + chunk + ",\"removeNode\":" + world.chance(300));
         } else if (choice < 85) {
-            submit(OperatorEffects.CHUNK_MOVED, "moveChunk", "\"chunk\":" + chunk + ",\"pool\":" + (1 + world.below(POOLS)));
+            submit(
+                    OperatorEffects.CHUNK_MOVED,
+                    "moveChunk",
+                    "\"chunk\":" + chunk + ",\"pool\":" + (1 + world.below(POOLS)));
         } else {
             run("{\"command\":\"cancelRemoval\",\"chunk\":" + chunk + "}");
         }

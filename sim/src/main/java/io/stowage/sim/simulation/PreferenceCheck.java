@@ -38,8 +38,9 @@ record PreferenceCheck(PreferenceRules rules, DecodedItem wanted) {
         } else if (!emptiest.contains(chosen)) {
             throw broken(
                     chosen,
-                    "the most room is on " + ids(emptiest) + ", " + request.freeBytes(rules.cluster(), emptiest.getFirst())
-                            + " bytes beside " + request.freeBytes(rules.cluster(), chosen));
+                    "the most room is on " + ids(emptiest) + ", "
+                            + request.freeBytes(rules.cluster(), emptiest.getFirst()) + " bytes beside "
+                            + request.freeBytes(rules.cluster(), chosen));
         }
     }
 

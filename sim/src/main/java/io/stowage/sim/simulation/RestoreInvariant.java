@@ -59,7 +59,9 @@ final class RestoreInvariant {
         final long waitedMs = firstContactMs == NEVER ? 0 : world.timestampMs() - firstContactMs;
         if (FrameFields.result(reply) == ResultCode.NOT_READY) {
             world.seen.add("request refused after a restore");
-            require(isOutdated() && waitedMs <= WAIT_MS + TOLERANCE_MS, "the server still waits after " + waitedMs + " ms");
+            require(
+                    isOutdated() && waitedMs <= WAIT_MS + TOLERANCE_MS,
+                    "the server still waits after " + waitedMs + " ms");
             require(
                     server.troubles().stream()
                             .anyMatch(row ->

@@ -289,7 +289,8 @@ public final class SafetySimulation implements AutoCloseable {
         }
         if (FrameFields.templateId(reply) == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
             moveInvariant.onRepositions(frame, reply, fleet.oracle());
-        } else if (FrameFields.templateId(reply) == ReserveForAllocationReplyDecoder.TEMPLATE_ID && FrameFields.isOk(reply)) {
+        } else if (FrameFields.templateId(reply) == ReserveForAllocationReplyDecoder.TEMPLATE_ID
+                && FrameFields.isOk(reply)) {
             tierInvariant.onAllocation(frame, reply, fleet.oracle());
         }
     }

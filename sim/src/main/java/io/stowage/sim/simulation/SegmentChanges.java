@@ -36,7 +36,8 @@ final class SegmentChanges {
         if (segment.isRx() || segment.isThin()) {
             return;
         }
-        applyToLedger(() -> protocol.makeThin(segment.version(), segment.chunk, segment.spaceClass(), 1, segment.bytes));
+        applyToLedger(
+                () -> protocol.makeThin(segment.version(), segment.chunk, segment.spaceClass(), 1, segment.bytes));
         segment.makeThin();
         world.touched.add(segment.chunk);
         world.seen.add("segment made thin");
@@ -98,7 +99,8 @@ final class SegmentChanges {
     }
 
     private void remove(final Segment segment) {
-        applyToLedger(() -> protocol.removeSegments(segment.version(), segment.chunk, segment.spaceClass(), 1, segment.bytes));
+        applyToLedger(() ->
+                protocol.removeSegments(segment.version(), segment.chunk, segment.spaceClass(), 1, segment.bytes));
         table.remove(segment);
         world.seen.add("segment removed");
     }

@@ -96,7 +96,9 @@ final class StopInvariant {
                 ? before
                 : new Hold(request.owner(), nodes);
         require(!result.held() || isApproved || renewed.isConfirmed, "the nodes " + nodes + " are held without a yes");
-        require(result.held() || !(isApproved || isApprovalInForce(renewed)), "the yes for the nodes " + nodes + " is not held");
+        require(
+                result.held() || !(isApproved || isApprovalInForce(renewed)),
+                "the yes for the nodes " + nodes + " is not held");
         if (result.held() || result.answer() == StopAnswer.PENDING) {
             hold = renewed;
             renewed.isConfirmed = result.held();

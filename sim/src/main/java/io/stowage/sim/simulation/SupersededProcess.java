@@ -20,7 +20,8 @@ final class SupersededProcess implements ExtentListener {
     private final Connection connection;
     private final long endsAtNs;
 
-    SupersededProcess(final World world, final Network network, final ExtentProtocol protocol, final Connection connection) {
+    SupersededProcess(
+            final World world, final Network network, final ExtentProtocol protocol, final Connection connection) {
         this.world = world;
         this.network = network;
         this.protocol = protocol;

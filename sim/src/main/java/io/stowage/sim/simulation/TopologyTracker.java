@@ -54,7 +54,8 @@ final class TopologyTracker {
                         .wrapAndApplyHeader(buffer, 0, header)
                         .node());
             case CompleteRemovalDecoder.TEMPLATE_ID -> {
-                final CompleteRemovalDecoder command = new CompleteRemovalDecoder().wrapAndApplyHeader(buffer, 0, header);
+                final CompleteRemovalDecoder command =
+                        new CompleteRemovalDecoder().wrapAndApplyHeader(buffer, 0, header);
                 onRemoved((int) command.chunk(), command.removeNode() == BooleanType.TRUE);
             }
             default -> {}

@@ -20,7 +20,8 @@ final class UsableSpaceInvariant {
         for (final PoolTiersRow pool : fleet.queries.poolTiers()) {
             if (pool.performanceAllocatedBytes() > pool.pinnedBytes()) {
                 final long usableBytes = usableAtMost(pool, fleet);
-                if (pool.drain().value() < TierInvariant.minMode(pool, usableBytes).value()) {
+                if (pool.drain().value()
+                        < TierInvariant.minMode(pool, usableBytes).value()) {
                     throw new InvariantBroken(
                             "S23", "the mode is too low for at most " + usableBytes + " usable bytes in " + pool);
                 }

@@ -50,7 +50,10 @@ class DeclaredFaultsTest {
         final Set<Invariant> invariants = faults.stream().map(Fault::invariant).collect(Collectors.toSet());
         assertThat(invariants).isEqualTo(EnumSet.allOf(Invariant.class));
         assertThat(faults).extracting(Fault::name).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(20);
-        assertThat(faults).extracting(Fault::description).doesNotHaveDuplicates().allMatch(text -> text.endsWith("."));
+        assertThat(faults)
+                .extracting(Fault::description)
+                .doesNotHaveDuplicates()
+                .allMatch(text -> text.endsWith("."));
     }
 
     @Test
@@ -70,8 +73,8 @@ class DeclaredFaultsTest {
         assertThat(results).extracting(MutationResult::fault).isEqualTo(faults);
         assertThat(results).allMatch(MutationResult::found);
         assertThat(results)
-                .allSatisfy(result ->
-                        assertThat(alone(result)).isEqualTo(result.fault().invariant().name()));
+                .allSatisfy(result -> assertThat(alone(result))
+                        .isEqualTo(result.fault().invariant().name()));
         assertThat(reported).isEqualTo(results);
     }
 

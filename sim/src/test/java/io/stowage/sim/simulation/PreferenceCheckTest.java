@@ -64,8 +64,8 @@ class PreferenceCheckTest {
 
     private static PreferenceCheck beside(final int placed, final Cluster cluster) {
         final RowKey anywhere = new RowKey(0, Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
-        final DecodedItem wanted =
-                new DecodedItem(anywhere, 2, 0, 1, 50 * MIB, 1, false, true, false, false, 0, 0, 0, List.of(), List.of());
+        final DecodedItem wanted = new DecodedItem(
+                anywhere, 2, 0, 1, 50 * MIB, 1, false, true, false, false, 0, 0, 0, List.of(), List.of());
         return new PreferenceCheck(new PreferenceRules(cluster, wanted.request(50 * MIB, 0), List.of(placed)), wanted);
     }
 

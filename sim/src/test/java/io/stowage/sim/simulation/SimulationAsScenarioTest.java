@@ -30,8 +30,8 @@ class SimulationAsScenarioTest {
     /** Runs whose whole log can be written as a scenario, which cannot express truncated or malformed frames. */
     private static final List<RecordedRun> WHOLE_RUNS = LongStream.rangeClosed(1, 40)
             .mapToObj(seed -> Simulation.record(SimulationOptions.of(seed, 400)))
-            .filter(run ->
-                    ScenarioWriter.expressibleEntries(run.log()).size() == run.log().size())
+            .filter(run -> ScenarioWriter.expressibleEntries(run.log()).size()
+                    == run.log().size())
             .limit(4)
             .toList();
 

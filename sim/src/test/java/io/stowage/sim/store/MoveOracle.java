@@ -96,7 +96,8 @@ final class MoveOracle {
                         live(extent).stream().filter(site -> !site.equals(from)).toList())
                 .filter(siblings -> destinations.stream()
                         .anyMatch(to -> siblingsInDomain(siblings, to, Site::node) == 0
-                                && siblingsInDomain(siblings, to, Site::domain) <= siblingsInDomain(siblings, from, Site::domain)))
+                                && siblingsInDomain(siblings, to, Site::domain)
+                                        <= siblingsInDomain(siblings, from, Site::domain)))
                 .count();
     }
 

@@ -27,6 +27,7 @@ public enum ExitCause {
                 && !UNEXPLAINED.matcher(lastLine).find()
                 && (injected.isEmpty()
                         || injected.stream()
-                                .anyMatch(cause -> cause.pattern.matcher(lastLine).find()));
+                                .anyMatch(
+                                        cause -> cause.pattern.matcher(lastLine).find()));
     }
 }

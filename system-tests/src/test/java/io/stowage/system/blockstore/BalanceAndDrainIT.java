@@ -142,15 +142,16 @@ class BalanceAndDrainIT {
         fleet.start(leader);
         store.awaitConsistent();
         final List<Move> moves = newMoves();
-        System.out.println("balance moved " + moves.size() + " segments of " + EXPECTED_MOVES + " that were due; the disks have "
-                + segments(store));
+        System.out.println("balance moved " + moves.size() + " segments of " + EXPECTED_MOVES
+                + " that were due; the disks have " + segments(store));
         // A disk's measurement includes a moved thin segment until its file is deleted. With plans only seconds apart,
         // each disk may therefore give up two segments too many.
         softly.assertThat(moves)
                 .extracting(Move::segment)
                 .doesNotHaveDuplicates()
                 .hasSizeLessThanOrEqualTo(EXPECTED_MOVES + 2 * BlockStore.DISKS);
-        softly.assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(EXPECTED_MOVES / 3 - 3, EXPECTED_MOVES / 3 + 3));
+        softly.assertThat(segments(store))
+                .allSatisfy(count -> assertThat(count).isBetween(EXPECTED_MOVES / 3 - 3, EXPECTED_MOVES / 3 + 3));
     }
 
     /**
@@ -202,8 +203,8 @@ class BalanceAndDrainIT {
         }
         store.awaitConsistent();
         final List<Move> moves = newMoves();
-        System.out.println("the drain moved " + moves.size() + " segments of " + expectedMoves + " that were due; the disks have "
-                + segments(store));
+        System.out.println("the drain moved " + moves.size() + " segments of " + expectedMoves
+                + " that were due; the disks have " + segments(store));
         softly.assertThat(moves).noneMatch(move -> leaving.contains(move.to()));
         softly.assertThat(moves)
                 .filteredOn(move -> leaving.contains(move.from()))

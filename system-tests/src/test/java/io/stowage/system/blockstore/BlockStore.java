@@ -84,7 +84,8 @@ public final class BlockStore implements AutoCloseable {
 
         public List<File> files(final String... subdirectories) {
             return Stream.of(subdirectories)
-                    .map(subdirectory -> directory.resolve(subdirectory).toFile().listFiles())
+                    .map(subdirectory ->
+                            directory.resolve(subdirectory).toFile().listFiles())
                     .filter(Objects::nonNull)
                     .flatMap(Stream::of)
                     .toList();

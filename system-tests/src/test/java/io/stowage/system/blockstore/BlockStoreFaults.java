@@ -68,7 +68,8 @@ public final class BlockStoreFaults {
      *
      * @param killServer kills and restarts the server or the leader.
      */
-    public static void run(final Path scratch, final BlockStore store, final Runnable killServer, final Kind... required)
+    public static void run(
+            final Path scratch, final BlockStore store, final Runnable killServer, final Kind... required)
             throws IOException, InterruptedException, ExecutionException {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
@@ -78,8 +79,9 @@ public final class BlockStoreFaults {
         try (VolumeWorkloads users = new VolumeWorkloads(scratch, store, seed)) {
             final long startNs = System.nanoTime();
             while (!pending.isEmpty() || System.nanoTime() - startNs < MIN_DURATION.toNanos()) {
-                final Kind kind =
-                        pending.isEmpty() ? Kind.values()[faults.random.nextInt(Kind.values().length)] : pending.removeLast();
+                final Kind kind = pending.isEmpty()
+                        ? Kind.values()[faults.random.nextInt(Kind.values().length)]
+                        : pending.removeLast();
                 System.out.println(Duration.ofNanos(System.nanoTime() - startNs).toSeconds() + " s: " + kind);
                 faults.inject(kind);
                 store.awaitConsistent();
@@ -89,7 +91,8 @@ public final class BlockStoreFaults {
             store.awaitConsistent();
             store.requireSameReplicas();
             assertThat(store.replicas()).hasSize(VolumeWorkloads.EXTENTS);
-            System.out.println("faults: " + faults.faultCounts + "; rounds of fio, qemu-io, the file system: " + rounds);
+            System.out.println(
+                    "faults: " + faults.faultCounts + "; rounds of fio, qemu-io, the file system: " + rounds);
         }
     }
 

@@ -55,8 +55,8 @@ class BlockStorePrefetchIT {
     void shouldServeFirstWritesWhileTheServerIsDownAndRestarts() throws Exception {
         try (NbdPrograms programs = new NbdPrograms(scratch, store)) {
             final String uri = programs.uri("disk");
-            store.await(
-                    () -> store.runCommand("status").get("healthy").asInt() == BlockStore.DISKS ? "" : "chunks are down");
+            store.await(() ->
+                    store.runCommand("status").get("healthy").asInt() == BlockStore.DISKS ? "" : "chunks are down");
             store.request("PUT", "/disk/1G");
             store.awaitExactCounts();
             store.await(() -> store.prefetchStatus("extents") >= 2 * EXTENTS ? "" : store.request("GET", "/"));
@@ -74,8 +74,8 @@ class BlockStorePrefetchIT {
             assertThat(store.prefetchStatus("misses")).isZero();
 
             store.awaitExactCounts();
-            store.await(
-                    () -> store.prefetchStatus("extents") > 2 * EXTENTS ? "" : "no refill: " + store.request("GET", "/"));
+            store.await(() ->
+                    store.prefetchStatus("extents") > 2 * EXTENTS ? "" : "no refill: " + store.request("GET", "/"));
             assertThat(store.replicas()).hasSize(2 * EXTENTS);
             store.requireSameReplicas();
             programs.fio(uri, firstWrites(0, 2 * EXTENTS) + " --verify_only");

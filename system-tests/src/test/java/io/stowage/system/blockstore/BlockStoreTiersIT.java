@@ -147,7 +147,8 @@ class BlockStoreTiersIT {
         assertThat(needed).isPositive();
 
         attach(second);
-        store.await(() -> withoutAReplica(TableHistory.of(store, "local"), second) == 0 ? "" : store.request("GET", "/"));
+        store.await(
+                () -> withoutAReplica(TableHistory.of(store, "local"), second) == 0 ? "" : store.request("GET", "/"));
         store.awaitConsistent();
 
         final int moves =
@@ -316,7 +317,8 @@ class BlockStoreTiersIT {
                         && table.extents().containsKey(id)
                         && table.now(id).layout().equals(layout)
                         && !table.changes("CODED", "FAST").contains(id)) {
-                    return new RunningConversion(id, daemon(table.now(id).chunks().getFirst()), destination);
+                    return new RunningConversion(
+                            id, daemon(table.now(id).chunks().getFirst()), destination);
                 }
             }
         }

@@ -155,8 +155,10 @@ class RollIT {
         fleet.awaitCaughtUp();
         store.volumeService().suspend();
         try (ServerProcess hold = start("node", "may-stop", "node2", "--hold", "5m")) {
-            store.await(() ->
-                    !hold.isAlive() || store.runCommand("status").get("isolated").asInt() == 1 ? "" : "no hold");
+            store.await(() -> !hold.isAlive()
+                            || store.runCommand("status").get("isolated").asInt() == 1
+                    ? ""
+                    : "no hold");
             fleet.process(fleet.awaitLeader()).kill();
             store.volumeService().resume();
             // The result is NOT_KNOWN if the election and the spread count take more than 30 s.

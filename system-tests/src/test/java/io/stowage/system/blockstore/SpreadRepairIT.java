@@ -137,12 +137,13 @@ class SpreadRepairIT {
         users = new VolumeWorkloads(scratch, store, Long.getLong("tests.seed", 1));
         store.request("PUT", "/idle/" + 4 * IDLE_EXTENTS + "M");
         users.touchEachExtent("idle", IDLE_EXTENTS, "--do_verify=0");
-        store.await(() -> store.replicas().size() == IDLE_EXTENTS + VolumeWorkloads.EXTENTS ? "" : "extents are missing");
+        store.await(
+                () -> store.replicas().size() == IDLE_EXTENTS + VolumeWorkloads.EXTENTS ? "" : "extents are missing");
     }
 
     private void awaitHealthyChunks() {
-        store.await(
-                () -> store.runCommand("status").get("healthy").asInt() == store.daemons.size() ? "" : "chunks are down");
+        store.await(() ->
+                store.runCommand("status").get("healthy").asInt() == store.daemons.size() ? "" : "chunks are down");
     }
 
     /**
@@ -159,7 +160,8 @@ class SpreadRepairIT {
         change.run();
         awaitHealthyChunks();
         assertThat(store.runCommand("health").toString()).containsAnyOf("SPREAD_POOR", "SPREAD_UNKNOWN");
-        store.await(() -> store.runCommand("health").toString().contains("SPREAD_POOR") ? "" : "health has no SPREAD_POOR");
+        store.await(
+                () -> store.runCommand("health").toString().contains("SPREAD_POOR") ? "" : "health has no SPREAD_POOR");
 
         final List<Set<Integer>> best = bestSets();
         final long poor =
@@ -171,7 +173,8 @@ class SpreadRepairIT {
         store.runCommand("rebalance", "resume");
         store.await(this::poorSpreadOnDisks);
         final long seconds = Duration.ofNanos(System.nanoTime() - startNs).toSeconds();
-        store.await(() -> store.runCommand("health").toString().contains("SPREAD_") ? "health still warns of spread" : "");
+        store.await(
+                () -> store.runCommand("health").toString().contains("SPREAD_") ? "health still warns of spread" : "");
 
         final VolumeWorkloads load = Objects.requireNonNull(users);
         final List<Integer> rounds = load.finish();

@@ -181,7 +181,13 @@ public final class VolumeWorkloads implements AutoCloseable {
                 "--target-image-opts",
                 programs.imageOptions("image"));
         programs.run(
-                "qemu-img", "convert", "--image-opts", programs.imageOptions("image"), "-O", "raw", readBack.toString());
+                "qemu-img",
+                "convert",
+                "--image-opts",
+                programs.imageOptions("image"),
+                "-O",
+                "raw",
+                readBack.toString());
         assertThat(Files.mismatch(original, readBack)).as("first wrong byte").isNegative();
         programs.run("e2fsck", "-fn", readBack.toString());
     }

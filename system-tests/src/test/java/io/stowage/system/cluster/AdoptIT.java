@@ -202,7 +202,9 @@ class AdoptIT {
                 processes.add(run(
                         "serve",
                         "--dir",
-                        scratch.resolve(clusterDirectory).resolve("member-" + member).toString()));
+                        scratch.resolve(clusterDirectory)
+                                .resolve("member-" + member)
+                                .toString()));
             }
             load(clients, random, "cluster:" + endpoints(members), false);
             wipeAndRejoin(processes.getLast(), scratch.resolve(clusterDirectory).resolve("member-" + (members - 1)));
@@ -256,8 +258,8 @@ class AdoptIT {
 
     private void adopt(final Path from, final String to, final int members) {
         final Path clusterDirectory = scratch.resolve(to);
-        final List<String> command =
-                new ArrayList<>(List.of("cluster", "adopt", "--from", from.toString(), "--dir", clusterDirectory.toString()));
+        final List<String> command = new ArrayList<>(
+                List.of("cluster", "adopt", "--from", from.toString(), "--dir", clusterDirectory.toString()));
         if (members > 0) {
             command.addAll(List.of("--members", endpoints(members)));
         }

@@ -43,7 +43,8 @@ public final class ClusterLoad implements AutoCloseable {
     }
 
     private ReservationLoad open() {
-        return new ReservationLoad(clients.session(fleet.channel(), Role.OPERATOR), random, space, CrashCampaign.EMS, 1);
+        return new ReservationLoad(
+                clients.session(fleet.channel(), Role.OPERATOR), random, space, CrashCampaign.EMS, 1);
     }
 
     /** Runs the load until {@code more} further replies have arrived. */

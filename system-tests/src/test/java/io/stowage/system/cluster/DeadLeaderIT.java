@@ -44,8 +44,7 @@ class DeadLeaderIT {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
         String error;
         do {
-            error = Cli.run(
-                            "pool", "list", "--dir", operator, "--connect", "tls:localhost:" + port, "--timeout", "2")
+            error = Cli.run("pool", "list", "--dir", operator, "--connect", "tls:localhost:" + port, "--timeout", "2")
                     .err();
         } while (!error.contains(expected) && System.nanoTime() - deadlineNs < 0);
         assertThat(error).contains(expected);

@@ -98,7 +98,8 @@ public final class LeaderFaults {
         final int leader = fleet.awaitLeader();
         final SessionContext session = clients.session(fleet.channel(), Role.OPERATOR);
         final long elapsedNs;
-        try (ReservationLoad load = new ReservationLoad(session, random, space, CrashCampaign.EMS, 1L + round % VERSIONS)) {
+        try (ReservationLoad load =
+                new ReservationLoad(session, random, space, CrashCampaign.EMS, 1L + round % VERSIONS)) {
             load.run(random.nextInt(MIN_REPLIES, MAX_REPLIES));
 
             final int inFlight = space.reservationsInFlight();

@@ -140,7 +140,8 @@ public final class ManySessions {
     }
 
     private String progress() {
-        return chunks.stream().filter(Chunk::hasRecovered).count() + " of " + count + " were answered after the kill; states "
+        return chunks.stream().filter(Chunk::hasRecovered).count() + " of " + count
+                + " were answered after the kill; states "
                 + chunks.stream().collect(Collectors.groupingBy(chunk -> chunk.client.state(), Collectors.counting()))
                 + "; last errors "
                 + chunks.stream().collect(Collectors.groupingBy(chunk -> chunk.lastError, Collectors.counting()));

@@ -43,7 +43,8 @@ public final class MemberPowerLoss implements MemberFault {
         if (process.isAlive()) {
             // Check its output too, because the other members report it as active for a while even if it has not
             // restarted.
-            return process.outputSoFar().stream().anyMatch(line -> line.contains(STARTED)) && members.isCaughtUp(member);
+            return process.outputSoFar().stream().anyMatch(line -> line.contains(STARTED))
+                    && members.isCaughtUp(member);
         }
         throw new AssertionError("the member ended: " + process.output());
     }

@@ -36,7 +36,8 @@ class MissingMemberIT {
             fleet.process(dead).kill();
 
             // then
-            for (final String[] connectOption : new String[][] {{"--dir", followerDirectory}, {"--connect", fleet.channel()}}) {
+            for (final String[] connectOption :
+                    new String[][] {{"--dir", followerDirectory}, {"--connect", fleet.channel()}}) {
                 final Cli.Result status = Cli.run("cluster", "status", "--json", connectOption[0], connectOption[1]);
                 assertThat(role(status, dead)).as("%s", status).isEqualTo("SILENT");
                 assertThat(role(status, leader)).as("%s", status).isEqualTo("LEADER");

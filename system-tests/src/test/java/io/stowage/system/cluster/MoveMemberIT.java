@@ -116,7 +116,8 @@ class MoveMemberIT {
      * Kills another member, so that the majority depends on the moved one. Then restarts the killed member, which must
      * find the moved one again.
      */
-    private static void serveWithMovedMemberInMajority(final MemberFleet fleet, final ClusterLoad load, final int moved) {
+    private static void serveWithMovedMemberInMajority(
+            final MemberFleet fleet, final ClusterLoad load, final int moved) {
         final int other = (moved + 1) % MemberFleet.MEMBERS;
         fleet.process(other).kill();
         load.runRequests(REQUESTS);

@@ -9,9 +9,9 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.load.BackgroundChunks;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.FleetProcess;
-import io.stowage.system.load.BackgroundChunks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,7 +90,8 @@ final class RackLoss {
             members.awaitLeader();
             final RackLoss loss = new RackLoss(members, clients);
             loss.configure();
-            try (BackgroundChunks others = Rack.start(members.datagramChannel(), members.secret(Role.CHUNK), 1, RACKS - 1);
+            try (BackgroundChunks others =
+                            Rack.start(members.datagramChannel(), members.secret(Role.CHUNK), 1, RACKS - 1);
                     ServerProcess victimRack = ServerProcess.start(
                             FleetProcess.current(),
                             Rack.class,
@@ -141,14 +142,18 @@ final class RackLoss {
         if (killsLeader) {
             await(
                     "half of it is not rebuilt",
-                    () -> ems.stream().mapToLong(RebuildingExtentManager::rebuilt).sum() > segments / 2);
+                    () -> ems.stream()
+                                    .mapToLong(RebuildingExtentManager::rebuilt)
+                                    .sum()
+                            > segments / 2);
             members.process(members.awaitLeader()).kill();
         }
         await(
                 "not everything is rebuilt",
                 () -> ems.stream().allMatch(em -> em.lostChunks() >= rack.size() && em.missing() == 0));
         final long elapsedNs = System.nanoTime() - lostNs;
-        final long rebuilt = ems.stream().mapToLong(RebuildingExtentManager::rebuilt).sum();
+        final long rebuilt =
+                ems.stream().mapToLong(RebuildingExtentManager::rebuilt).sum();
         settle(rack);
         return new Counts(rebuilt, elapsedNs, 2 * rebuilt * COPY_NS / ((RACKS - 1) * Rack.CHUNKS * SLOTS), maxSlots);
     }
@@ -231,8 +236,12 @@ final class RackLoss {
             require(
                     nowNs - deadlineNs < 0,
                     failureMessage + ": "
-                            + ems.stream().mapToLong(RebuildingExtentManager::missing).sum() + " segments are missing, "
-                            + ems.stream().mapToLong(RebuildingExtentManager::rebuilt).sum() + " are rebuilt");
+                            + ems.stream()
+                                    .mapToLong(RebuildingExtentManager::missing)
+                                    .sum() + " segments are missing, "
+                            + ems.stream()
+                                    .mapToLong(RebuildingExtentManager::rebuilt)
+                                    .sum() + " are rebuilt");
         }
     }
 

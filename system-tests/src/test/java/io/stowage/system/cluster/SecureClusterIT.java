@@ -61,7 +61,8 @@ class SecureClusterIT {
                             .text())
                     .contains("holds the state at position");
             assertThat(backup.resolve("snapshots").toFile().list()).hasSize(1);
-            assertThat(overTls("cluster", "backup", "--to", logBackup.toString()).errorLine(ExitCode.FAILED))
+            assertThat(overTls("cluster", "backup", "--to", logBackup.toString())
+                            .errorLine(ExitCode.FAILED))
                     .contains("not made over TLS");
             assertThat(Cli.run(
                                     "cluster",
@@ -112,7 +113,8 @@ class SecureClusterIT {
     private void loseMembers(final MemberFleet fleet) {
         final int leader = fleet.awaitLeader();
         fleet.process((leader + 1) % 3).kill();
-        assertThat(runOverBothTransports(fleet, "health").out()).contains("MEMBER_SILENT", "the cluster stops if it loses one more");
+        assertThat(runOverBothTransports(fleet, "health").out())
+                .contains("MEMBER_SILENT", "the cluster stops if it loses one more");
         assertThat(runOverBothTransports(fleet, "cluster", "status").status()).isEqualTo(ExitCode.DEGRADED);
 
         fleet.process(leader).kill();

@@ -51,7 +51,10 @@ class AgentIT {
             agent.await("trying again");
             wrong.kill();
             wrong.awaitExit();
-            Files.copy(agentDirectory.resolve("secrets"), serverDirectory.resolve("secrets"), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    agentDirectory.resolve("secrets"),
+                    serverDirectory.resolve("secrets"),
+                    StandardCopyOption.REPLACE_EXISTING);
 
             try (ServerProcess right = serve(serverDirectory, port)) {
                 assertThat(right.isAlive()).isTrue();
@@ -74,10 +77,13 @@ class AgentIT {
         final String port = Integer.toString(FreePorts.inARow(2));
 
         try (ServerProcess server = serve(serverDirectory, port);
-                ServerProcess agent =
-                        ServerProcess.start("agent", "--dir", agentDirectory.toString(), "--connect", "localhost:" + port)) {
+                ServerProcess agent = ServerProcess.start(
+                        "agent", "--dir", agentDirectory.toString(), "--connect", "localhost:" + port)) {
             agent.await("trying again");
-            Files.copy(serverDirectory.resolve("secrets.agent"), agentDirectory.resolve("secrets"), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    serverDirectory.resolve("secrets.agent"),
+                    agentDirectory.resolve("secrets"),
+                    StandardCopyOption.REPLACE_EXISTING);
 
             agent.await("is HEALTHY");
             assertThat(server.isAlive()).isTrue();

@@ -31,8 +31,8 @@ class JoiningMemberIT {
         Cli.run("init", "--dir", directory.toString(), "--members", members).text();
 
         // when
-        try (ServerProcess alone =
-                ServerProcess.start("serve", "--dir", directory.resolve("member-0").toString())) {
+        try (ServerProcess alone = ServerProcess.start(
+                "serve", "--dir", directory.resolve("member-0").toString())) {
             // then
             Cli.Result status = Cli.run("cluster", "status", "--json", "--dir", directory.toString());
             while (status.out().isEmpty()) {

@@ -30,7 +30,8 @@ import tools.jackson.databind.JsonNode;
 
 /** Headless Chromium with an empty profile, driven by WebDriver. */
 final class Browser implements AutoCloseable {
-    static final String SKIP_REASON = "the console is not tried in a browser: chromium and chromedriver are not on the PATH";
+    static final String SKIP_REASON =
+            "the console is not tried in a browser: chromium and chromedriver are not on the PATH";
     static final String TAB = "\uE004";
     static final String ENTER = "\uE007";
     static final String ESCAPE = "\uE00C";
@@ -128,7 +129,8 @@ final class Browser implements AutoCloseable {
     }
 
     void awaitText(final String selector, final String part) {
-        ConsoleFixture.await(() -> text(selector).contains(part), () -> selector + " lacks '" + part + "' in: " + text("body"));
+        ConsoleFixture.await(
+                () -> text(selector).contains(part), () -> selector + " lacks '" + part + "' in: " + text("body"));
     }
 
     /** Clicks the centre of the first matching element. */

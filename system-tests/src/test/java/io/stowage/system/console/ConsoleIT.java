@@ -54,7 +54,8 @@ class ConsoleIT {
         fixture.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
         fixture.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
         for (int n = 1; n <= 10; n++) {
-            fixture.addNode(n == 3 ? NODE : "n" + n, "z", n > 8 ? RACK : "r" + (n + 1) / 2, 2, 1_000 * ConsoleFixture.GIB);
+            fixture.addNode(
+                    n == 3 ? NODE : "n" + n, "z", n > 8 ? RACK : "r" + (n + 1) / 2, 2, 1_000 * ConsoleFixture.GIB);
         }
         fixture.sendChecked("connectEm", "em", 7, "incarnation", 1);
         fixture.sendChecked(
@@ -67,7 +68,13 @@ class ConsoleIT {
                 IntStream.rangeClosed(1, 20).mapToObj(chunk -> row(chunk, 300)).toList());
         IntStream.range(0, 4)
                 .forEach(i -> fixture.sendChecked(
-                        "diskGone", "incarnation", 1, "ip", ConsoleFixture.ip(9 + i / 2), "port", ConsoleFixture.FIRST_PORT + i % 2));
+                        "diskGone",
+                        "incarnation",
+                        1,
+                        "ip",
+                        ConsoleFixture.ip(9 + i / 2),
+                        "port",
+                        ConsoleFixture.FIRST_PORT + i % 2));
         fixture.sendChecked("maintenance", "node", 3, "on", true);
         fixture.send(
                 "reserveForAllocation",
@@ -348,10 +355,14 @@ class ConsoleIT {
                             "CAPACITY",
                             Map.of("total", 1_000 * ConsoleFixture.GIB),
                             "PERFORMANCE",
-                            Map.of("total", 100 * ConsoleFixture.GIB, "thinUsed", Map.of("NORMAL", 65 * ConsoleFixture.GIB))));
+                            Map.of(
+                                    "total",
+                                    100 * ConsoleFixture.GIB,
+                                    "thinUsed",
+                                    Map.of("NORMAL", 65 * ConsoleFixture.GIB))));
             tiered.sendChecked("connectEm", "em", 7, "incarnation", 1);
-            final Map<String, Object> row =
-                    new HashMap<>(Map.of("tier", "PERFORMANCE", "local", 3, "remote", 1, "sinkBytes", 2 * ConsoleFixture.GIB));
+            final Map<String, Object> row = new HashMap<>(
+                    Map.of("tier", "PERFORMANCE", "local", 3, "remote", 1, "sinkBytes", 2 * ConsoleFixture.GIB));
             Stream.of("chunks", "nodes", "bricks", "racks", "zones").forEach(level -> row.put(level, Map.of("two", 4)));
             tiered.sendChecked(
                     "reportSpread",

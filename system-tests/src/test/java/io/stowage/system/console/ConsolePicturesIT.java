@@ -158,7 +158,13 @@ class ConsolePicturesIT {
         fixture.sendChecked("reportSpace", "em", 7, "version", 1, "rows", rows);
         IntStream.range(0, 100)
                 .forEach(i -> fixture.sendChecked(
-                        "diskGone", "incarnation", 1, "ip", ConsoleFixture.ip(411 + i / 10), "port", ConsoleFixture.FIRST_PORT + i % 10));
+                        "diskGone",
+                        "incarnation",
+                        1,
+                        "ip",
+                        ConsoleFixture.ip(411 + i / 10),
+                        "port",
+                        ConsoleFixture.FIRST_PORT + i % 10));
         browser().setViewport(WIDE, 900, false);
 
         final String frames = """

@@ -102,7 +102,8 @@ class CppClientIT {
                     ChunkHistory cppHistory = new ChunkHistory(seed, level);
                     CppPuppet cpp = new CppPuppet(build.program("chunk_puppet"), cppHistory)) {
                 // when, then
-                Transcripts.compare(seed, javaHistory.run(new JavaChunkPuppet(javaHistory), 800), cppHistory.run(cpp, 800), seen);
+                Transcripts.compare(
+                        seed, javaHistory.run(new JavaChunkPuppet(javaHistory), 800), cppHistory.run(cpp, 800), seen);
             }
         }
         assertThat(seen).as("what has happened in the histories").containsAll(wanted);
@@ -286,7 +287,8 @@ class CppClientIT {
                 .text();
         final List<ServerProcess> members = new ArrayList<>();
         final Path log = scratch.resolve("daemon.log");
-        final Process daemon = daemon(log, endpoints(member -> "", port + DATAGRAM_PORT_OFFSET), data.resolve("member-0"));
+        final Process daemon =
+                daemon(log, endpoints(member -> "", port + DATAGRAM_PORT_OFFSET), data.resolve("member-0"));
         try {
             for (int member = 0; member < MEMBERS; member++) {
                 members.add(ServerProcess.start(
@@ -341,8 +343,8 @@ class CppClientIT {
         return daemon(log, server, data, scratch, 10_207);
     }
 
-    private static Process daemon(
-            final Path log, final String server, final Path data, final Path disk, final int port) throws IOException {
+    private static Process daemon(final Path log, final String server, final Path data, final Path disk, final int port)
+            throws IOException {
         return Subprocess.of(
                         build.program("daemon").toString(),
                         "--server",

@@ -175,7 +175,9 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
         // Sometimes act as an older application that uses neither pool modes nor spread reports.
         final boolean isModern = random.nextInt(6) != 0;
         final long[] features = Numbers.of(CAPABILITIES, Numbers.flag(isModern));
-        callAndRecord("start", Numbers.join(Numbers.of(EM, incarnation), sizes, features, Numbers.of(MAX_FRAME_LENGTH, 1, 2)));
+        callAndRecord(
+                "start",
+                Numbers.join(Numbers.of(EM, incarnation), sizes, features, Numbers.of(MAX_FRAME_LENGTH, 1, 2)));
         if (isModern) {
             callAndRecord("reportSpread");
         }

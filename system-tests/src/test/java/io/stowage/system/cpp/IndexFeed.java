@@ -43,7 +43,8 @@ final class IndexFeed {
         attachments.clear();
         // Sometimes add wide extents that cannot be moved, so that a scan takes several slices.
         for (long id = random.nextInt(5) == 0 ? -WIDE_EXTENTS : 0; id < 0; id++) {
-            final long[] chunks = random.longs(WIDE, 1, ExtentManagerHistory.CHUNKS + 1).toArray();
+            final long[] chunks =
+                    random.longs(WIDE, 1, ExtentManagerHistory.CHUNKS + 1).toArray();
             manager.call("index", Numbers.join(Numbers.of(id, 0, 1 + random.nextInt(WIDE), 0), chunks));
         }
     }
@@ -76,7 +77,8 @@ final class IndexFeed {
             unverified.clear();
             unverified.addAll(List.of(chunk, chunk + random.nextInt(3)));
         } else if (dice < 30) {
-            manager.call("backlog", 1, random.nextInt(2) * ExtentManagerHistory.MIB, random.nextInt(2), random.nextInt(2));
+            manager.call(
+                    "backlog", 1, random.nextInt(2) * ExtentManagerHistory.MIB, random.nextInt(2), random.nextInt(2));
         } else if (dice < 32) {
             manager.call("takeMoves", flag(random.nextInt(4) != 0));
         } else if (dice < 45) {

@@ -115,13 +115,15 @@ final class JavaPuppet implements Puppet {
         private long nowNs;
 
         Instance(final Numbers arguments) {
-            final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, arguments.nextInt(), arguments.next());
+            final CommandIdentity identity =
+                    new CommandIdentity(Role.EXTENT_MANAGER, arguments.nextInt(), arguments.next());
             final ExtentSettings settings = new ExtentSettings()
                     .maxRowsPerMessage(arguments.nextInt())
                     .maxQueuedDeltas(arguments.nextInt())
                     .maxRequestsInFlight(arguments.nextInt());
             final int maxCopies = arguments.nextInt();
-            protocol = new ExtentProtocol(settings.capabilities(arguments.next()), new ExtentLedger(64), identity, this);
+            protocol =
+                    new ExtentProtocol(settings.capabilities(arguments.next()), new ExtentLedger(64), identity, this);
             wantsPoolModes = arguments.next() != 0;
             spread = new JavaSpreadPuppet(protocol, listener);
             if (maxCopies != 0) {
@@ -142,7 +144,8 @@ final class JavaPuppet implements Puppet {
                 case "inMaintenance" -> Numbers.of(flag(protocol.isInMaintenance(arguments.nextInt())));
                 case "settle" -> Numbers.of(flag(protocol.settle(arguments.next())));
                 case "unqueue" ->
-                    Numbers.of(flag(protocol.repositions().remove(requireNonNull(queuedByExtent.get(arguments.next())))));
+                    Numbers.of(
+                            flag(protocol.repositions().remove(requireNonNull(queuedByExtent.get(arguments.next())))));
                 case "acquire" -> Numbers.of(flag(protocol.tryAcquireSlot(kind(arguments), arguments.nextInt())));
                 case "commit" -> {
                     final long request = arguments.next();
@@ -173,7 +176,8 @@ final class JavaPuppet implements Puppet {
                 case "needsRecover" -> protocol.needsRecover(arguments.next() != 0);
                 case "release" -> protocol.releaseSlot(kind(arguments), arguments.nextInt());
                 case "want" -> protocol.wantSlots(kind(arguments), arguments.nextInt(), arguments.nextInt());
-                case "preloadCommands" -> protocol.preloadCommands(kind(arguments), arguments.nextInt(), arguments.nextInt());
+                case "preloadCommands" ->
+                    protocol.preloadCommands(kind(arguments), arguments.nextInt(), arguments.nextInt());
                 case "queue" -> protocol.repositions().add(remembered(arguments));
                 case "postpone" -> protocol.repositions().postpone(remembered(arguments));
                 case "frame" -> {
@@ -350,7 +354,11 @@ final class JavaPuppet implements Puppet {
 
         @Override
         public void onReportFailed(
-                final long version, final ResultCode result, final Reason reason, final long expected, final long found) {
+                final long version,
+                final ResultCode result,
+                final Reason reason,
+                final long expected,
+                final long found) {
             onDeltaFailed(result, reason, expected, found);
         }
 
@@ -363,7 +371,11 @@ final class JavaPuppet implements Puppet {
 
         @Override
         public void onRefused(
-                final long request, final ResultCode result, final Reason reason, final long expected, final long found) {
+                final long request,
+                final ResultCode result,
+                final Reason reason,
+                final long expected,
+                final long found) {
             listener.call("refused", request, result.value(), reason.value());
         }
 

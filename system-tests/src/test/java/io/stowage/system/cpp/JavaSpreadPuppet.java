@@ -25,7 +25,9 @@ final class JavaSpreadPuppet implements ChunkListing.Listener {
                 protocol.reportSpread(index, chunk -> listener.call("verified", chunk)[0] != 0);
                 protocol.chunkListing().subscribe(this);
             }
-            case "backlog" -> protocol.tieringBacklog(arguments.nextInt(), arguments.next(), arguments.nextInt(), arguments.nextInt());
+            case "backlog" ->
+                protocol.tieringBacklog(
+                        arguments.nextInt(), arguments.next(), arguments.nextInt(), arguments.nextInt());
             case "index" -> {
                 final long id = arguments.next();
                 final Tier tier = Tier.get((short) arguments.next());
@@ -33,7 +35,8 @@ final class JavaSpreadPuppet implements ChunkListing.Listener {
                 final long stale = arguments.next();
                 index.put(id, tier, needed, arguments.rest(), stale);
             }
-            case "attach" -> index.attach(arguments.next(), arguments.nextInt(), arguments.nextInt(), arguments.next() != 0);
+            case "attach" ->
+                index.attach(arguments.next(), arguments.nextInt(), arguments.nextInt(), arguments.next() != 0);
             case "unindex" -> index.remove(arguments.next());
             default -> throw new AssertionError(name);
         }

@@ -32,7 +32,8 @@ final class Transcripts {
     }
 
     /** Asserts that two transcripts are equal, and adds the names of the events in them to {@code seen}. */
-    static void compare(final long seed, final List<String> javaLines, final List<String> cppLines, final Set<String> seen) {
+    static void compare(
+            final long seed, final List<String> javaLines, final List<String> cppLines, final Set<String> seen) {
         for (int line = 0; line < Math.min(javaLines.size(), cppLines.size()); line++) {
             if (!cppLines.get(line).equals(javaLines.get(line))) {
                 assertThat(cppLines.get(line))

@@ -60,7 +60,8 @@ public final class AcknowledgedSpace {
         held.remove(grant);
         inFlight.put(
                 correlationId,
-                new SentRequest(correlationId, failovers, grant.version(), -grant.bytes(), grant.segmentBytes(), grant));
+                new SentRequest(
+                        correlationId, failovers, grant.version(), -grant.bytes(), grant.segmentBytes(), grant));
     }
 
     void reserved(final long correlationId, final List<Integer> chunks) {
@@ -88,8 +89,9 @@ public final class AcknowledgedSpace {
     }
 
     public int reservationsInFlight() {
-        return Math.toIntExact(
-                inFlight.values().stream().filter(request -> request.bytes() > 0).count());
+        return Math.toIntExact(inFlight.values().stream()
+                .filter(request -> request.bytes() > 0)
+                .count());
     }
 
     List<HeldGrant> held() {
@@ -126,7 +128,8 @@ public final class AcknowledgedSpace {
         final List<SentRequest> possible =
                 outcomes.stream().flatMap(List::stream).distinct().toList();
         final Map<Boolean, List<SentRequest>> isCertain = possible.stream()
-                .collect(Collectors.partitioningBy(request -> outcomes.stream().allMatch(each -> each.contains(request))));
+                .collect(Collectors.partitioningBy(
+                        request -> outcomes.stream().allMatch(each -> each.contains(request))));
         isCertain.getOrDefault(true, List.of()).forEach(this::apply);
         bytesByVersion.clear();
         bytesByVersion.putAll(found);
@@ -164,7 +167,8 @@ public final class AcknowledgedSpace {
      * Checks the reserved bytes of each chunk. The chunks of an unanswered reservation are unknown, so each chunk may
      * hold anything from none to all of its bytes.
      */
-    private void compareChunks(final BlockingOperator operator, final List<SentRequest> done, final List<SentRequest> uncertain) {
+    private void compareChunks(
+            final BlockingOperator operator, final List<SentRequest> done, final List<SentRequest> uncertain) {
         long unknown = 0;
         for (final SentRequest request : done) {
             unknown += Math.max(0, request.bytes());

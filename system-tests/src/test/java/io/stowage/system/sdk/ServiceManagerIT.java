@@ -54,7 +54,8 @@ class ServiceManagerIT {
                 MemberFleet.secure(Program.current(), root.resolve("files"), "cluster.election-timeout=5s")) {
             fleet.awaitCaughtUp();
             fleet.awaitFeatureLevel(true);
-            assertThat(runAsOperator("config", "set", "TOPOLOGY_STABLE_MS", "500ms").status())
+            assertThat(runAsOperator("config", "set", "TOPOLOGY_STABLE_MS", "500ms")
+                            .status())
                     .isZero();
             try (ServerProcess overAeron = example(fleet.channel(), secrets().toString());
                     ServerProcess overTls = example(tlsChannel(fleet), secrets().toString(), ca().toString())) {

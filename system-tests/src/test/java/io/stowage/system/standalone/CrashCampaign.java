@@ -128,7 +128,8 @@ public final class CrashCampaign {
                 }
                 final boolean waitsForSnapshot = round % 2 == 0;
                 final BooleanSupplier trigger = waitsForSnapshot ? this::pollSnapshotInProgress : () -> false;
-                final int answers = waitsForSnapshot ? MAX_REPLIES_BEFORE_SNAPSHOT : random.nextInt(MIN_REPLIES, MAX_REPLIES);
+                final int answers =
+                        waitsForSnapshot ? MAX_REPLIES_BEFORE_SNAPSHOT : random.nextInt(MIN_REPLIES, MAX_REPLIES);
                 load.run(load.replies() + answers, trigger);
                 final boolean wasInProgress = isSnapshotInProgress();
                 final long newest = newestSnapshot();

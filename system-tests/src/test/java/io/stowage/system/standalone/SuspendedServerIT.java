@@ -86,8 +86,7 @@ class SuspendedServerIT {
     }
 
     /** Runs reservations in a new session, runs the action while requests are in flight, and closes the session. */
-    private void reserve(
-            final FaultClients clients, final String channel, final long version, final Runnable action) {
+    private void reserve(final FaultClients clients, final String channel, final long version, final Runnable action) {
         try (ReservationLoad load =
                 new ReservationLoad(clients.session(channel, Role.OPERATOR), random, space, EMS, version)) {
             load.run(REPLIES);

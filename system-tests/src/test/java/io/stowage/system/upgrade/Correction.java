@@ -62,7 +62,11 @@ enum Correction {
     @SuppressWarnings("ImmutableEnumChecker") // Set.of returns an immutable set.
     private final Set<String> fields;
 
-    Correction(final String lastAffectedVersion, final UpgradeLevelMode since, final String query, final String... fields) {
+    Correction(
+            final String lastAffectedVersion,
+            final UpgradeLevelMode since,
+            final String query,
+            final String... fields) {
         this.lastAffectedVersion = lastAffectedVersion;
         this.since = since;
         this.query = query;

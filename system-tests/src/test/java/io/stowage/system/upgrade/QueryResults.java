@@ -72,7 +72,8 @@ record QueryResults(List<String> queries, List<JsonNode> replies) {
         if (then.isObject() && now.isObject()) {
             for (final Map.Entry<String, JsonNode> field : then.properties()) {
                 final String name = field.getKey();
-                if (!IGNORED_FIELDS.contains(name) && corrections.stream().noneMatch(each -> each.appliesTo(query, name))) {
+                if (!IGNORED_FIELDS.contains(name)
+                        && corrections.stream().noneMatch(each -> each.appliesTo(query, name))) {
                     compare(query, where + ' ' + name, field.getValue(), now.path(name), corrections, changes);
                 }
             }

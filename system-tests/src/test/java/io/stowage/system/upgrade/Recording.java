@@ -38,7 +38,8 @@ record Recording(Path version, String name) {
     void unpack(final Path target) {
         final FileAttribute<?> file =
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(directory().resolve("data.zip")))) {
+        try (ZipInputStream zip =
+                new ZipInputStream(Files.newInputStream(directory().resolve("data.zip")))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 final Path path = target.resolve(entry.getName()).normalize();
                 if (entry.isDirectory()) {
@@ -64,7 +65,10 @@ record Recording(Path version, String name) {
 
     /** Returns the released version's {@code journal verify} output for each data directory. */
     List<JsonNode> journals() {
-        return read(directory().resolve("journal.jsonl")).lines().map(Cli::parse).toList();
+        return read(directory().resolve("journal.jsonl"))
+                .lines()
+                .map(Cli::parse)
+                .toList();
     }
 
     /** Returns the released version's output of {@code config show --effective}. */

@@ -32,8 +32,9 @@ public final class ServerUpgrade {
             final int kills,
             final long seed,
             final Consumer<String> progress) {
-        final FaultCounts counts =
-                new CrashCampaign(fault, "process", seed, progress, new ServerUpgrade(versions, kills)::program).run(kills);
+        final FaultCounts counts = new CrashCampaign(
+                        fault, "process", seed, progress, new ServerUpgrade(versions, kills)::program)
+                .run(kills);
         versions.requireRollbackRefused(fault.directory());
         return counts;
     }

@@ -133,7 +133,8 @@ final class ChunkDisks {
                     report.space().map(space -> space.totalBytes()).orElse(Long.MAX_VALUE);
             return site.capacityBytes() <= totalBytes
                     ? new CheckResult(Presence.PRESENT, null, "")
-                    : new CheckResult(Presence.MISSING, null, directory + " is on a smaller disk, mounted at " + mountPoint);
+                    : new CheckResult(
+                            Presence.MISSING, null, directory + " is on a smaller disk, mounted at " + mountPoint);
         }
         final Path before = Path.of(site.mountPoint());
         if (!before.equals(mountPoint) && before.startsWith(mountPoint)) {

@@ -51,7 +51,8 @@ final class DiskActivity {
             final double seconds = (nowNs - sampledNs) / NS_PER_SECOND;
             for (int i = 0; i <= WRITTEN_SECTORS; i++) {
                 final long rate = Math.round(Math.max(0, current[i] - counters[i]) / seconds);
-                perSecond[i] = withHysteresis(perSecond[i], rate, i == READS || i == WRITES ? FEW_REQUESTS : FEW_SECTORS);
+                perSecond[i] =
+                        withHysteresis(perSecond[i], rate, i == READS || i == WRITES ? FEW_REQUESTS : FEW_SECTORS);
             }
         }
         counters = current;

@@ -84,7 +84,8 @@ public final class NodeAgent implements AutoCloseable {
                 .<Supplier<SessionContext>>map(channel ->
                         () -> connection.sessions().get().channel(channel).incarnation(state.incarnation()))
                 .toList();
-        return new ChunkAgent(site, plan, channels, this::measure, this::onChange, disks, diskMeters, this::addLinkSpeed);
+        return new ChunkAgent(
+                site, plan, channels, this::measure, this::onChange, disks, diskMeters, this::addLinkSpeed);
     }
 
     /** Runs one iteration of the agent's loop, and returns the amount of work done; 0 if idle. */

@@ -29,8 +29,12 @@ final class NodePlan {
         final AgentState before = AgentState.load(dataDirectory);
         final String configured = settings.node().dataIp();
         // Never change a saved address automatically: early during boot, the default route may lead to another network.
-        final String ip = !configured.isEmpty() ? configured : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
-        if (ip.equals(DataAddress.LOOPBACK) && configured.isEmpty() && before.dataIp().isEmpty() && !isServerHere) {
+        final String ip =
+                !configured.isEmpty() ? configured : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
+        if (ip.equals(DataAddress.LOOPBACK)
+                && configured.isEmpty()
+                && before.dataIp().isEmpty()
+                && !isServerHere) {
             // Refuse, because the loopback address would be saved permanently.
             throw new AgentException(
                     "this machine has no externally reachable address yet; start the agent once its network is"

@@ -90,7 +90,8 @@ final class SiteMeter {
      * Returns the capacity in bytes for one of the chunks that share a file system. Keeps {@code formerBytes} if it
      * still fits and is close to the new value.
      */
-    static long offeredCapacity(final long availableBytes, final long ownBytes, final int sharers, final long formerBytes) {
+    static long offeredCapacity(
+            final long availableBytes, final long ownBytes, final int sharers, final long formerBytes) {
         final long mostBytes = (availableBytes + ownBytes) / sharers;
         final long reserveBytes = Math.min(availableBytes / RESERVE_DIVISOR, MAX_RESERVE_BYTES);
         final long targetBytes = Math.max(0, (availableBytes + ownBytes - reserveBytes) / sharers);

@@ -54,7 +54,8 @@ final class SitePlanner {
                 .distinct()
                 .toList();
         final Map<Path, ChunkSite> identified = identified(paths, before, firstPort);
-        final Set<Integer> here = identified.values().stream().map(ChunkSite::port).collect(Collectors.toSet());
+        final Set<Integer> here =
+                identified.values().stream().map(ChunkSite::port).collect(Collectors.toSet());
         final Set<Integer> taken = before.takenPorts();
         taken.addAll(here);
         final List<ChunkSite> sites = new ArrayList<>();
@@ -113,7 +114,8 @@ final class SitePlanner {
     }
 
     /** Returns the existing site of a disk on this node, or null if the disk comes from another node. */
-    private static @Nullable ChunkSite existingSite(final AgentState before, final ChunkIdentity identity, final Path path) {
+    private static @Nullable ChunkSite existingSite(
+            final AgentState before, final ChunkIdentity identity, final Path path) {
         final ChunkSite there = at(path, before.sites());
         if (there != null && there.chunk() == identity.chunk()) {
             return there;
@@ -212,7 +214,8 @@ final class SitePlanner {
         };
     }
 
-    private static void add(final Map<String, Candidate> found, final FileSystemReport report, final Path parentDirectory) {
+    private static void add(
+            final Map<String, Candidate> found, final FileSystemReport report, final Path parentDirectory) {
         found.putIfAbsent(identity(report), new Candidate(identity(report), parentDirectory, available(report)));
     }
 

@@ -56,7 +56,8 @@ class ChunkDisksTest {
     void shouldNotMistakeAnUnmountedDiskForAnEmptyOne() throws IOException {
         Files.delete(site.directory().resolve(ChunkIdentity.FILE));
 
-        final ChunkDisks.CheckResult result = disks.check(site.withIdentity(17, site.directory().toString()));
+        final ChunkDisks.CheckResult result =
+                disks.check(site.withIdentity(17, site.directory().toString()));
 
         assertThat(result.presence()).isEqualTo(Presence.MISSING);
         assertThat(result.text()).isEqualTo("nothing is mounted at " + site.directory());

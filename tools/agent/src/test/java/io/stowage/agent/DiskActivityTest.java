@@ -32,6 +32,7 @@ class DiskActivityTest {
     void shouldReportNoLoadWithoutABlockDevice() {
         activity.sample(DiskActivity.countersOf("0:27"), 1, 0);
 
-        assertThat(activity.sample(DiskActivity.countersOf("0:27"), 1, SECOND_NS)).isEmpty();
+        assertThat(activity.sample(DiskActivity.countersOf("0:27"), 1, SECOND_NS))
+                .isEmpty();
     }
 }

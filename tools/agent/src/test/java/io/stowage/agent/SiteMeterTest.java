@@ -28,7 +28,8 @@ class SiteMeterTest {
 
     @Test
     void shouldIncludeSpaceUsedByTheChunks() {
-        assertThat(SiteMeter.offeredCapacity(40 * GIB, 40 * GIB, 2, 0)).isGreaterThan(SiteMeter.offeredCapacity(40 * GIB, 0, 2, 0));
+        assertThat(SiteMeter.offeredCapacity(40 * GIB, 40 * GIB, 2, 0))
+                .isGreaterThan(SiteMeter.offeredCapacity(40 * GIB, 0, 2, 0));
     }
 
     @Test

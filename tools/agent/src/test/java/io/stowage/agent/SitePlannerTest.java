@@ -66,7 +66,8 @@ class SitePlannerTest {
 
     @Test
     void shouldFillGapsBetweenPorts() {
-        final ChunkSite existing = new ChunkSite(10202, directory.resolve("chunks").resolve("chunk-10202"), 0);
+        final ChunkSite existing =
+                new ChunkSite(10202, directory.resolve("chunks").resolve("chunk-10202"), 0);
 
         final List<ChunkSite> sites =
                 planner.named(List.of(directory.resolve("x"), directory.resolve("y")), node(existing), 10201);
@@ -85,7 +86,8 @@ class SitePlannerTest {
                         + " could not be read: ");
         // Existing chunks need no probe of the file system.
         final List<ChunkSite> known = List.of(new ChunkSite(10201, directory.resolve("a"), 0));
-        assertThat(withoutDataDirectory.extend(new AgentState(IP, known, 1), 1, 10201)).isEqualTo(known);
+        assertThat(withoutDataDirectory.extend(new AgentState(IP, known, 1), 1, 10201))
+                .isEqualTo(known);
     }
 
     @Test
@@ -175,7 +177,8 @@ class SitePlannerTest {
         return new AgentState(IP, List.of(sites), 1);
     }
 
-    private void writeIdentity(final int chunk, final String ip, final int port, final String directoryName) throws IOException {
+    private void writeIdentity(final int chunk, final String ip, final int port, final String directoryName)
+            throws IOException {
         new ChunkIdentity(CLUSTER, chunk, ip, port).write(Files.createDirectories(directory.resolve(directoryName)));
     }
 }

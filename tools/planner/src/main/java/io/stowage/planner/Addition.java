@@ -49,7 +49,8 @@ record Addition(
             final Matcher pool = POOL.matcher(UserInput.value(text).replaceAll("[\\s\\p{Z}]+", " "));
             final String poolName = pool.find() ? pool.group(1) : "";
             final Matcher matcher = SYNTAX.matcher(pool.replaceFirst(""));
-            final TopologyResolver.Kind kind = matcher.matches() ? TopologyResolver.Kind.of(matcher.group("kind")) : null;
+            final TopologyResolver.Kind kind =
+                    matcher.matches() ? TopologyResolver.Kind.of(matcher.group("kind")) : null;
             if (kind == null
                     || kind == TopologyResolver.Kind.ZONE
                     || (kind != TopologyResolver.Kind.RACK && matcher.group("nodes") != null)

@@ -59,7 +59,8 @@ final class Additions {
         this.topology = topology;
         this.words = words;
         builder = new FleetBuilder(sandbox);
-        final Set<NodeRow> nodesThatLeave = nodes(leaving.stream().filter(part -> part.kind() != TopologyResolver.Kind.DISK));
+        final Set<NodeRow> nodesThatLeave =
+                nodes(leaving.stream().filter(part -> part.kind() != TopologyResolver.Kind.DISK));
         final Set<NodeRow> inRacksThatLeave =
                 nodes(leaving.stream().filter(part -> part.kind().compareTo(TopologyResolver.Kind.RACK) >= 0));
         final List<NodeRow> all =
@@ -72,12 +73,15 @@ final class Additions {
     }
 
     private Set<NodeRow> nodes(final Stream<TopologyResolver.Part> parts) {
-        return parts.flatMap(part -> part.chunks().stream()).map(topology::nodeOf).collect(Collectors.toSet());
+        return parts.flatMap(part -> part.chunks().stream())
+                .map(topology::nodeOf)
+                .collect(Collectors.toSet());
     }
 
     /** Applies an addition and returns a sentence that describes it. */
     String add(final Addition addition) {
-        final List<TopologyResolver.Part> named = addition.place().isEmpty() ? List.of() : topology.find(addition.place());
+        final List<TopologyResolver.Part> named =
+                addition.place().isEmpty() ? List.of() : topology.find(addition.place());
         check(addition, named);
         final Set<NodeRow> within = named.isEmpty() ? Set.copyOf(fleet.nodes()) : nodes(named.stream());
         final List<DiskModel> disks = models(addition, within);
@@ -92,10 +96,12 @@ final class Additions {
     private void check(final Addition addition, final List<TopologyResolver.Part> named) {
         for (final TopologyResolver.Part part : named) {
             if (part.kind().compareTo(addition.kind()) <= 0) {
-                throw new ToolException(topology.word(addition.kind()) + "s cannot be added to " + topology.title(part));
+                throw new ToolException(
+                        topology.word(addition.kind()) + "s cannot be added to " + topology.title(part));
             }
         }
-        final boolean namesNodes = !named.isEmpty() && named.stream().allMatch(part -> part.kind() == TopologyResolver.Kind.NODE);
+        final boolean namesNodes =
+                !named.isEmpty() && named.stream().allMatch(part -> part.kind() == TopologyResolver.Kind.NODE);
         if (addition.kind() == TopologyResolver.Kind.DISK && !addition.toEach() && !namesNodes) {
             throw new ToolException("where do the new " + words.disk() + "s go? Write 'to' and the name of a "
                     + words.node() + ", or 'to each " + words.node()
@@ -189,7 +195,9 @@ final class Additions {
         }
         return Text.count(addition.count(), "rack") + " of " + words.nodes(nodeCount)
                 + (nodeCount == 1 ? " with " : ", each with ") + DiskModel.describe(disks, words)
-                + (topology.has(TopologyResolver.Kind.ZONE) ? ", to zone " + TopologyResolver.listed(List.copyOf(used)) : "")
+                + (topology.has(TopologyResolver.Kind.ZONE)
+                        ? ", to zone " + TopologyResolver.listed(List.copyOf(used))
+                        : "")
                 + (topology.has(TopologyResolver.Kind.RACK)
                         ? ""
                         : "; no racks are known, so all other " + words.node() + "s count as one rack");

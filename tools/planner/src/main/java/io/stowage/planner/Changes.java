@@ -17,7 +17,11 @@ final class Changes {
 
     /** Applies the losses, drains and additions, and returns one descriptive sentence for each change. */
     static List<String> apply(
-            final WhatIf whatIf, final Sandbox sandbox, final Fleet fleet, final TopologyResolver topology, final Vocabulary words) {
+            final WhatIf whatIf,
+            final Sandbox sandbox,
+            final Fleet fleet,
+            final TopologyResolver topology,
+            final Vocabulary words) {
         final List<TopologyResolver.Part> lost = find(whatIf.losses(), topology);
         final List<TopologyResolver.Part> drained = find(whatIf.drains(), topology);
         final FleetBuilder builder = new FleetBuilder(sandbox);
@@ -87,7 +91,8 @@ final class Changes {
         if (!parts.isEmpty()) {
             final List<ChunkRow> chunks = chunks(parts);
             sentences.add(verb + ' '
-                    + TopologyResolver.listed(parts.stream().map(topology::title).toList()) + ": " + words.disks(chunks.size())
+                    + TopologyResolver.listed(
+                            parts.stream().map(topology::title).toList()) + ": " + words.disks(chunks.size())
                     + " on "
                     + words.nodes(chunks.stream().map(ChunkRow::node).distinct().count()) + ", with "
                     + Text.bytes(chunks.stream()

@@ -51,7 +51,8 @@ record DiskModel(String pool, long capacityBytes, long performanceBytes) {
             throw new ToolException("of which " + words.pool() + " are the new " + words.disk() + "s? Write one of "
                     + TopologyResolver.listed(pools.stream()
                             .map(name -> "'" + words.pool() + ' ' + name + "'")
-                            .toList()) + " at the end of --add");
+                            .toList())
+                    + " at the end of --add");
         }
         final DiskModel usual = mostCommon(chunks.stream().map(chunk -> of(chunk, fleet)), DiskModel::bytes);
         return Collections.nCopies(

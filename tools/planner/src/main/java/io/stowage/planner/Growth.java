@@ -54,8 +54,8 @@ record Growth(@Nullable Long netBytesPerDay, long rawBytesPerDay, String pool) {
     }
 
     String sentence(final InventorySummary summary) {
-        final String raw = Text.bytes(rawBytesPerDay) + " a day on the "
-                + summary.words().disk() + 's';
+        final String raw =
+                Text.bytes(rawBytesPerDay) + " a day on the " + summary.words().disk() + 's';
         return "grow by "
                 + (netBytesPerDay == null
                         ? raw + ", all copies counted"

@@ -97,7 +97,8 @@ public record InventorySummary(
         return Text.percent(1_000_000 - ppm, 1_000_000);
     }
 
-    public static InventorySummary of(final String source, final Sandbox sandbox, final @Nullable Redundancy redundancy) {
+    public static InventorySummary of(
+            final String source, final Sandbox sandbox, final @Nullable Redundancy redundancy) {
         final ClusterStatus status = sandbox.queries().status();
         final List<String> notes = new ArrayList<>(sandbox.notes());
         if (status.eligible() < status.chunks()) {

@@ -73,7 +73,8 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
         final long total = holding.stream().mapToLong(TargetRow::loadBytes).sum();
         final double share = (double) lostBytes / total;
         final Redundancy declared = summary.redundancy();
-        final Redundancy known = declared != null && (widths == 0 || widths == 1L << declared.segments()) ? declared : null;
+        final Redundancy known =
+                declared != null && (widths == 0 || widths == 1L << declared.segments()) ? declared : null;
         final int widest = known != null
                 ? known.segments()
                 : widths == 0 ? Limits.MAX_SEGMENTS_PER_EXTENT : Long.SIZE - 1 - Long.numberOfLeadingZeros(widths);

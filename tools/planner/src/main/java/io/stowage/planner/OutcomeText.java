@@ -134,7 +134,8 @@ final class OutcomeText {
         rows.put("capacity", one -> Text.bytes(one.headroom().capacityBytes()));
         rows.put(
                 "fill, mean",
-                one -> Text.percent(one.headroom().allocatedBytes(), one.headroom().capacityBytes()));
+                one -> Text.percent(
+                        one.headroom().allocatedBytes(), one.headroom().capacityBytes()));
         rows.put("  fullest " + words.disk(), one -> Text.percent(one.fullestPpm(), 1_000_000));
         rows.put("  emptiest " + words.disk(), one -> Text.percent(one.emptiestPpm(), 1_000_000));
         rows.put("new data may take, raw", one -> Text.bytes(Forecast.newBytes(one, redundancy)));
@@ -229,7 +230,9 @@ final class OutcomeText {
                 + "/s (--speed)"
                 + (redundancy != null
                                 && redundancy.dataSegments() > 1
-                                && pool.moves().missingCopyBytes() + pool.moves().rebuiltBytes() > 0
+                                && pool.moves().missingCopyBytes()
+                                                + pool.moves().rebuiltBytes()
+                                        > 0
                         ? "; not counted is that the code reads " + redundancy.dataSegments()
                                 + " bytes for each that it rebuilds"
                         : "");

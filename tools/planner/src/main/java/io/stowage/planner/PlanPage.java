@@ -27,7 +27,8 @@ record PlanPage(InventorySummary summary, List<PoolFigures> today) implements Pa
 
     private Map<String, @Nullable Object> json(final PoolFigures pool) {
         final Map<String, @Nullable Object> json = pool.json(summary.redundancy());
-        json.put("cephMaxAvailBytes", summary.maxAvailBytes().get(pool.headroom().name()));
+        json.put(
+                "cephMaxAvailBytes", summary.maxAvailBytes().get(pool.headroom().name()));
         return json;
     }
 

@@ -116,7 +116,8 @@ record PoolFigures(
     @Nullable
     PoolFigures findIn(final List<PoolFigures> others) {
         return others.stream()
-                .filter(other -> other.headroom.name().equals(headroom.name()) && other.headroom.tier() == headroom.tier())
+                .filter(other ->
+                        other.headroom.name().equals(headroom.name()) && other.headroom.tier() == headroom.tier())
                 .findFirst()
                 .orElse(null);
     }
@@ -156,7 +157,14 @@ record PoolFigures(
                 headroom.keptBytes(),
                 "taking",
                 Json.object(
-                        "disks", headroom.chunks(), "nodes", headroom.nodes(), "racks", headroom.racks(), "zones", headroom.zones()),
+                        "disks",
+                        headroom.chunks(),
+                        "nodes",
+                        headroom.nodes(),
+                        "racks",
+                        headroom.racks(),
+                        "zones",
+                        headroom.zones()),
                 "losable",
                 Json.object(
                         "disks",

@@ -45,9 +45,7 @@ final class PoolText {
             lines.add(Text.wrap("    survives  ", survives, width));
         }
         lines.add(Text.wrap(
-                "    rebuild   ",
-                summary.lacksUsage() ? "not known without the usage" : rebuild(pool, words),
-                width));
+                "    rebuild   ", summary.lacksUsage() ? "not known without the usage" : rebuild(pool, words), width));
         lines.add(Text.wrap("    assumed   ", assumedSpread(headroom, words), width));
         final Undersized undersized = summary.undersized(headroom.name());
         if (undersized != null) {
@@ -146,7 +144,9 @@ final class PoolText {
         if (reported != null) {
             return SurvivalText.statement(reported);
         }
-        return pool.headroom().allocatedBytes() == 0 ? "" : "not known: an inventory does not show where the copies are";
+        return pool.headroom().allocatedBytes() == 0
+                ? ""
+                : "not known: an inventory does not show where the copies are";
     }
 
     /** Describes the assumed spread, as in {@code copies are spread as evenly as possible over 9 hosts in 3 racks}. */

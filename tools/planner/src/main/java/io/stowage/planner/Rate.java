@@ -25,8 +25,8 @@ record Rate(long bytes, long seconds) {
      * @throws IllegalArgumentException if the text is not a rate; the message is a clause that begins with "it".
      */
     static Rate parse(final String text) {
-        final Matcher matcher =
-                SYNTAX.matcher(UserInput.value(text).replaceFirst("bps$", "bit/s").replaceFirst("Bps$", "B/s"));
+        final Matcher matcher = SYNTAX.matcher(
+                UserInput.value(text).replaceFirst("bps$", "bit/s").replaceFirst("Bps$", "B/s"));
         if (!matcher.matches()) {
             throw new IllegalArgumentException("it must give a size and a time");
         }

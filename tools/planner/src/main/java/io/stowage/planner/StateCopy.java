@@ -47,7 +47,10 @@ public final class StateCopy {
     private final Set<Integer> omittedChunks;
     private final Map<List<Object>, Long> byteOverrides;
 
-    private StateCopy(final BlockingQueries server, final Set<Integer> omittedChunks, final Map<List<Object>, Long> byteOverrides) {
+    private StateCopy(
+            final BlockingQueries server,
+            final Set<Integer> omittedChunks,
+            final Map<List<Object>, Long> byteOverrides) {
         this.omittedChunks = omittedChunks;
         this.byteOverrides = byteOverrides;
         original = Fleet.of(server);
@@ -114,7 +117,10 @@ public final class StateCopy {
      * @param bytes replacement values for the chunks' allocated bytes, keyed by chunk ID and tier.
      */
     static Sandbox of(
-            final Sandbox original, final int spare, final Set<Integer> omittedChunks, final Map<List<Object>, Long> bytes) {
+            final Sandbox original,
+            final int spare,
+            final Set<Integer> omittedChunks,
+            final Map<List<Object>, Long> bytes) {
         final Sandbox sandbox = new StateCopy(original.queries(), omittedChunks, bytes).build(spare);
         sandbox.diskNames().putAll(original.diskNames());
         return sandbox;
@@ -202,7 +208,8 @@ public final class StateCopy {
             final long widths = widthsByPoolAndTier.getOrDefault(List.<Object>of(row.pool(), space.tier()), 0L);
             final long normal = bytes - prioritized;
             fleet.addUsage(chunk, space.tier(), Priority.NORMAL, segments(space, normal), normal, widths);
-            fleet.addUsage(chunk, space.tier(), Priority.PRIORITIZED, segments(space, prioritized), prioritized, widths);
+            fleet.addUsage(
+                    chunk, space.tier(), Priority.PRIORITIZED, segments(space, prioritized), prioritized, widths);
         }
         if (row.health() != Health.INITIALIZING) {
             fleet.keepAlive(chunk, capacities, row.health() == Health.WARNING);
@@ -257,10 +264,13 @@ public final class StateCopy {
         for (final HeadroomRow copied : sandbox.queries().headroom()) {
             headrooms.stream()
                     .filter(headroom -> headroom.name().equals(copied.name()) && headroom.tier() == copied.tier())
-                    .filter(headroom -> Math.abs(headroom.newBytes() - copied.newBytes()) > headroom.capacityBytes() / 100)
+                    .filter(headroom ->
+                            Math.abs(headroom.newBytes() - copied.newBytes()) > headroom.capacityBytes() / 100)
                     .forEach(headroom -> sandbox.notes()
-                            .add("In pool " + headroom.name() + ", " + headroom.tier() + ", the server lets new data take "
-                                    + Text.bytes(headroom.newBytes()) + ", and the copy " + Text.bytes(copied.newBytes())
+                            .add("In pool " + headroom.name() + ", " + headroom.tier()
+                                    + ", the server lets new data take "
+                                    + Text.bytes(headroom.newBytes()) + ", and the copy "
+                                    + Text.bytes(copied.newBytes())
                                     + '.'));
         }
     }

@@ -74,19 +74,20 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         final LossRisk risk = worst.moves().risk();
         final boolean losesData = loss(worst).compareTo(LossRisk.Verdict.POSSIBLE) >= 0;
         if (risk != null && losesData) {
-            sentences.add((risk.verdict() == LossRisk.Verdict.CERTAIN ? "Data is lost" : "Data may be lost") + poolSuffix(worst)
-                    + ": " + words.lost(risk) + '.');
+            sentences.add((risk.verdict() == LossRisk.Verdict.CERTAIN ? "Data is lost" : "Data may be lost")
+                    + poolSuffix(worst) + ": " + words.lost(risk) + '.');
         }
         forecast.pools().stream()
                 .filter(pool -> !pool.moves().fits())
-                .forEach(pool ->
-                        sentences.add("It does not fit" + poolSuffix(pool) + ". It takes " + words.missing(pool) + '.'));
+                .forEach(pool -> sentences.add(
+                        "It does not fit" + poolSuffix(pool) + ". It takes " + words.missing(pool) + '.'));
         if (forecast.isFeasible()) {
             sentences.add(
                     forecast.movedBytes() == 0
                             ? "Nothing has to move."
                             : (losesData ? "The rest fits: " : "It fits: ") + Text.bytes(forecast.movedBytes())
-                                    + " to move, in " + OutcomeText.approximateDuration(forecast.seconds()) + " (an estimate).");
+                                    + " to move, in " + OutcomeText.approximateDuration(forecast.seconds())
+                                    + " (an estimate).");
             final long balanced = forecast.pools().stream()
                     .mapToLong(pool -> pool.moves().balancedBytes())
                     .sum();
@@ -110,14 +111,16 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         } else if (forecast.growth() != null) {
             forecast.pools().stream()
                     .filter(pool -> !pool.moves().fits()
-                            && forecast.growth().appliesTo(pool.before().headroom().name()))
+                            && forecast.growth()
+                                    .appliesTo(pool.before().headroom().name()))
                     .forEach(pool -> sentences.add("Until then there is no space to grow" + poolSuffix(pool) + '.'));
         }
         for (final PoolOutcome pool : forecast.pools()) {
             final Undersized undersized = pool.moves().undersized();
             if (undersized != null) {
-                sentences.add("Today the data" + poolSuffix(pool) + " has only " + undersized.describeCopies(undersized.heldCopies())
-                        + "; the plan counts all " + undersized.redundancy().segments() + '.');
+                sentences.add("Today the data" + poolSuffix(pool) + " has only "
+                        + undersized.describeCopies(undersized.heldCopies()) + "; the plan counts all "
+                        + undersized.redundancy().segments() + '.');
             }
         }
         sentences.addAll(today.summary().warnings());

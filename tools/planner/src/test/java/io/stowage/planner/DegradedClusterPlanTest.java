@@ -82,8 +82,8 @@ class DegradedClusterPlanTest {
         final String report = SampleFormat.HDFS.of(Cluster.of(1, 2_000, 500, 500, 500, 500));
 
         assertThat(verdict(plan(report, LOSE_N0))).startsWith("It fits").doesNotContain("HDFS");
-        assertThat(verdict(
-                        plan(report.replace("Under replicated blocks: 0", "\tLow redundancy block groups: 7"), LOSE_N0)))
+        assertThat(verdict(plan(
+                        report.replace("Under replicated blocks: 0", "\tLow redundancy block groups: 7"), LOSE_N0)))
                 .contains("a loss may cost more: 7 low redundancy block groups");
         assertThat(verdict(plan(report.replace("Missing blocks: 0", "Missing blocks: 12"), LOSE_N0)))
                 .startsWith("Data may be lost")

@@ -140,7 +140,8 @@ public final class Alloc extends ClientCommand {
         final int perRequest = Math.max(1, SEGMENTS_PER_REQUEST / scheme.segments());
         Reserved reserved = Reserved.nothing(sender, spaceClass);
         while (reserved.extents().size() < count) {
-            final int requested = Math.min(perRequest, count - reserved.extents().size());
+            final int requested =
+                    Math.min(perRequest, count - reserved.extents().size());
             final Allocation allocation;
             try {
                 allocation = operator.reserve(
@@ -234,15 +235,17 @@ public final class Alloc extends ClientCommand {
             final @Nullable AllocatedItem item,
             final String why,
             final int unknown) {
-        final ReleaseResult release =
-                partial ? ReleaseResult.NOTHING : ReleaseResult.release(operator, granted.sender().incarnation(), granted.locations());
+        final ReleaseResult release = partial
+                ? ReleaseResult.NOTHING
+                : ReleaseResult.release(operator, granted.sender().incarnation(), granted.locations());
         final Reserved kept = granted.without(release.segments());
         if ((item != null && json) || !kept.extents().isEmpty()) {
             show(kept, item == null ? ResultCode.PARTIAL : item.result(), item == null ? null : item.funnel());
         }
         final int left = partial ? 0 : kept.extents().size();
         return new ToolException(
-                new Shortfall(granted.sender(), count, granted.extents().size(), partial, release, left, unknown, why).text());
+                new Shortfall(granted.sender(), count, granted.extents().size(), partial, release, left, unknown, why)
+                        .text());
     }
 
     private void show(final Reserved reserved, final ResultCode result, final @Nullable Funnel funnel) {

@@ -113,7 +113,8 @@ public final class Free extends ClientCommand {
         }
         final long leftBytes = left.stream().mapToLong(ReservationRow::bytes).sum();
         terminal()
-                .line(Text.count(released.chunks().size()) + (released.chunks().size() == 1 ? " segment, " : " segments, ")
+                .line(Text.count(released.chunks().size())
+                        + (released.chunks().size() == 1 ? " segment, " : " segments, ")
                         + Text.bytes(freedBytes) + ", released; " + Text.bytes(leftBytes)
                         + " remain reserved for extent manager " + released.em());
     }

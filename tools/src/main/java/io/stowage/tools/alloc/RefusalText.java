@@ -122,8 +122,8 @@ record RefusalText(
         final int id = poolId();
         return operator.usableRoom().stream()
                 .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
-                .map(row ->
-                        " (" + Text.count(granted + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree())) + " fit)")
+                .map(row -> " (" + Text.count(granted + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree()))
+                        + " fit)")
                 .findFirst()
                 .orElse("");
     }
@@ -140,7 +140,9 @@ record RefusalText(
     }
 
     private static String kept(final HeadroomRow row) {
-        return row.keptBytes() == 0 ? "; the rest is reserved for rebuilds" : "; " + ShortfallText.reservedForRebuilds(row.keptBytes());
+        return row.keptBytes() == 0
+                ? "; the rest is reserved for rebuilds"
+                : "; " + ShortfallText.reservedForRebuilds(row.keptBytes());
     }
 
     private static String loss(final @Nullable WorstLoss loss) {

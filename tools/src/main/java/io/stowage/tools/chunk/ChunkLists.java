@@ -17,8 +17,8 @@ import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.ListOptions;
 import io.stowage.tools.cli.Listing;
-import io.stowage.tools.connect.ListCommand;
 import io.stowage.tools.connect.IdOrName;
+import io.stowage.tools.connect.ListCommand;
 import io.stowage.tools.connect.TableCommand;
 import io.stowage.tools.load.LoadText;
 import java.util.ArrayList;
@@ -42,7 +42,8 @@ public final class ChunkLists {
     public static Listing<ChunkRow> listing(
             final List<ChunkRow> rows, final Fleet fleet, final ChunkLoads loads, final BlockingOperator operator) {
         final long nowMs = operator.status().timeMs();
-        final Map<Integer, SilentChunk> unresponsive = rows.stream().anyMatch(row -> row.health() == Health.DISCONNECTED)
+        final Map<Integer, SilentChunk> unresponsive = rows.stream()
+                        .anyMatch(row -> row.health() == Health.DISCONNECTED)
                 ? operator.silentChunks().stream().collect(Collectors.toMap(SilentChunk::chunk, Function.identity()))
                 : Map.of();
         final List<Column<ChunkRow>> columns = new ArrayList<>(List.of(
@@ -91,7 +92,8 @@ public final class ChunkLists {
         if (unresponsive == null || unresponsive.hold() == SilenceHold.NULL_VAL) {
             return "";
         }
-        final String when = unresponsive.lostAtMs() == 0 ? "when declared" : "in " + Text.duration(unresponsive.lostAtMs() - nowMs);
+        final String when =
+                unresponsive.lostAtMs() == 0 ? "when declared" : "in " + Text.duration(unresponsive.lostAtMs() - nowMs);
         return switch (unresponsive.hold()) {
             case MASS_FAILURE -> when + ", many are unresponsive";
             case MAINTENANCE -> when + ", in maintenance";
@@ -183,8 +185,9 @@ public final class ChunkLists {
             final Listing<ChunkRow> state = listing(List.of(found), fleet, loads, operator);
             return Page.of(
                     json,
-                    style -> state.text(style) + "\n\n" + space(spaceRows, fleet).text(style) + "\n\nLoad: "
-                            + LoadText.line(load) + "\nRemoval: " + removal.text() + health.text());
+                    style ->
+                            state.text(style) + "\n\n" + space(spaceRows, fleet).text(style) + "\n\nLoad: "
+                                    + LoadText.line(load) + "\nRemoval: " + removal.text() + health.text());
         }
     }
 

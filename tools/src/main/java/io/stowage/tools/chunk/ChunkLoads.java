@@ -58,7 +58,8 @@ public final class ChunkLoads {
         final List<ChunkRow> notLost = byLoss.getOrDefault(false, List.of());
         final List<ChunkRow> lost = byLoss.getOrDefault(true, List.of());
         return Text.count(chunks.size(), "chunk") + ", " + segments(notLost) + ", "
-                + bytes(notLost, ChunkRow::capacityAllocated) + " allocated of " + bytes(chunks, ChunkRow::capacityBytes)
+                + bytes(notLost, ChunkRow::capacityAllocated) + " allocated of "
+                + bytes(chunks, ChunkRow::capacityBytes)
                 + " raw"
                 + (lost.isEmpty()
                         ? ""

@@ -60,7 +60,8 @@ public final class OutputOptions {
     /** Prints one page. With {@code --watch}, it first clears the screen. */
     public void showOnce(final Page page) {
         final Terminal terminal = Invocation.of(spec).terminal();
-        final OutputStyle style = json ? OutputStyle.PLAIN : wide ? terminal.style().wide() : terminal.style();
+        final OutputStyle style =
+                json ? OutputStyle.PLAIN : wide ? terminal.style().wide() : terminal.style();
         if (watchSeconds > 0) {
             terminal.clear();
         }

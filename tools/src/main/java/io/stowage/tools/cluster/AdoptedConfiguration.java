@@ -95,7 +95,9 @@ record AdoptedConfiguration(
         final Map<Key, String> values = unmoved();
         values.keySet().removeAll(MACHINE_SPECIFIC);
         values.computeIfPresent(Key.ADMIN_ENDPOINT, (_, _) -> AdminEndpoint.movedTo(old, host, isHostShared));
-        values.computeIfPresent(Key.TLS_ENDPOINT, (_, configured) -> configured.isBlank() ? configured : tlsAt(configured, tlsHost, portShift));
+        values.computeIfPresent(
+                Key.TLS_ENDPOINT,
+                (_, configured) -> configured.isBlank() ? configured : tlsAt(configured, tlsHost, portShift));
         return withConnect(values);
     }
 
@@ -138,7 +140,9 @@ record AdoptedConfiguration(
 
     private String oldHost() {
         final MemberEndpoints.Member previous = oldMember();
-        return previous == null ? "localhost" : TlsEndpoint.parse(previous.ingress()).host();
+        return previous == null
+                ? "localhost"
+                : TlsEndpoint.parse(previous.ingress()).host();
     }
 
     /**

@@ -320,7 +320,8 @@ final class Adoption {
         final Limits limits = limits(from);
         final UUID clusterId =
                 UUID.fromString(result(from, limits).lines().findFirst().orElseThrow());
-        TemporaryMember.saveState(OwnerOnly.createDirectory(loaded), settings.with(limitsOf(limits)), clusterId, from, true);
+        TemporaryMember.saveState(
+                OwnerOnly.createDirectory(loaded), settings.with(limitsOf(limits)), clusterId, from, true);
         return loaded;
     }
 

@@ -99,7 +99,10 @@ final class ClusterBackupCommand implements Runnable {
                 LogCopy copy = LogCopy.start(
                         backupDirectory,
                         options.source(
-                                settings, members.members(), new MemberNameResolver(members, ListedHosts.NONE), false))) {
+                                settings,
+                                members.members(),
+                                new MemberNameResolver(members, ListedHosts.NONE),
+                                false))) {
             // With --from, the local configuration may belong to another cluster.
             if (from == null) {
                 Backup.saveConfiguration(backupDirectory, ConfigurationFile.text(settings.explicitValues()));

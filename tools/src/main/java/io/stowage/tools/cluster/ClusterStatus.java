@@ -66,7 +66,8 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
     }
 
     private Map<Integer, MemberStatus> reports(final List<Path> localDirectories) {
-        final List<Path> running = localDirectories.stream().filter(MembersView::isRunning).toList();
+        final List<Path> running =
+                localDirectories.stream().filter(MembersView::isRunning).toList();
         final Map<Integer, MemberStatus> reports = new HashMap<>();
         if (running.isEmpty() && hasLeader) {
             queryLeader().forEach(status -> reports.put(status.member(), status));
@@ -122,7 +123,9 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
     }
 
     private static Map<String, @Nullable Object> json(
-            final MembersView.Row row, final @Nullable MemberStatus status, final @Nullable StateHashCounters compared) {
+            final MembersView.Row row,
+            final @Nullable MemberStatus status,
+            final @Nullable StateHashCounters compared) {
         final Map<String, @Nullable Object> object = Json.object(
                 "member", row.member(),
                 "endpoint", row.endpoint(),

@@ -117,8 +117,8 @@ final class ClusterUp implements Runnable {
         }
         if (MembersView.isAnyAlive(found)) {
             throw new ToolException(
-                    "members of " + directory + " run already; look at them with 'stowage cluster status --dir " + directory
-                            + "', stop them first, or choose another directory with --dir");
+                    "members of " + directory + " run already; look at them with 'stowage cluster status --dir "
+                            + directory + "', stop them first, or choose another directory with --dir");
         }
         if (found.size() != count) {
             throw new ToolException(directory + " has the files of " + found.size() + " members; use --members "

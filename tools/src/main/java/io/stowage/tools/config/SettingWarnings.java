@@ -42,8 +42,8 @@ final class SettingWarnings {
         final List<String> warnings = new ArrayList<>();
         final String suggestion = ClusterSetting.suggestWithUnit(key, text);
         if (!suggestion.isEmpty()) {
-            warnings.add("'" + text + "' without a unit is " + ClusterSetting.text(key, value) + "; write '" + suggestion
-                    + "' if that is meant");
+            warnings.add("'" + text + "' without a unit is " + ClusterSetting.text(key, value) + "; write '"
+                    + suggestion + "' if that is meant");
         }
         switch (key) {
             case RECOVER_DELAY_MS -> addRecoverDelay(warnings, operator);

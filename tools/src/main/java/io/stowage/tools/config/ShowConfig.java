@@ -74,7 +74,8 @@ final class ShowConfig implements Runnable {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(connect.directory().ofServerOrMember()),
                 Invocation.of(spec).overrides());
-        settings.unitWarnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
+        settings.unitWarnings()
+                .forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
         return new Listing<>(
                 List.of(Key.values()),
                 key -> Json.object(

@@ -34,12 +34,14 @@ final class ConnectionDiagnosis {
         }
         final Path directory = options.directory().ofServerOrMember();
         final Settings settings = options.settings();
-        final boolean isLocalCluster = !options.isSpecified() || isListed(settings.string(Key.CLUSTER_MEMBERS), connection);
+        final boolean isLocalCluster =
+                !options.isSpecified() || isListed(settings.string(Key.CLUSTER_MEMBERS), connection);
         final MemberCensus census = connection.censusIfKnown(
                 isLocalCluster ? MemberListFile.read(directory).hosts() : Map.of());
         final boolean hasMemberHere =
                 isLocalCluster && !settings.string(Key.CLUSTER_MEMBERS).isEmpty();
-        return UnresponsiveFindings.ofAll(census.answers(), census.running(), hasMemberHere ? note(directory, settings) : "", why);
+        return UnresponsiveFindings.ofAll(
+                census.answers(), census.running(), hasMemberHere ? note(directory, settings) : "", why);
     }
 
     private static boolean isListed(final String members, final ServerConnection connection) {

@@ -120,7 +120,10 @@ public final class Drain {
      * @param printsEstimate whether to print the full estimate first; otherwise a summary is appended to the prompt.
      */
     public void run(
-            final String question, final Confirmation confirmation, final DrainOptions options, final boolean printsEstimate) {
+            final String question,
+            final Confirmation confirmation,
+            final DrainOptions options,
+            final boolean printsEstimate) {
         final List<ChunkRow> inUse = chunks.stream()
                 .filter(chunk -> chunk.adminState() == AdminState.IN_USE)
                 .toList();
@@ -142,7 +145,9 @@ public final class Drain {
         if (unregisters || !inUse.isEmpty() || !unresponsive.isEmpty()) {
             confirmation.require(question
                     + (printsEstimate ? "" : contract.brief())
-                    + (unresponsive.isEmpty() ? "" : " Unresponsive, and will be declared lost: " + names(unresponsive) + '.'));
+                    + (unresponsive.isEmpty()
+                            ? ""
+                            : " Unresponsive, and will be declared lost: " + names(unresponsive) + '.'));
         }
         // Declare unresponsive chunks lost first; otherwise moves from them would start and never finish.
         unresponsive.forEach(chunk ->
@@ -212,7 +217,10 @@ public final class Drain {
 
     /** Prints a warning for each obstacle to the drain and each risk of it. */
     public void warn() {
-        Stream.of(PoolAfterRemoval.warnings(operator, remaining), contract.shortfall().stream().toList(), contract.warnings())
+        Stream.of(
+                        PoolAfterRemoval.warnings(operator, remaining),
+                        contract.shortfall().stream().toList(),
+                        contract.warnings())
                 .flatMap(List::stream)
                 .forEach(warning -> terminal.error("warning: " + warning));
     }

@@ -6,8 +6,8 @@ import io.stowage.codecs.AdminState;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.connect.ActionCommand;
-import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.connect.FeatureLevelChecks;
+import io.stowage.tools.connect.IdOrName;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -117,7 +117,8 @@ public final class DrainCommands {
     /** Drains individually named chunks. */
     @Command(
             name = "drain",
-            description = {"Drain chunks as one set. They stay registered until 'chunk complete-removal'.", RESUME_HINT})
+            description = {"Drain chunks as one set. They stay registered until 'chunk complete-removal'.", RESUME_HINT
+            })
     public static final class DrainChunks extends DrainSet {
         @Parameters(paramLabel = "CHUNK", arity = "1..*", split = ",", description = "Chunks: id, or HOST:PORT.")
         private List<IdOrName> named = new ArrayList<>();

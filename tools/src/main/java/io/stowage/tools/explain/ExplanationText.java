@@ -3,9 +3,9 @@ package io.stowage.tools.explain;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.common.explain.ChoiceExplanation;
+import io.stowage.common.explain.Phrases;
 import io.stowage.common.explain.RefusalExplanation;
 import io.stowage.common.explain.Remedies;
-import io.stowage.common.explain.Phrases;
 import io.stowage.common.text.Text;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.explain.Explanation.Asked;
@@ -290,8 +290,8 @@ final class ExplanationText {
     private record Row(String what, Candidate candidate) {}
 
     private static String candidateTable(final List<Row> rows) {
-        final int decimals =
-                Phrases.decimals(rows.stream().map(row -> row.candidate().load()).toList());
+        final int decimals = Phrases.decimals(
+                rows.stream().map(row -> row.candidate().load()).toList());
         final boolean hasRunning = rows.stream().anyMatch(row -> row.candidate().running() > 0);
         final List<Column<Row>> columns = new ArrayList<>(List.of(
                 Column.word("  ", row -> "  "),

@@ -65,7 +65,8 @@ final class SetLicence extends ActionCommand {
         }
         final Outcome outcome = operator.command(() -> operator.client()
                 .licence(licence.maxNodes(), licence.maxChunks(), licence.maxRawBytes(), licence.expiryMs()));
-        return printOutcome(outcome, LicenceCommand.text(licence, nowMs), "licence", LicenceCommand.json(licence, nowMs));
+        return printOutcome(
+                outcome, LicenceCommand.text(licence, nowMs), "licence", LicenceCommand.json(licence, nowMs));
     }
 
     private Licence changed(final Licence old, final long nowMs) {

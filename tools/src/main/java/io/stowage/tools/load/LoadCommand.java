@@ -62,7 +62,8 @@ public final class LoadCommand extends TableCommand {
         if (level == Level.CLUSTER || level == Level.ZONE) {
             columns.add(Column.<Row>word(level.name(), Row::key).optional(level == Level.CLUSTER ? 1 : 0));
         } else {
-            columns.add(Column.<Row>figure(level.name(), Row::key).withAliases(row -> List.of(String.valueOf(row.name))));
+            columns.add(
+                    Column.<Row>figure(level.name(), Row::key).withAliases(row -> List.of(String.valueOf(row.name))));
             columns.add(Column.word("NAME", row -> String.valueOf(row.name)));
         }
         columns.add(figure("READ IOPS", Quantity.COUNT, IoLoad::readIops, Text::count));

@@ -16,8 +16,8 @@ import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.cli.Listing;
 import io.stowage.tools.connect.ActionCommand;
-import io.stowage.tools.connect.ListCommand;
 import io.stowage.tools.connect.IdOrName;
+import io.stowage.tools.connect.ListCommand;
 import io.stowage.tools.connect.TableCommand;
 import io.stowage.tools.drain.DrainCommands;
 import io.stowage.tools.node.stop.MayStop;
@@ -68,7 +68,8 @@ public final class NodeCommand extends Group {
                 rows,
                 node -> json(node, used.apply(node)),
                 List.of(
-                        Column.<NodeRow>figure("NODE", NodeRow::node).withAliases(node -> List.of(node.name(), node.dataIp())),
+                        Column.<NodeRow>figure("NODE", NodeRow::node)
+                                .withAliases(node -> List.of(node.name(), node.dataIp())),
                         Column.word("NAME", NodeRow::name),
                         Column.<NodeRow>word("DATA IP", NodeRow::dataIp).optional(1),
                         Column.<NodeRow>word("ZONE", NodeRow::zone).optional(4),

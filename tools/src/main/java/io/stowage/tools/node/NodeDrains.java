@@ -94,7 +94,8 @@ final class NodeDrains {
             final int id = node.node();
             final String question =
                     "Unregister " + label(node) + (chunks.isEmpty() ? "" : " with " + Drain.names(chunks)) + '?';
-            return drain(operator, fleet, chunks, question, drain -> unregisterNode(operator, fleet, id, chunks, drain));
+            return drain(
+                    operator, fleet, chunks, question, drain -> unregisterNode(operator, fleet, id, chunks, drain));
         }
 
         private int unregisterNode(

@@ -76,7 +76,8 @@ final class NodePage {
         lines.add("holds     " + loads.total(chunks));
         lines.add("space     " + describeFreeSpace(chunks, ChunkRow::capacityBytes, ChunkRow::capacityAllocated));
         if (chunks.stream().anyMatch(chunk -> chunk.performanceBytes() > 0)) {
-            lines.add("perform.  " + describeFreeSpace(chunks, ChunkRow::performanceBytes, ChunkRow::performanceAllocated));
+            lines.add("perform.  "
+                    + describeFreeSpace(chunks, ChunkRow::performanceBytes, ChunkRow::performanceAllocated));
         }
         lines.add("load      " + LoadText.line(load));
         return Page.of(json, style -> String.join("\n", lines) + "\n\n" + disks.text(style) + health.text());

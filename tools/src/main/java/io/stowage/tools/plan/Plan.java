@@ -9,9 +9,9 @@ import io.stowage.common.text.ToolException;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.planner.InventoryLoader;
+import io.stowage.planner.InventorySummary;
 import io.stowage.planner.Sandbox;
 import io.stowage.planner.StateCopy;
-import io.stowage.planner.InventorySummary;
 import io.stowage.planner.WhatIfPage;
 import io.stowage.planner.inventory.Inventories;
 import io.stowage.planner.inventory.Inventory;
@@ -64,7 +64,8 @@ import picocli.CommandLine.Spec;
             "  a table    CSV with headings like node, rack, disks, disk size, used"
         })
 public final class Plan implements Callable<Integer> {
-    private static final List<String> SERVER_OPTIONS = List.of("--connect", "--dir", "--secrets", "--cluster", "--config");
+    private static final List<String> SERVER_OPTIONS =
+            List.of("--connect", "--dir", "--secrets", "--cluster", "--config");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -184,7 +185,8 @@ public final class Plan implements Callable<Integer> {
             if (files.isEmpty()
                     && !hint.longestName().equals("--redundancy")
                     && parsed.hasMatchedOption(hint.longestName())) {
-                throw usageError(hint.longestName() + " says how to read the files of --of; name them, or leave it out");
+                throw usageError(
+                        hint.longestName() + " says how to read the files of --of; name them, or leave it out");
             }
         }
     }

@@ -18,7 +18,8 @@ record ServerNeeds(CpuSet cpus, int maxSessions, String host) {
         try {
             cpus = CpuSet.parse(settings.string(Key.SERVER_CPUS));
         } catch (final IllegalArgumentException e) {
-            throw settings.invalidValue(Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is not a list of CPUs"));
+            throw settings.invalidValue(
+                    Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is not a list of CPUs"));
         }
         final String endpoint =
                 settings.string(Key.CLUSTER_MEMBERS).isEmpty() ? settings.string(Key.SERVER_ENDPOINT) : "";

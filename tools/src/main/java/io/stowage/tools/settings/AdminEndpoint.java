@@ -28,7 +28,8 @@ public final class AdminEndpoint {
         try {
             admin = HostPort.parse(configured, portOf(endpoint));
         } catch (final IllegalArgumentException e) {
-            throw settings.invalidValue(Key.ADMIN_ENDPOINT, "it " + e.getMessage() + "; write HOST, HOST:PORT, or none");
+            throw settings.invalidValue(
+                    Key.ADMIN_ENDPOINT, "it " + e.getMessage() + "; write HOST, HOST:PORT, or none");
         }
         return new AdminSettings(admin.host(), admin.port(), Version.text())
                 .withHostNames(List.of(settings.string(Key.ADMIN_HOST_NAMES).split(",", -1)));

@@ -132,7 +132,9 @@ public final class ClusterSetting {
         final Quantity quantity = quantity(key);
         final long typical = setting == null ? 0 : typicalValue(setting) * (quantity == Quantity.TIME ? NS_PER_MS : 1);
         final String suggestion = quantity.suggestUnit(text, typical);
-        return setting != null && !suggestion.isEmpty() && value(key, suggestion) <= setting.maximum() ? suggestion : "";
+        return setting != null && !suggestion.isEmpty() && value(key, suggestion) <= setting.maximum()
+                ? suggestion
+                : "";
     }
 
     /** Returns a setting's typical value: its default, or 10 % for the headroom limit, whose default is AUTO. */

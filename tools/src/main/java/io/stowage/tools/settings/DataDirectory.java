@@ -45,7 +45,9 @@ public final class DataDirectory {
      * processes use the same path.
      */
     public Path path() {
-        final Path path = (directoryOption == null ? defaultPath() : directoryOption).toAbsolutePath().normalize();
+        final Path path = (directoryOption == null ? defaultPath() : directoryOption)
+                .toAbsolutePath()
+                .normalize();
         try {
             return Files.exists(path) ? path.toRealPath() : path;
         } catch (final IOException e) {

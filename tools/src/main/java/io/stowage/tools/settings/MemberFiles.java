@@ -160,7 +160,9 @@ public final class MemberFiles {
         final Path file = directory.resolve(Settings.FILE);
         final String configured =
                 Settings.load(Files.exists(file) ? file : null, Map.of()).string(Key.CLUSTER_MEMBER);
-        return configured.isEmpty() ? HostDirectory.memberNumber(directory) : OptionalInt.of(Integer.parseInt(configured));
+        return configured.isEmpty()
+                ? HostDirectory.memberNumber(directory)
+                : OptionalInt.of(Integer.parseInt(configured));
     }
 
     /**

@@ -91,13 +91,15 @@ public final class ServerSettings {
                 CpuSet.parse(cpus);
             }
         } catch (final IllegalArgumentException e) {
-            throw settings.invalidValue(Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is not a list of CPUs"));
+            throw settings.invalidValue(
+                    Key.SERVER_CPUS, Objects.requireNonNullElse(e.getMessage(), "it is not a list of CPUs"));
         }
         return config;
     }
 
     private static int datagramPort(final Settings settings) {
-        final String configured = settings.string(Key.SERVER_DATAGRAM_PORT).strip().toLowerCase(Locale.ROOT);
+        final String configured =
+                settings.string(Key.SERVER_DATAGRAM_PORT).strip().toLowerCase(Locale.ROOT);
         final String endpoint = settings.string(Key.SERVER_ENDPOINT);
         try {
             if (configured.equals("none") || endpoint.isEmpty()) {

@@ -104,7 +104,8 @@ final class MutationReport {
                 : result.fault().openShrinker().shrink(found.seeds(), steps, line -> progress.printIfDue(() -> line));
     }
 
-    private static Map<String, @Nullable Object> jsonOf(final MutationResult result, final Optional<ShrunkFailure> small) {
+    private static Map<String, @Nullable Object> jsonOf(
+            final MutationResult result, final Optional<ShrunkFailure> small) {
         final Finding first = result.first();
         final Map<String, @Nullable Object> page = Json.object(
                 "fault", result.fault().name(),

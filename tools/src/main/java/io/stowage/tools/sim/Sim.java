@@ -182,8 +182,7 @@ public final class Sim implements Callable<Integer> {
 
     private Integer swarm(final SimReport report, final Running running, final int workers) {
         final AtomicLong next = new AtomicLong(firstSeed());
-        return report.runMany(
-                () -> OptionalLong.of(next.getAndIncrement()), running, workers, SimReport.TIME_LIMITED);
+        return report.runMany(() -> OptionalLong.of(next.getAndIncrement()), running, workers, SimReport.TIME_LIMITED);
     }
 
     private long firstSeed() {
@@ -237,8 +236,8 @@ public final class Sim implements Callable<Integer> {
         }
         refuseWith("--disks", List.of("--mutations", "--fault", "--mistake", "--ems"));
         if (steps > DiskSimulation.STEPS_MAX || chunks > DiskSimulation.CHUNKS_MAX) {
-            throw usageError("--disks takes at most " + DiskSimulation.STEPS_MAX + " steps and " + DiskSimulation.CHUNKS_MAX
-                    + " chunks; run more seeds instead");
+            throw usageError("--disks takes at most " + DiskSimulation.STEPS_MAX + " steps and "
+                    + DiskSimulation.CHUNKS_MAX + " chunks; run more seeds instead");
         }
     }
 

@@ -80,7 +80,8 @@ public record TopPage(Observation observation, Rates rates, ClusterStatus status
         final List<Problem> problems = Diagnosis.of(observation).problems();
         problems.stream()
                 .limit(FINDINGS)
-                .forEach(problem -> lines.add(truncate("          " + problem.cause().text(), style)));
+                .forEach(problem ->
+                        lines.add(truncate("          " + problem.cause().text(), style)));
         if (problems.size() > FINDINGS) {
             lines.add("          and " + (problems.size() - FINDINGS) + " more: stowage health");
         }
@@ -135,7 +136,9 @@ public record TopPage(Observation observation, Rates rates, ClusterStatus status
         observation.headroom().stream()
                 .filter(row -> row.pool() == pool.row().pool() && row.tier() == tier)
                 .forEach(row -> lines.add(truncate(
-                        "rebuild   " + label + HeadroomText.rebuild(row, observation).getFirst(), style)));
+                        "rebuild   " + label
+                                + HeadroomText.rebuild(row, observation).getFirst(),
+                        style)));
     }
 
     /** Returns the total fill of all pools and both tiers. */
@@ -150,7 +153,8 @@ public record TopPage(Observation observation, Rates rates, ClusterStatus status
                 : line.substring(0, DisplayWidth.fitting(line, style.width() - 3)) + "...";
     }
 
-    private static <T> String table(final List<T> all, final int rows, final List<Column<T>> columns, final OutputStyle style) {
+    private static <T> String table(
+            final List<T> all, final int rows, final List<Column<T>> columns, final OutputStyle style) {
         final String table = Table.of(all.subList(0, Math.min(rows, all.size())), columns, style);
         final int note = table.lastIndexOf("\nnot shown: ");
         return note < 0 ? table : table.substring(0, note);

@@ -35,7 +35,8 @@ class PageTest {
 
     @Test
     void shouldColourStatesIfColourIsEnabled() {
-        assertThat(listing(new Row(1, "HEALTHY")).text(new OutputStyle(true, 80))).contains("\033[32mHEALTHY\033[0m");
+        assertThat(listing(new Row(1, "HEALTHY")).text(new OutputStyle(true, 80)))
+                .contains("\033[32mHEALTHY\033[0m");
         assertThat(listing(new Row(1, "LOST")).text(new OutputStyle(true, 80))).contains("\033[31mLOST\033[0m");
     }
 

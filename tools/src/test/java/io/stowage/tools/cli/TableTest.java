@@ -26,6 +26,7 @@ class TableTest {
 
     @Test
     void shouldDropAColumnThatWideCharactersPushOffTheScreen() {
-        assertThat(Table.of(List.of("東京ラック"), COLUMNS, new OutputStyle(false, 16))).contains("not shown: CHARS");
+        assertThat(Table.of(List.of("東京ラック"), COLUMNS, new OutputStyle(false, 16)))
+                .contains("not shown: CHARS");
     }
 }

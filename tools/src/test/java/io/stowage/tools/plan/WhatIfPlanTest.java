@@ -60,7 +60,9 @@ class WhatIfPlanTest {
     void shouldAddTheSpecifiedHardware() {
         assertTib(pool("--add 2 racks of 3 hosts with 4x1TiB"), "/after/capacityBytes", 80 + 24);
         assertTib(pool("--add 2 disks of 1 TiB to each node --add disk to A"), "/after/capacityBytes", 80 + 8 + 10);
-        assertThat(whatIf("--lose c --add 1 node with 5TiB disks").get("changes").toString())
+        assertThat(whatIf("--lose c --add 1 node with 5TiB disks")
+                        .get("changes")
+                        .toString())
                 .contains("2 disks of 5 TiB: 1 to rack r3");
         assertThat(whatIf("--drain r1 --add 2 nodes").get("changes").toString()).contains("1 to rack r2, 1 to rack r3");
     }

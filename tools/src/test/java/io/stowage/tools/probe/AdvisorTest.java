@@ -96,11 +96,14 @@ final class AdvisorTest {
     void shouldNotAdviseIsolatingMostCpusOrANonexistentOne() throws IOException {
         writeUntunedMachine();
 
-        assertThat(adviceOn("shared cores", advise("0-6", "")).remedy()).contains("server.cpus = \"7\" in stowage.conf");
-        assertThat(adviceOn("shared cores", advise("12", "")).found()).isEqualTo("server.cpus is 12, but the CPUs are 0-7");
+        assertThat(adviceOn("shared cores", advise("0-6", "")).remedy())
+                .contains("server.cpus = \"7\" in stowage.conf");
+        assertThat(adviceOn("shared cores", advise("12", "")).found())
+                .isEqualTo("server.cpus is 12, but the CPUs are 0-7");
 
         write(CPUS + "online", "0-1");
-        assertThat(adviceOn("shared cores", advise("", "")).remedy()).containsExactly("give the machine 4 CPUs or more");
+        assertThat(adviceOn("shared cores", advise("", "")).remedy())
+                .containsExactly("give the machine 4 CPUs or more");
     }
 
     @Test

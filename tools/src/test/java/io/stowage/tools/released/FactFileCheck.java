@@ -39,7 +39,8 @@ final class FactFileCheck implements CompatibilityCheck {
     }
 
     @Override
-    public List<BreakingChange> breakingChanges(final Path directory, final Corrections corrections) throws IOException {
+    public List<BreakingChange> breakingChanges(final Path directory, final Corrections corrections)
+            throws IOException {
         return InterfaceFacts.parse(Files.readAllLines(directory.resolve(file))).missingIn(facts());
     }
 }

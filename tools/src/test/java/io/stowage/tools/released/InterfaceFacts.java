@@ -51,8 +51,8 @@ final class InterfaceFacts {
 
     List<String> lines() {
         final List<String> lines = new ArrayList<>();
-        propertiesByName.forEach(
-                (name, properties) -> lines.add(properties.isEmpty() ? name : name + ": " + String.join(", ", properties)));
+        propertiesByName.forEach((name, properties) ->
+                lines.add(properties.isEmpty() ? name : name + ": " + String.join(", ", properties)));
         return lines;
     }
 
@@ -68,11 +68,13 @@ final class InterfaceFacts {
                 }
                 return;
             }
-            final List<String> lost =
-                    properties.stream().filter(property -> !holds(property, now)).toList();
+            final List<String> lost = properties.stream()
+                    .filter(property -> !holds(property, now))
+                    .toList();
             if (!lost.isEmpty()) {
-                final List<String> gained =
-                        now.stream().filter(property -> !properties.contains(property)).toList();
+                final List<String> gained = now.stream()
+                        .filter(property -> !properties.contains(property))
+                        .toList();
                 missing.add(new BreakingChange(
                         name,
                         "was '" + String.join(", ", lost) + "', and is "

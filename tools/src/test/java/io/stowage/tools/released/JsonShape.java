@@ -18,7 +18,8 @@ final class JsonShape {
         add(facts, name, ", field ", value);
     }
 
-    private static void add(final InterfaceFacts facts, final String path, final String separator, final JsonNode value) {
+    private static void add(
+            final InterfaceFacts facts, final String path, final String separator, final JsonNode value) {
         switch (value.getNodeType()) {
             case OBJECT -> {
                 facts.add(path, "object");

@@ -17,7 +17,8 @@ record Release(String name, Path directory) {
 
     static List<Release> all() throws IOException {
         try (Stream<Path> directories = Files.list(RELEASES)) {
-            return directories.filter(Files::isDirectory)
+            return directories
+                    .filter(Files::isDirectory)
                     .sorted()
                     .map(directory -> new Release(directory.getFileName().toString(), directory))
                     .toList();
@@ -29,7 +30,8 @@ record Release(String name, Path directory) {
      *
      * @throws IllegalArgumentException if the name is not a version number, or that release already exists.
      */
-    static void write(final Path releases, final String name, final List<CompatibilityCheck> checks) throws IOException {
+    static void write(final Path releases, final String name, final List<CompatibilityCheck> checks)
+            throws IOException {
         if (!name.matches("\\d+(\\.\\d+)+")) {
             throw new IllegalArgumentException("a release has a name like 0.2, not '" + name + "'");
         }

@@ -53,8 +53,8 @@ class ReleasedInterfacesTest {
     void shouldStayCompatibleWithEachRelease(final Release release, final String name) throws IOException {
         final Corrections corrections = Corrections.read(release.directory());
 
-        final List<BreakingChange> changes =
-                corrections.uncorrected(Objects.requireNonNull(CHECKS.get(name)).breakingChanges(release.directory(), corrections));
+        final List<BreakingChange> changes = corrections.uncorrected(
+                Objects.requireNonNull(CHECKS.get(name)).breakingChanges(release.directory(), corrections));
 
         if (!changes.isEmpty()) {
             throw new AssertionError(message(release, name, changes));
@@ -90,7 +90,8 @@ class ReleasedInterfacesTest {
         final List<String> commands = CommandLineFacts.ofCurrentCode().lines().stream()
                 .filter(line -> line.contains(" --json: "))
                 .map(line -> line.substring("stowage ".length(), line.indexOf(" --json: ")))
-                .filter(command -> !JsonFacts.commands().contains(command) && !JsonFacts.SKIPPED_COMMANDS.contains(command))
+                .filter(command ->
+                        !JsonFacts.commands().contains(command) && !JsonFacts.SKIPPED_COMMANDS.contains(command))
                 .toList();
 
         assertThat(commands)

@@ -41,7 +41,8 @@ final class ScenarioCompatibilityCheck implements CompatibilityCheck {
     }
 
     @Override
-    public List<BreakingChange> breakingChanges(final Path directory, final Corrections corrections) throws IOException {
+    public List<BreakingChange> breakingChanges(final Path directory, final Corrections corrections)
+            throws IOException {
         changes.clear();
         final InterfaceFacts current = run(directory.resolve(SUBDIRECTORY), corrections);
         final boolean areAllRepliesKnown = changes.isEmpty();

@@ -27,7 +27,8 @@ final class SchemaCompatibilityCheck implements CompatibilityCheck {
     }
 
     @Override
-    public List<BreakingChange> breakingChanges(final Path directory, final Corrections corrections) throws IOException {
+    public List<BreakingChange> breakingChanges(final Path directory, final Corrections corrections)
+            throws IOException {
         try (InputStream old = Files.newInputStream(directory.resolve(FILE));
                 InputStream now = currentSchema()) {
             return breakingChanges(parse(old), parse(now));

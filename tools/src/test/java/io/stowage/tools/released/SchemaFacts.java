@@ -53,10 +53,15 @@ record SchemaFacts(MessageSchema schema, InterfaceFacts facts) {
         for (final Field field : fields) {
             if (field.dimensionType() != null) {
                 final String group = parent + ", group " + field.name();
-                facts.add(group, "id " + field.id(), field.dimensionType().name(), variableLengthParts(field.groupFields()));
+                facts.add(
+                        group,
+                        "id " + field.id(),
+                        field.dimensionType().name(),
+                        variableLengthParts(field.groupFields()));
                 add(group, field.groupFields());
             } else {
-                facts.add(parent + ", field " + field.name(), "id " + field.id(), typeOf(field.type()), position(field));
+                facts.add(
+                        parent + ", field " + field.name(), "id " + field.id(), typeOf(field.type()), position(field));
             }
         }
     }

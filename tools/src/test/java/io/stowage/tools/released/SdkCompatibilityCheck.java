@@ -27,7 +27,8 @@ final class SdkCompatibilityCheck implements CompatibilityCheck {
     }
 
     @Override
-    public List<BreakingChange> breakingChanges(final Path directory, final Corrections corrections) throws IOException {
+    public List<BreakingChange> breakingChanges(final Path directory, final Corrections corrections)
+            throws IOException {
         return breakingChanges(Files.readAllBytes(directory.resolve(FILE)), SdkJar.ofCurrentCode());
     }
 
@@ -49,7 +50,8 @@ final class SdkCompatibilityCheck implements CompatibilityCheck {
         add(changes, "class " + name, type.getSuperclass());
         type.getInterfaces().forEach(parent -> add(changes, "class " + name, parent));
         type.getFields().forEach(field -> add(changes, "field " + name + '.' + field.getName(), field));
-        type.getConstructors().forEach(constructor -> add(changes, "constructor " + signature(name, constructor), constructor));
+        type.getConstructors()
+                .forEach(constructor -> add(changes, "constructor " + signature(name, constructor), constructor));
         type.getMethods()
                 .forEach(method -> add(changes, "method " + signature(name + '.' + method.getName(), method), method));
     }
@@ -61,7 +63,8 @@ final class SdkCompatibilityCheck implements CompatibilityCheck {
                 .collect(Collectors.joining(", ", name + '(', ")"));
     }
 
-    private static void add(final List<BreakingChange> changes, final String element, final JApiCompatibility compared) {
+    private static void add(
+            final List<BreakingChange> changes, final String element, final JApiCompatibility compared) {
         for (final JApiCompatibilityChange change : compared.getCompatibilityChanges()) {
             if (!change.isBinaryCompatible() || !change.isSourceCompatible()) {
                 changes.add(new BreakingChange(element, describe(change)));

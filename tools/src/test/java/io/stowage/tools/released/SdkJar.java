@@ -164,7 +164,8 @@ final class SdkJar {
         type.superclass().ifPresent(parent -> enqueueReferencedTypes("L" + parent.asInternalName()));
         type.interfaces().forEach(parent -> enqueueReferencedTypes("L" + parent.asInternalName()));
         type.fields().forEach(field -> enqueueReferencedTypes(field.fieldType().stringValue()));
-        type.methods().forEach(method -> enqueueReferencedTypes(method.methodType().stringValue()));
+        type.methods()
+                .forEach(method -> enqueueReferencedTypes(method.methodType().stringValue()));
         enqueueGenericTypes(type);
         type.fields().forEach(this::enqueueGenericTypes);
         type.methods().forEach(this::enqueueGenericTypes);
@@ -172,7 +173,8 @@ final class SdkJar {
                 .ifPresent(within -> within.classes().stream()
                         .filter(inner ->
                                 inner.outerClass().equals(Optional.of(type.thisClass())) && isVisible(inner.flags()))
-                        .forEach(inner -> enqueueReferencedTypes("L" + inner.innerClass().asInternalName())));
+                        .forEach(inner ->
+                                enqueueReferencedTypes("L" + inner.innerClass().asInternalName())));
     }
 
     private void enqueueGenericTypes(final AttributedElement element) {

@@ -130,7 +130,8 @@ class AllStatesTest {
 
     @Test
     void shouldGuideTheOperatorFromALostChunkToItsRemoval() {
-        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.UNRESPONSIVE)) {
+        try (Site site =
+                new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.UNRESPONSIVE)) {
             assertThat(site.recovery())
                     .startsWith(
                             "missing   1 segment; extent manager 21 has been unresponsive for 40 s, so nothing rebuilds it\n");
@@ -159,14 +160,16 @@ class AllStatesTest {
 
     @Test
     void shouldNameTheOwnerOfAManualReservationOnALostChunk() {
-        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESERVATION_ONLY)) {
+        try (Site site =
+                new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESERVATION_ONLY)) {
             assertThat(site.health()).contains("256 MiB still reserved there", "'stowage em remove 21'");
         }
     }
 
     @Test
     void shouldDistinguishARunningRemovalFromAStuckOne() {
-        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, ManagerState.RESPONSIVE)) {
+        try (Site site =
+                new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, ManagerState.RESPONSIVE)) {
             assertThat(site.health())
                     .contains("1 chunk being removed: 1 segment left; extent manager 21 is not copying");
 
@@ -178,7 +181,8 @@ class AllStatesTest {
 
     @Test
     void shouldShowAnUnresponsiveExtentManagerAndItsConsequencesAsOneItem() {
-        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, ManagerState.UNRESPONSIVE)) {
+        try (Site site =
+                new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, ManagerState.UNRESPONSIVE)) {
             assertThat(site.health().lines().filter(line -> !line.startsWith(" ")))
                     .singleElement()
                     .asString()
@@ -197,7 +201,8 @@ class AllStatesTest {
 
     @Test
     void shouldGroupMissingSegmentsOnlyUnderACauseOfAllOfThem() {
-        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
+        try (Site site =
+                new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
             assertThat(site.health()).startsWith("WARN CHUNK_LOST").contains("causes SEGMENT_MISSING");
 
             site.run("{'command':'emHeartbeat','em':21,'missingAtRisk':0,'missingOneLeft':2,'missingMoreLeft':0,"
@@ -212,7 +217,8 @@ class AllStatesTest {
      */
     @Test
     void shouldCountLostAndDrainingSegmentsAmongManyRows() {
-        try (Site site = new Site(20, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
+        try (Site site =
+                new Site(20, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
             site.report(2, IntStream.rangeClosed(1, 20).toArray());
             site.run("{'command':'removeChunk','chunk':2}");
 
@@ -241,8 +247,8 @@ class AllStatesTest {
 
     @Test
     void shouldReportAPoolFullIfNoChunkHasSpaceForAnExtent() {
-        try (Site site =
-                new Site(6, 500 * MIB).with(Health.HEALTHY, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
+        try (Site site = new Site(6, 500 * MIB)
+                .with(Health.HEALTHY, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
             site.report(2, 1, 2, 3, 4, 5, 6);
 
             assertThat(site.health()).startsWith("ERROR POOL_FULL").contains("too few nodes have space for an extent");

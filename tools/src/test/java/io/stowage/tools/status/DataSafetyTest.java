@@ -310,7 +310,11 @@ class DataSafetyTest {
     }
 
     private String pools() {
-        return PoolList.of(Fleet.of(site.queries), site.queries.headroom(), DataSafety.of(site.queries), observe().tiers())
+        return PoolList.of(
+                        Fleet.of(site.queries),
+                        site.queries.headroom(),
+                        DataSafety.of(site.queries),
+                        observe().tiers())
                 .text(new OutputStyle(false, 200));
     }
 

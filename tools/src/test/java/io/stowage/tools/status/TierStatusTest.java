@@ -3,8 +3,8 @@ package io.stowage.tools.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.status.DrainAssessment;
-import io.stowage.common.status.StatusSnapshot;
 import io.stowage.common.status.StatusPage;
+import io.stowage.common.status.StatusSnapshot;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
@@ -75,7 +75,11 @@ class TierStatusTest {
         assertThat(json().at("/tiers/1/tiering/sinkBytes").longValue()).isEqualTo(12 * GIB);
         assertThat(health()).doesNotContain("_BLOCKED");
         final Observation observation = observe();
-        assertThat(PoolList.of(Fleet.of(site.queries), observation.headroom(), observation.safety(), observation.tiers())
+        assertThat(PoolList.of(
+                                Fleet.of(site.queries),
+                                observation.headroom(),
+                                observation.safety(),
+                                observation.tiers())
                         .text(new OutputStyle(false, 250)))
                 .contains("SINK", "NORMAL");
         final StatusSnapshot snapshot = new StatusSnapshot(site.queries, List.of());

@@ -73,8 +73,10 @@ class TopPageTest {
 
     @Test
     void shouldShowTheWorstFirst() {
-        final List<String> lines =
-                page.text(new OutputStyle(false, 80), 24).lines().map(String::strip).toList();
+        final List<String> lines = page.text(new OutputStyle(false, 80), 24)
+                .lines()
+                .map(String::strip)
+                .toList();
 
         assertThat(lines)
                 .contains("load      2,000 commands/s, 0 B/s of log")

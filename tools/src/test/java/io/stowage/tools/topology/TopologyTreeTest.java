@@ -34,7 +34,8 @@ class TopologyTreeTest {
     void shouldDrawEveryLevel() {
         final List<Branch> lines = TopologyTree.of(LEAVES, Depth.CHUNK, branches -> branches);
 
-        assertThat(Table.of(lines, TopologyTree.COLUMNS, OutputStyle.PLAIN).indent(1)).isEqualTo("""
+        assertThat(Table.of(lines, TopologyTree.COLUMNS, OutputStyle.PLAIN).indent(1))
+                .isEqualTo("""
                   NAME                NODES  CHUNKS  STATE        CAPACITY  ALLOCATED    FULL
                   zone z1                 3       3  1 LOST          3 TiB    1.5 TiB  50.0 %
                     rack r1               3       3  1 LOST          3 TiB    1.5 TiB  50.0 %

@@ -42,7 +42,9 @@ final class NameNodeService implements Service {
         configuration.set(
                 DFSConfigKeys.DFS_NAMENODE_NAME_DIR_KEY, directory.toUri().toString());
         configuration.setClass(
-                DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY, SimulatedHosts.class, DNSToSwitchMapping.class);
+                DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY,
+                SimulatedHosts.class,
+                DNSToSwitchMapping.class);
         // The DataNodes send only one heartbeat. This interval keeps them from becoming stale or dead for ten hours.
         configuration.setTimeDuration(DFSConfigKeys.DFS_HEARTBEAT_INTERVAL_KEY, 4, TimeUnit.HOURS);
         // Skip work that Stowage does not do either: allow further blocks before DataNodes have reported the earlier

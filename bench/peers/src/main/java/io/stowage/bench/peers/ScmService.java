@@ -79,7 +79,9 @@ final class ScmService implements Service {
             configuration.setInt(ScmConfigKeys.OZONE_SCM_RATIS_PORT_KEY, free.getLocalPort());
         }
         configuration.setClass(
-                DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY, SimulatedHosts.class, DNSToSwitchMapping.class);
+                DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY,
+                SimulatedHosts.class,
+                DNSToSwitchMapping.class);
         // The data nodes send no heartbeats.
         configuration.set(ScmConfigKeys.OZONE_SCM_STALENODE_INTERVAL, "4h");
         configuration.set(ScmConfigKeys.OZONE_SCM_DEADNODE_INTERVAL, "8h");

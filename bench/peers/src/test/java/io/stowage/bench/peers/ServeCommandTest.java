@@ -64,7 +64,8 @@ final class ServeCommandTest {
         final StringWriter output = new StringWriter();
         final PrintWriter both = new PrintWriter(output, true);
 
-        assertThat(PeerMain.run(both, both, "serve", "--peer=hdfs-namenode", "--cluster=none", "--directory=" + directory))
+        assertThat(PeerMain.run(
+                        both, both, "serve", "--peer=hdfs-namenode", "--cluster=none", "--directory=" + directory))
                 .isOne();
         assertThat(output.toString()).contains("exists; choose a new directory");
     }

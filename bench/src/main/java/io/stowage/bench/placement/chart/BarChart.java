@@ -57,7 +57,8 @@ final class BarChart {
             line.setLineStyle(new BasicStroke(BAR_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL));
             line.setMarker(SeriesMarkers.NONE);
             final String figure = String.format(Locale.ROOT, format, bar.value());
-            chart.addAnnotation(new ChartLabel(bar.name() + ": " + figure, ChartStyle.color(bar.policy()), bar.value(), y));
+            chart.addAnnotation(
+                    new ChartLabel(bar.name() + ": " + figure, ChartStyle.color(bar.policy()), bar.value(), y));
             y--;
         }
         return chart;

@@ -36,7 +36,8 @@ public final class PlacementCharts {
                 .forEach(each -> excess.merge(each.peer(), (each.maxOverMean() - 1) * 100, Math::min));
         if (!excess.isEmpty()) {
             final String title = Numbers.format("Utilisation of the fullest of %,d chunks, filled to 80 %%", filled);
-            ChartStyle.write(BarChart.of(title, "% above the mean", "%.2f", excess), directory, "placement-evenness.svg");
+            ChartStyle.write(
+                    BarChart.of(title, "% above the mean", "%.2f", excess), directory, "placement-evenness.svg");
         }
     }
 }

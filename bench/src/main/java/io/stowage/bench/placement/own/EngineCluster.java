@@ -42,7 +42,8 @@ final class EngineCluster implements AutoCloseable {
     EngineCluster(final Cluster cluster, final int toSpare) {
         final int maxChunks = cluster.size() + toSpare;
         final int domains = FleetShape.ZONES + cluster.racks().size() + DOMAINS_TO_SPARE;
-        final Limits limits = new Limits(maxChunks, domains, 16, maxChunks, 16, 4 * maxChunks, 4 * maxChunks, 8 * maxChunks);
+        final Limits limits =
+                new Limits(maxChunks, domains, 16, maxChunks, 16, 4 * maxChunks, 4 * maxChunks, 8 * maxChunks);
         local = BenchFleet.start(limits);
         fleet = new BenchFleet(local);
         ids = new int[maxChunks];

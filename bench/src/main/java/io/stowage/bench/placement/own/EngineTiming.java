@@ -53,7 +53,11 @@ final class EngineTiming {
      * used.
      */
     static Timing run(
-            final Cluster cluster, final int fullPercent, final RequestShape shape, final int decisions, final int batches) {
+            final Cluster cluster,
+            final int fullPercent,
+            final RequestShape shape,
+            final int decisions,
+            final int batches) {
         final long[] used = new long[cluster.size()];
         long freeBytes = 0;
         for (final ClusterChunk chunk : cluster.chunks()) {

@@ -37,8 +37,8 @@ public final class EngineTimingMain implements Runnable {
 
     @Override
     public void run() {
-        final Timing timing =
-                EngineTiming.run(ClusterFile.read(cluster), fullPercent, RequestShape.named(policy), decisions, batches);
+        final Timing timing = EngineTiming.run(
+                ClusterFile.read(cluster), fullPercent, RequestShape.named(policy), decisions, batches);
         System.out.println(ReportJson.text(timing));
     }
 }

@@ -35,7 +35,8 @@ public record RequestShape(String name, int replicas, int data, int parity, long
         };
     }
 
-    static RequestShape replicas(final String name, final int replicas, final long segmentBytes, final int extentsPerRequest) {
+    static RequestShape replicas(
+            final String name, final int replicas, final long segmentBytes, final int extentsPerRequest) {
         return new RequestShape(name, replicas, 0, 0, segmentBytes, extentsPerRequest);
     }
 

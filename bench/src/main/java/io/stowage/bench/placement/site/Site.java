@@ -53,6 +53,7 @@ public record Site(List<Integer> capacities, int zones, int data, int parity) {
 
     /** Returns the number of extents that fit with optimal placement. */
     public long fitting() {
-        return FittingExtents.count(capacities.stream().mapToLong(Integer::longValue).toArray(), capacities.size(), width());
+        return FittingExtents.count(
+                capacities.stream().mapToLong(Integer::longValue).toArray(), capacities.size(), width());
     }
 }

@@ -55,7 +55,8 @@ public final class CriticalHosts {
         final Map<Integer, Long> freeSegments = new TreeMap<>();
         for (final Chunk chunk : cluster.chunks().values()) {
             if (rules.isOffered(chunk) && rules.fits(chunk)) {
-                freeSegments.merge(chunk.domain(host), request.freeBytes(cluster, chunk) / request.segmentBytes(), Long::sum);
+                freeSegments.merge(
+                        chunk.domain(host), request.freeBytes(cluster, chunk) / request.segmentBytes(), Long::sum);
             }
         }
         return freeSegments;

@@ -18,7 +18,8 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
      * its source.
      */
     public boolean keepsSpread(final Chunk chunk) {
-        return Stream.of(Level.values()).allMatch(level -> siblingsInDomain(chunk, level) <= siblingsInDomain(source, level));
+        return Stream.of(Level.values())
+                .allMatch(level -> siblingsInDomain(chunk, level) <= siblingsInDomain(source, level));
     }
 
     /**
@@ -45,8 +46,9 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
         final HardRules rules = new HardRules(cluster, request);
         return cluster.inPool(request.pool()).stream()
                 .filter(chunk -> chunk.isReady() || (chunk.isTemporarilyUnavailable() && mayWait()))
-                .filter(chunk ->
-                        rules.firstViolation(chunk.asHealthy(), request.existing()).isEmpty() && rules.fits(chunk))
+                .filter(chunk -> rules.firstViolation(chunk.asHealthy(), request.existing())
+                                .isEmpty()
+                        && rules.fits(chunk))
                 .filter(chunk -> !chunk.isDegraded() && keepsSpread(chunk))
                 .filter(chunk -> staysBelowHighWater(chunk) || !staysBelowHighWater(lowering))
                 .toList();

@@ -59,7 +59,9 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
         if (request.freeBytes(cluster, chunk) < whole) {
             return FreeSpaceClass.LESS;
         }
-        return staysBelow(ConfigKey.HIGH_WATER_PPM, chunk, whole) ? FreeSpaceClass.WHOLE_BELOW_HIGH_WATER : FreeSpaceClass.WHOLE;
+        return staysBelow(ConfigKey.HIGH_WATER_PPM, chunk, whole)
+                ? FreeSpaceClass.WHOLE_BELOW_HIGH_WATER
+                : FreeSpaceClass.WHOLE;
     }
 
     /**

@@ -20,7 +20,8 @@ public record LimitRules(Settings settings, SegmentKind kind, boolean protects, 
     /** Returns the size in bytes of the largest segment that fits; negative if a limit is already exceeded. */
     public long freeBytes(final Space space) {
         final long capacity = space.capacity();
-        long freeBytes = settings.without(capacity, protects ? HEADROOM_PROTECT_PPM : HEADROOM_NEW_PPM) - space.allocated();
+        long freeBytes =
+                settings.without(capacity, protects ? HEADROOM_PROTECT_PPM : HEADROOM_NEW_PPM) - space.allocated();
         if (kind.isThin() && !protects && !isReposition) {
             freeBytes = Math.min(freeBytes, settings.share(capacity, THIN_WATERMARK_PPM) - space.allocated());
             freeBytes = Math.min(freeBytes, settings.share(capacity, OVERSUBSCRIPTION_PPM) - space.nominal());

@@ -35,8 +35,9 @@ public final class Renumbering {
         long position = 0;
         for (final LogEntry entry : log) {
             position = LogPosition.after(position, entry.frame().capacity());
-            final DirectBuffer frame =
-                    entry.templateId() == KeepAliveDecoder.TEMPLATE_ID ? withRemappedFence(entry.frame(), moved) : entry.frame();
+            final DirectBuffer frame = entry.templateId() == KeepAliveDecoder.TEMPLATE_ID
+                    ? withRemappedFence(entry.frame(), moved)
+                    : entry.frame();
             moved.put(entry.position(), position);
             numbered.add(new LogEntry(position, entry.timestampMs(), entry.sessionId(), frame));
         }

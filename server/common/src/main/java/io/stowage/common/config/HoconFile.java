@@ -119,7 +119,8 @@ final class HoconFile {
     }
 
     /** Resolves includes relative to the including file, and detects cycles. */
-    private record RelativeIncluder(List<Path> files, @Nullable ConfigIncluder others) implements ConfigIncluder {
+    private record RelativeIncluder(
+            List<Path> files, @Nullable ConfigIncluder others) implements ConfigIncluder {
         private static final List<String> EXTENSIONS = List.of("", ".conf", ".json", ".properties");
 
         @Override

@@ -89,7 +89,8 @@ public final class ClusterApi {
                 .toList();
         final CompletableFuture<MemberCensus> firstWithLeader = new CompletableFuture<>();
         final CompletableFuture<?>[] seen = pending.stream()
-                .map(each -> each.handle((census, _) -> census != null && census.hasLeader() && firstWithLeader.complete(census)))
+                .map(each -> each.handle(
+                        (census, _) -> census != null && census.hasLeader() && firstWithLeader.complete(census)))
                 .toArray(CompletableFuture<?>[]::new);
         CompletableFuture.anyOf(firstWithLeader, CompletableFuture.allOf(seen)).join();
         if (firstWithLeader.isDone()) {

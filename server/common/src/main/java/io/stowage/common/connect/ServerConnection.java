@@ -221,7 +221,8 @@ public final class ServerConnection implements AutoCloseable {
             // This message already lists each endpoint and its error.
             return failure.result() == ResultCode.NULL_VAL
                     ? new NoAnswerException(failureText, failure)
-                    : new ToolException(failureText.replace("CA's certificate", "CA's certificate with --tls-ca"), failure);
+                    : new ToolException(
+                            failureText.replace("CA's certificate", "CA's certificate with --tls-ca"), failure);
         }
         final String message = failure.result() == ResultCode.NULL_VAL
                 ? TlsProbe.errorMessage(target.udpEndpoints())

@@ -140,7 +140,8 @@ public final class RefusalExplanation {
     private static List<String> headroom(final Item item) {
         final Headroom kept = item.headroom();
         final List<String> lines = new ArrayList<>();
-        lines.add("extent " + item.extents().size() + ' ' + ShortfallText.beyondHeadroom(item.found(), item.expected()));
+        lines.add(
+                "extent " + item.extents().size() + ' ' + ShortfallText.beyondHeadroom(item.found(), item.expected()));
         if (kept != null && kept.keptBytes() > 0) {
             lines.add(ShortfallText.reservedForRebuilds(kept.keptBytes()));
         }

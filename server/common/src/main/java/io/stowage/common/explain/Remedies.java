@@ -142,7 +142,8 @@ public final class Remedies {
             final long bytes = Math.ceilDiv(request.segmentBytes() * request.data(), data);
             if (trial.grants(shards(data, request.parity(), bytes), explanation, itemIndex)) {
                 remedies.add(new Remedy(
-                        "asking for EC " + data + "+" + request.parity() + ", with shards of " + Text.bytes(bytes), ""));
+                        "asking for EC " + data + "+" + request.parity() + ", with shards of " + Text.bytes(bytes),
+                        ""));
                 return;
             }
         }
@@ -273,8 +274,8 @@ public final class Remedies {
         if (level == TopologyOrder.ZONE && moreInAZone(reference, bytes)) {
             return;
         }
-        final int count =
-                fewest(chunks -> trial.grantsAfter(t -> add(t, chunks, level, reference, bytes), explanation, itemIndex));
+        final int count = fewest(
+                chunks -> trial.grantsAfter(t -> add(t, chunks, level, reference, bytes), explanation, itemIndex));
         if (count > 0) {
             remedies.add(new Remedy(
                     "adding " + (count == 1 ? "a chunk" : count + " chunks") + " of " + Text.bytes(bytes)
@@ -349,7 +350,8 @@ public final class Remedies {
         };
     }
 
-    private void add(final Trial t, final int count, final int level, final @Nullable Place reference, final long bytes) {
+    private void add(
+            final Trial t, final int count, final int level, final @Nullable Place reference, final long bytes) {
         final String zone = reference == null ? "added" : reference.zone();
         final String rack = reference == null ? "added" : reference.rack();
         for (int i = 1; i <= count; i++) {

@@ -334,8 +334,8 @@ public final class DrainAssessment {
     }
 
     private static String losable(final DrainRow row) {
-        final String ways =
-                HeadroomText.formatDomains(row.losableZones(), row.losableRacks(), row.losableNodes(), row.losableChunks());
+        final String ways = HeadroomText.formatDomains(
+                row.losableZones(), row.losableRacks(), row.losableNodes(), row.losableChunks());
         return ways.isEmpty()
                 ? "not all of a lost chunk could be rebuilt"
                 : "free space suffices to rebuild " + ways + HeadroomText.oneAtATimeSuffix(row.losableChunks());

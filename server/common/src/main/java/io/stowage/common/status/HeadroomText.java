@@ -42,7 +42,10 @@ public final class HeadroomText {
     }
 
     static List<String> rebuild(
-            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean hasUnreachableChunks, final boolean isUnprotected) {
+            final HeadroomRow row,
+            final @Nullable WorstLoss loss,
+            final boolean hasUnreachableChunks,
+            final boolean isUnprotected) {
         if (row.allocatedBytes() == 0) {
             return List.of("nothing is stored yet");
         }
@@ -50,7 +53,9 @@ public final class HeadroomText {
         if (loss == null || loss.isFullyRebuildable() || row.chunks() < 2) {
             return List.of(losable);
         }
-        return PoolFreeSpace.canRebuildChunk(row) ? List.of(losable, loss.text(hasUnreachableChunks)) : List.of(loss.text(hasUnreachableChunks));
+        return PoolFreeSpace.canRebuildChunk(row)
+                ? List.of(losable, loss.text(hasUnreachableChunks))
+                : List.of(loss.text(hasUnreachableChunks));
     }
 
     /**
@@ -80,10 +85,12 @@ public final class HeadroomText {
         return domains;
     }
 
-    public static String losable(final HeadroomRow row, final boolean hasUnreachableChunks, final boolean isUnprotected) {
+    public static String losable(
+            final HeadroomRow row, final boolean hasUnreachableChunks, final boolean isUnprotected) {
         final List<String> domains = losableDomains(row);
         if (!domains.isEmpty()) {
-            return "free space suffices for " + (hasUnreachableChunks ? domains.getFirst().replaceFirst(" ", " more ") : domains.getFirst())
+            return "free space suffices for "
+                    + (hasUnreachableChunks ? domains.getFirst().replaceFirst(" ", " more ") : domains.getFirst())
                     + join(domains) + oneAtATimeSuffix(row.losableChunks());
         }
         if (row.chunks() == 0) {

@@ -50,7 +50,8 @@ final class LegacyDrainCheck {
         final long limitPpm = limitPpm(rows);
         final long limitBytes = new PoolAfterRemoval(fleet, config, poolTier.pool(), leaving)
                 .remaining().stream()
-                        .mapToLong(chunk -> ConfigTable.share(PoolAfterRemoval.capacity(chunk, poolTier.tier()), limitPpm))
+                        .mapToLong(
+                                chunk -> ConfigTable.share(PoolAfterRemoval.capacity(chunk, poolTier.tier()), limitPpm))
                         .sum();
         return limitBytes >= heldBytes
                 ? Optional.empty()

@@ -40,7 +40,8 @@ public final class PoolAfterRemoval {
     private final List<ConfigRow> config;
     private final List<ChunkRow> remaining;
 
-    public PoolAfterRemoval(final Fleet fleet, final List<ConfigRow> config, final int pool, final Set<Integer> removed) {
+    public PoolAfterRemoval(
+            final Fleet fleet, final List<ConfigRow> config, final int pool, final Set<Integer> removed) {
         this.fleet = fleet;
         this.config = config;
         remaining = fleet.chunks().stream()
@@ -73,11 +74,14 @@ public final class PoolAfterRemoval {
         for (final HeadroomRow headroom : operator.ignoringLicence().headroom()) {
             final WorstLoss loss =
                     WorstLoss.of(headroom, operator.worstLosses(), fleet, MinSpread.isNode(operator.config()));
-            final boolean isTouched =
-                    removed.stream().anyMatch(chunk -> chunk.pool() == headroom.pool() && capacity(chunk, headroom.tier()) > 0);
+            final boolean isTouched = removed.stream()
+                    .anyMatch(chunk -> chunk.pool() == headroom.pool() && capacity(chunk, headroom.tier()) > 0);
             if (isTouched && headroom.newBytes() > 0 && loss != null) {
                 final String warning = new PoolAfterRemoval(fleet, operator.config(), headroom.pool(), chunks)
-                        .warning(headroom, loss.loss().widest(), removed.size() == 1 ? "this chunk is" : "these chunks are");
+                        .warning(
+                                headroom,
+                                loss.loss().widest(),
+                                removed.size() == 1 ? "this chunk is" : "these chunks are");
                 if (!warning.isEmpty()) {
                     warnings.add(warning);
                 }

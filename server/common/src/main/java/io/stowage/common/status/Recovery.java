@@ -148,8 +148,9 @@ public record Recovery(
             lines.add("lost      " + Text.count(unrecoverable(), "segment")
                     + " cannot be rebuilt from what is left, unless LOST chunks come back");
         }
-        unresponsiveEms().forEach(row -> lines.add("blocked   extent manager " + row.em() + ", unresponsive for "
-                + Text.duration(row.silentMs()) + ": " + describeBlockedWork(row)));
+        unresponsiveEms()
+                .forEach(row -> lines.add("blocked   extent manager " + row.em() + ", unresponsive for "
+                        + Text.duration(row.silentMs()) + ": " + describeBlockedWork(row)));
         if (missing() > 0) {
             lines.add("time left " + timeLeft());
         }

@@ -44,8 +44,10 @@ public final class StatusPage {
 
     public static Page page(final BlockingQueries operator, final Observation observation) {
         final ClusterStatus status = observation.status();
-        final List<HeadroomRow> headroom = observation.isLicenceExpired() ? operator.headroom() : observation.headroom();
-        final List<UsableRoomRow> usable = observation.isLicenceExpired() ? operator.usableRoom() : observation.usable();
+        final List<HeadroomRow> headroom =
+                observation.isLicenceExpired() ? operator.headroom() : observation.headroom();
+        final List<UsableRoomRow> usable =
+                observation.isLicenceExpired() ? operator.usableRoom() : observation.usable();
         final RulesStatus features = operator.rules();
         final Diagnosis diagnosis = Diagnosis.of(observation);
         final int maintained = status.isolated() == 0
@@ -54,7 +56,8 @@ public final class StatusPage {
                         .filter(NodeRow::maintenance)
                         .mapToInt(NodeRow::chunks)
                         .sum();
-        final Map<String, @Nullable Object> json = Rows.status(status, headroom, usable, observation.losses(), features);
+        final Map<String, @Nullable Object> json =
+                Rows.status(status, headroom, usable, observation.losses(), features);
         json.putAll(diagnosis.page());
         json.putAll(SafetyJson.of(observation.safety()));
         json.put("tiers", TierJson.of(observation.tiers()));
@@ -139,7 +142,10 @@ public final class StatusPage {
             rebuild.stream().skip(1).forEach(line -> lines.add(" ".repeat(LABEL_WIDTH) + line));
         }
         for (final BalanceRow row : balancing(observation)) {
-            lines.add("balance   " + (observation.moves().pools().size() > 1 ? observation.tierLabel(row.pool(), row.tier()) + ": " : "")
+            lines.add("balance   "
+                    + (observation.moves().pools().size() > 1
+                            ? observation.tierLabel(row.pool(), row.tier()) + ": "
+                            : "")
                     + BalancePage.progress(row));
         }
         final StopLock lock = observation.safety().stopLock();
@@ -172,7 +178,9 @@ public final class StatusPage {
                 continue;
             }
             lines.add(indent + HeadroomText.rawFree(row, observation.worstLoss(row)));
-            observation.thinSpace(row).ifPresent(thin -> lines.add(indent + "but " + thin.availableText() + ": " + thin.why()));
+            observation
+                    .thinSpace(row)
+                    .ifPresent(thin -> lines.add(indent + "but " + thin.availableText() + ": " + thin.why()));
             if (i < stranded.size() && !stranded.get(i).isEmpty()) {
                 lines.add(indent + stranded.get(i));
             }
@@ -234,7 +242,9 @@ public final class StatusPage {
             held = "held by upgrade.level = hold";
         } else {
             held = "held by "
-                    + features.heldBy().stream().map(member -> "member " + member).collect(Collectors.joining(", "))
+                    + features.heldBy().stream()
+                            .map(member -> "member " + member)
+                            .collect(Collectors.joining(", "))
                     + " (an older version, or upgrade.level = hold)";
         }
         return level + "; this version supports level " + features.newestLevel() + ", " + held;

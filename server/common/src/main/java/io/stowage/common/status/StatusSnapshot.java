@@ -100,7 +100,9 @@ public final class StatusSnapshot {
             freeSpaceLines.add(FreeSpace.afterRenewal(row));
         } else {
             freeSpaceLines.add(isRefusing ? StatusPage.REFUSING : PoolFreeSpace.availableText(row));
-            observation.thinSpace(row).ifPresent(thin -> freeSpaceLines.add("but " + thin.availableText() + ": " + thin.why()));
+            observation
+                    .thinSpace(row)
+                    .ifPresent(thin -> freeSpaceLines.add("but " + thin.availableText() + ": " + thin.why()));
         }
         freeSpaceLines.add(fill.usable());
         freeSpaceLines.add(fill.raw());
@@ -173,7 +175,9 @@ public final class StatusSnapshot {
 
     /** Returns the number of missing segments whose extents have no redundancy left. */
     public long atRisk() {
-        return observation.recovery().stream().mapToLong(RecoveryRow::missingAtRisk).sum();
+        return observation.recovery().stream()
+                .mapToLong(RecoveryRow::missingAtRisk)
+                .sum();
     }
 
     /** Returns a progress row for each rebuild, drain, spread repair and balance that has work left. */
@@ -210,7 +214,9 @@ public final class StatusSnapshot {
                 .map(PoolSafety::row)
                 .forEach(row -> moves.add(move(
                         "Spread repair"
-                                + (observation.safety().pools().size() > 1 ? " of " + observation.tierLabel(row.pool(), row.tier()) : ""),
+                                + (observation.safety().pools().size() > 1
+                                        ? " of " + observation.tierLabel(row.pool(), row.tier())
+                                        : ""),
                         "",
                         0,
                         0,
@@ -226,7 +232,10 @@ public final class StatusSnapshot {
         final long leftBytes = row.toMoveBytes() + row.underWayBytes();
         final boolean runs = row.state() == BalanceState.RUNNING;
         return move(
-                "Balance" + (observation.moves().pools().size() > 1 ? " of " + observation.tierLabel(row.pool(), row.tier()) : ""),
+                "Balance"
+                        + (observation.moves().pools().size() > 1
+                                ? " of " + observation.tierLabel(row.pool(), row.tier())
+                                : ""),
                 runs ? MoveText.range(row.soonestMs(), row.latestMs()) : "",
                 row.movedBytes(),
                 leftBytes,

@@ -185,7 +185,8 @@ public enum Quantity {
      * quotes, and lower-cases the text.
      */
     private static String normalise(final String text) {
-        final String simple = SUPERSCRIPT_OR_FRACTION.matcher(text).find() ? text : Normalizer.normalize(text, Normalizer.Form.NFKC);
+        final String simple =
+                SUPERSCRIPT_OR_FRACTION.matcher(text).find() ? text : Normalizer.normalize(text, Normalizer.Form.NFKC);
         final String seen =
                 INVISIBLE.matcher(DASHES.matcher(simple).replaceAll("-")).replaceAll("");
         return UserInput.value(seen).toLowerCase(Locale.ROOT);

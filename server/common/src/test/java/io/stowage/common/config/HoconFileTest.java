@@ -41,7 +41,8 @@ class HoconFileTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("forms")
-    void shouldReadCommonEncodingsAndLineEndings(final String form, final String text, final Charset charset) throws IOException {
+    void shouldReadCommonEncodingsAndLineEndings(final String form, final String text, final Charset charset)
+            throws IOException {
         final Path file = Files.write(directory.resolve("stowage.conf"), text.getBytes(charset));
 
         assertThat(HoconFile.read(file).getString("agent.zone")).isEqualTo("Z\u00FCrich");

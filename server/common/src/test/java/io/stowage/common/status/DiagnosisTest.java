@@ -329,7 +329,8 @@ class DiagnosisTest {
                 .map(id -> new MemberAnswer(id, "host" + id + ":5710", MemberAnswer.NONE, MemberAnswer.NONE))
                 .toList();
 
-        assertThat(UnresponsiveFindings.ofAll(noAnswers, Set.of(0, 1), "", "no answer").findings())
+        assertThat(UnresponsiveFindings.ofAll(noAnswers, Set.of(0, 1), "", "no answer")
+                        .findings())
                 .map(finding -> finding.level() + " " + finding.text())
                 .containsExactly(
                         "error NO_ANSWER: no answer",
@@ -400,7 +401,9 @@ class DiagnosisTest {
         inputs.faults = List.of(new TroubleRow(
                 TroubleKind.SERVER_DISK_FULL, -1, Reason.DISK_FULL, 256 << 20, 200 << 20, "", 0, "/data"));
 
-        assertThat(inputs.diagnosis().findings()).extracting(Finding::code).containsExactly(HealthCode.SERVER_DISK_FULL);
+        assertThat(inputs.diagnosis().findings())
+                .extracting(Finding::code)
+                .containsExactly(HealthCode.SERVER_DISK_FULL);
         assertThat(inputs.diagnosis().level()).isEqualTo(Level.ERROR);
     }
 
@@ -408,7 +411,10 @@ class DiagnosisTest {
     private Diagnosis diagnoseMembers(final int count, final int responding) {
         inputs.members = IntStream.range(0, count)
                 .mapToObj(member -> new MemberAnswer(
-                        member, "host" + member + ":5710", member < responding ? 0 : MemberAnswer.NONE, MemberAnswer.NONE))
+                        member,
+                        "host" + member + ":5710",
+                        member < responding ? 0 : MemberAnswer.NONE,
+                        MemberAnswer.NONE))
                 .toList();
         return inputs.diagnosis();
     }

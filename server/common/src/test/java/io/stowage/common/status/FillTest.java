@@ -56,7 +56,8 @@ class FillTest {
                 .contains("96 GiB lost, 256 MiB kept");
     }
 
-    private static Fill fill(final long allocatedGib, final long newGib, final long headroomGib, final ChunkRow... chunks) {
+    private static Fill fill(
+            final long allocatedGib, final long newGib, final long headroomGib, final ChunkRow... chunks) {
         final HeadroomRow row = new HeadroomRow(
                 320 * GIB,
                 allocatedGib * GIB,

@@ -95,7 +95,8 @@ class HeadroomTextTest {
     }
 
     private List<String> linesFor(final LossRow loss, final boolean isAdditionalLoss) {
-        return statusLines(headroomRow(), new WorstLoss(headroomRow(), loss, fleet(nodes), true), isAdditionalLoss, false);
+        return statusLines(
+                headroomRow(), new WorstLoss(headroomRow(), loss, fleet(nodes), true), isAdditionalLoss, false);
     }
 
     @Test
@@ -222,7 +223,10 @@ class HeadroomTextTest {
     }
 
     private static List<String> statusLines(
-            final HeadroomRow row, final @Nullable WorstLoss loss, final boolean isAdditionalLoss, final boolean isUnprotected) {
+            final HeadroomRow row,
+            final @Nullable WorstLoss loss,
+            final boolean isAdditionalLoss,
+            final boolean isUnprotected) {
         final List<String> lines = new ArrayList<>(HeadroomText.rebuild(row, loss, isAdditionalLoss, isUnprotected));
         lines.add(HeadroomText.rawFree(row, loss));
         return lines;

@@ -68,7 +68,8 @@ class RecoveryTest {
         final Recovery recovery =
                 recovery(List.of(new RecoveryRow(1, 0, 0, 5, 0, 5, 0, 10, 0, 0)), List.of(), RUNNING, 0, 0);
 
-        assertThat(recovery.page(HEALTHY).text(OutputStyle.PLAIN)).contains("time left blocked: REPOSITION_LIMIT_PER_CHUNK is 0");
+        assertThat(recovery.page(HEALTHY).text(OutputStyle.PLAIN))
+                .contains("time left blocked: REPOSITION_LIMIT_PER_CHUNK is 0");
     }
 
     @Test

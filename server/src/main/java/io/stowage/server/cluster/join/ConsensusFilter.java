@@ -50,7 +50,8 @@ final class ConsensusFilter implements DatagramFilter {
 
     private record Sender(InetAddress address, long lastQueryNs) {}
 
-    ConsensusFilter(final MemberEndpoints members, final OwnState own, final MemberNameResolver names, final TermGuard terms) {
+    ConsensusFilter(
+            final MemberEndpoints members, final OwnState own, final MemberNameResolver names, final TermGuard terms) {
         this.terms = terms;
         this.members = members;
         this.port = members.member(own.get().member()).consensusPort();

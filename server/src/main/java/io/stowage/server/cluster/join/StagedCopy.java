@@ -40,7 +40,8 @@ public final class StagedCopy {
     }
 
     /** Installs the finished copy for a member that is not running, with the identity of the member that it came from. */
-    public void install(final MemberEndpoints members, final int member, final int source, final MemberNameResolver names)
+    public void install(
+            final MemberEndpoints members, final int member, final int source, final MemberNameResolver names)
             throws IOException {
         final PeerState own = new PeerState(
                 member,

@@ -97,8 +97,8 @@ public final class LeadershipTransferRunner implements AutoCloseable {
             final LongSupplier appliedPosition,
             final ErrorHandler failed,
             final Runnable terminated) {
-        final LeadershipTransferRunner started =
-                new LeadershipTransferRunner(ctx, clusterDirectory, transfer, core, statuses, appliedPosition, failed, terminated);
+        final LeadershipTransferRunner started = new LeadershipTransferRunner(
+                ctx, clusterDirectory, transfer, core, statuses, appliedPosition, failed, terminated);
         started.task.start();
         return started;
     }

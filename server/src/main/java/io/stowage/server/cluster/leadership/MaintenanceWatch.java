@@ -68,7 +68,8 @@ public final class MaintenanceWatch {
         maintenance.wrapAndApplyHeader(buffer, offset, header);
         final int named = (int) maintenance.node();
         return maintenance.on() == BooleanType.TRUE
-                && engine.isInMaintenance((id, name, ipHigh, ipLow) -> id == named && isOwnNode(id, name, ipHigh, ipLow));
+                && engine.isInMaintenance(
+                        (id, name, ipHigh, ipLow) -> id == named && isOwnNode(id, name, ipHigh, ipLow));
     }
 
     /**

@@ -98,8 +98,9 @@ public final class PeerWatch implements AutoCloseable {
         if (electionState != ElectionState.CANVASS.code()) {
             notCanvassingAtNs = nowNs;
         }
-        liveLeaderTerm =
-                electionState == ElectionState.CLOSED.code() && countActiveWithin(leaderTimeoutNs) > 0 ? termId : NO_TERM;
+        liveLeaderTerm = electionState == ElectionState.CLOSED.code() && countActiveWithin(leaderTimeoutNs) > 0
+                ? termId
+                : NO_TERM;
         lacksMajority = nowNs - notCanvassingAtNs >= peerTimeoutNs && 1 + countActiveWithin(peerTimeoutNs) < majority;
     }
 

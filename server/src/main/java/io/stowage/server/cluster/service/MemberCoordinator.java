@@ -49,7 +49,8 @@ final class MemberCoordinator {
         this.leadership =
                 new LeadershipControl(ctx.memberId(), host.transfer(), host.maintenance(), engine, sessions, replies);
         this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, replies);
-        this.credentials = new CredentialReports(ctx, host.authenticationMonitor(), host.hashPublisher(), engine, replies);
+        this.credentials =
+                new CredentialReports(ctx, host.authenticationMonitor(), host.hashPublisher(), engine, replies);
         engine.troublesOfHost(credentials::addTo);
         engine.memberStatusOfHost(host.statuses()::writeTo);
         this.moves = new MemberMoves(ctx, host.names(), engine, replies);

@@ -37,10 +37,10 @@ import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.cluster.session.EngineSessionIds;
 import io.stowage.server.cluster.session.Principal;
 import io.stowage.server.events.EventRecorder;
+import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.host.MachineSetup;
 import io.stowage.server.host.NewChunkIds;
-import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.ingress.RequestValidator;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.SessionEventFrame;
@@ -391,7 +391,8 @@ public final class StowageService implements ClusteredService {
             final int length) {
         switch (validator.check(session, buffer, offset, length)) {
             case DROP -> droppedCount++;
-            case REFUSE -> refuse(session, validator.result(), validator.reason(), validator.expected(), validator.found());
+            case REFUSE ->
+                refuse(session, validator.result(), validator.reason(), validator.expected(), validator.found());
             case COMMAND -> {
                 if (session.isOpen()) {
                     onCommand(session, timestamp, buffer, offset, length);

@@ -78,7 +78,8 @@ final class AeronContexts {
     }
 
     AeronArchive.Context ownArchive() {
-        return RecordedLog.localContext(ctx.media().aeronDirectoryName()).credentialsSupplier(archiveAccess.ownCredentials());
+        return RecordedLog.localContext(ctx.media().aeronDirectoryName())
+                .credentialsSupplier(archiveAccess.ownCredentials());
     }
 
     /**

@@ -37,9 +37,9 @@ import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.cluster.members.MoveWatch;
 import io.stowage.server.cluster.members.PeerWatch;
 import io.stowage.server.cluster.service.MemberFailure;
-import io.stowage.server.cluster.service.MemberProgress;
 import io.stowage.server.cluster.service.MemberHost;
 import io.stowage.server.cluster.service.MemberJournal;
+import io.stowage.server.cluster.service.MemberProgress;
 import io.stowage.server.cluster.service.StowageService;
 import io.stowage.server.cluster.status.MemberStatuses;
 import io.stowage.server.cluster.status.StatusExchange;
@@ -236,7 +236,8 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     private @Nullable MemberDatagramListener openDatagramListener(final MemberNameResolver names) {
-        final MemberDatagramListener datagramListener = MemberDatagramListener.open(ctx, names.address(ctx.memberId()), memberProgress::position, errors);
+        final MemberDatagramListener datagramListener =
+                MemberDatagramListener.open(ctx, names.address(ctx.memberId()), memberProgress::position, errors);
         if (datagramListener == null) {
             return null;
         }

@@ -21,8 +21,7 @@ class ElectionStallDetectorTest {
         remainIn(ElectionState.FOLLOWER_CATCHUP, 180);
 
         assertThat(verdicts)
-                .containsExactly(
-                        "20 REPORT", "40 REPORT", "60 REJOIN", "80 REPORT", "160 REPORT", "180 BEGIN_AGAIN");
+                .containsExactly("20 REPORT", "40 REPORT", "60 REJOIN", "80 REPORT", "160 REPORT", "180 BEGIN_AGAIN");
     }
 
     @ParameterizedTest
@@ -75,7 +74,8 @@ class ElectionStallDetectorTest {
 
     private void remainIn(final ElectionState step, final int seconds) {
         for (int i = 0; i < seconds; i++) {
-            final ElectionStallDetector.Verdict verdict = detector.check(step, position, TimeUnit.SECONDS.toNanos(++second));
+            final ElectionStallDetector.Verdict verdict =
+                    detector.check(step, position, TimeUnit.SECONDS.toNanos(++second));
             if (verdict != ElectionStallDetector.Verdict.WAIT) {
                 verdicts.add(second + " " + verdict);
             }

@@ -59,7 +59,8 @@ class LeadershipTransferTest {
 
         assertThat(transfer.requestIfDue(LeadershipTransfer.RETRY_INTERVAL_NS - 1, () -> true))
                 .isFalse();
-        assertThat(transfer.requestIfDue(LeadershipTransfer.RETRY_INTERVAL_NS, () -> true)).isTrue();
+        assertThat(transfer.requestIfDue(LeadershipTransfer.RETRY_INTERVAL_NS, () -> true))
+                .isTrue();
         refuse();
 
         assertThat(transfer.requestIfDue(2 * LeadershipTransfer.RETRY_INTERVAL_NS, () -> false))

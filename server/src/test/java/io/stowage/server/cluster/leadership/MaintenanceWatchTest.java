@@ -57,16 +57,19 @@ class MaintenanceWatchTest {
         final int length = host.raiseLevel(FeatureLevel.V0_4, 0);
         apply(HostEntryFrames.HOST_SESSION, host.buffer(), length);
         assertThat(yieldsAfter(watch, frames.checkStop(8, StopMode.CHECK, OWN))).isFalse();
-        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OTHER))).isFalse();
+        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OTHER)))
+                .isFalse();
         assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.LOCK, OWN))).isFalse();
 
         assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isTrue();
         assertThat(yieldsAfter(watch, frames.checkStop(8, StopMode.CHECK, OWN))).isFalse();
         assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isFalse();
 
-        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.RELEASE, OWN))).isFalse();
+        assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.RELEASE, OWN)))
+                .isFalse();
         assertThat(yieldsAfter(watch, frames.checkStop(7, StopMode.HOLD, OWN))).isTrue();
-        assertThat(yieldsAfter(watch, frames.headerOnly(CheckStopDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
+        assertThat(yieldsAfter(
+                        watch, frames.headerOnly(CheckStopDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
                 .isFalse();
     }
 
@@ -94,7 +97,9 @@ class MaintenanceWatchTest {
         assertThat(yieldsAfter(watch, frames.maintenance(0, true))).isFalse();
         assertThat(yieldsAfter(watch, frames.maintenance(77, true))).isFalse();
         assertThat(yieldsAfter(watch, frames.registerNode("10.0.0.3", "third"))).isFalse();
-        assertThat(yieldsAfter(watch, frames.headerOnly(MaintenanceDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
+        assertThat(yieldsAfter(
+                        watch,
+                        frames.headerOnly(MaintenanceDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 40, 48)))
                 .isFalse();
     }
 

@@ -90,7 +90,8 @@ class MembersQueryTest {
             module.start();
 
             // when
-            final ClusterMembership membership = Objects.requireNonNull(MembersQuery.query(directory.toFile(), LONG_MS));
+            final ClusterMembership membership =
+                    Objects.requireNonNull(MembersQuery.query(directory.toFile(), LONG_MS));
 
             // then
             assertThat(membership.memberId).isEqualTo(FakeConsensusModule.MEMBER);
@@ -144,7 +145,9 @@ class MembersQueryTest {
                 System::currentTimeMillis,
                 TIMEOUT_MS,
                 PAGE_BYTES);
-        mark.encoder().consensusModuleStreamId(FakeConsensusModule.REQUEST_STREAM_ID).serviceStreamId(FakeConsensusModule.RESPONSE_STREAM_ID);
+        mark.encoder()
+                .consensusModuleStreamId(FakeConsensusModule.REQUEST_STREAM_ID)
+                .serviceStreamId(FakeConsensusModule.RESPONSE_STREAM_ID);
         mark.encoder()
                 .aeronDirectory(driver.aeronDirectoryName())
                 .controlChannel(FakeConsensusModule.CHANNEL)

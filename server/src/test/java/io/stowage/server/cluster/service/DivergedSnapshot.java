@@ -66,7 +66,8 @@ public final class DivergedSnapshot {
 
     private static Path recording(final Path memberDirectory) throws IOException {
         final long recordingId;
-        try (RecordingLog log = new RecordingLog(memberDirectory.resolve("cluster").toFile(), false)) {
+        try (RecordingLog log =
+                new RecordingLog(memberDirectory.resolve("cluster").toFile(), false)) {
             recordingId = Objects.requireNonNull(log.getLatestSnapshot(SERVICE), "no snapshot was taken").recordingId;
         }
         try (Stream<Path> files = Files.list(memberDirectory.resolve("archive"))) {

@@ -220,7 +220,8 @@ class ClusterAuthenticatorTest {
         authenticator.onConnectedSession(proxy, NOW_MS);
     }
 
-    private void respondToChallenge(final ClusterAuthenticator authenticator, final long sessionId, final byte[] secret) {
+    private void respondToChallenge(
+            final ClusterAuthenticator authenticator, final long sessionId, final byte[] secret) {
         final ChallengeDecoder challenge = new ChallengeDecoder()
                 .wrapAndApplyHeader(
                         new UnsafeBuffer(Objects.requireNonNull(proxy.challenge)), 0, new MessageHeaderDecoder());

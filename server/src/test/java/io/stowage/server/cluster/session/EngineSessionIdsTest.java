@@ -20,9 +20,12 @@ class EngineSessionIdsTest {
     @Test
     void shouldDecodeSessionIds() {
         assertThat(EngineSessionIds.clusterSessionId(STREAM)).isEqualTo(STREAM);
-        assertThat(EngineSessionIds.clusterSessionId((long) STREAM << Integer.SIZE)).isEqualTo(STREAM);
+        assertThat(EngineSessionIds.clusterSessionId((long) STREAM << Integer.SIZE))
+                .isEqualTo(STREAM);
         assertThat(EngineSessionIds.isDatagramSession(STREAM)).isFalse();
-        assertThat(EngineSessionIds.isDatagramSession((long) STREAM << Integer.SIZE)).isFalse();
-        assertThat(EngineSessionIds.isDatagramSession(EngineSessionIds.ofDatagrams(STREAM, 1))).isTrue();
+        assertThat(EngineSessionIds.isDatagramSession((long) STREAM << Integer.SIZE))
+                .isFalse();
+        assertThat(EngineSessionIds.isDatagramSession(EngineSessionIds.ofDatagrams(STREAM, 1)))
+                .isTrue();
     }
 }

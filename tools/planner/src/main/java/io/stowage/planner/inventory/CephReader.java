@@ -181,7 +181,8 @@ final class CephReader implements SystemReader {
             return roots;
         }
         if (!names.contains(requested)) {
-            throw new ToolException("there is no root '" + requested + "'; --root takes one of " + InventoryBuilder.abbreviatedList(names));
+            throw new ToolException("there is no root '" + requested + "'; --root takes one of "
+                    + InventoryBuilder.abbreviatedList(names));
         }
         names.stream()
                 .filter(name -> !name.equals(requested))

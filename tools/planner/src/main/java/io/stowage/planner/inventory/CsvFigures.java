@@ -71,7 +71,8 @@ final class CsvFigures {
         if (!header.has(CsvColumn.DISKS)) {
             return 1;
         }
-        final String count = InventoryBuilder.key(header.cell(row, CsvColumn.DISKS)).replaceFirst("[.,]0{1,2}$", "");
+        final String count =
+                InventoryBuilder.key(header.cell(row, CsvColumn.DISKS)).replaceFirst("[.,]0{1,2}$", "");
         if (!count.matches("\\d{1,6}")) {
             throw fault(row, CsvColumn.DISKS, "is not a number of disks");
         }
@@ -129,7 +130,9 @@ final class CsvFigures {
         final String cellUnit = figure.group(2);
         // French units use "o" (octets) for bytes.
         final String unit = InventoryBuilder.key(
-                        !cellUnit.isEmpty() ? cellUnit : unitOption != null ? unitOption : CsvColumn.unit(header.heading(column)))
+                        !cellUnit.isEmpty()
+                                ? cellUnit
+                                : unitOption != null ? unitOption : CsvColumn.unit(header.heading(column)))
                 .replaceFirst("^([kmgtp]i?)o$", "$1b");
         final String number = number(row, column, figure.group(1));
         if (unit.isEmpty() && number.matches("[0.,]+")) {
@@ -156,7 +159,8 @@ final class CsvFigures {
             throw fault(
                     row,
                     column,
-                    "cannot be used" + (cellUnit.isEmpty() ? " with the unit " + unit : "") + ": " + wrong.getMessage());
+                    "cannot be used" + (cellUnit.isEmpty() ? " with the unit " + unit : "") + ": "
+                            + wrong.getMessage());
         }
     }
 

@@ -45,7 +45,8 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
                 .orElseThrow(() -> file.fault(
                         "it is not an inventory of Ceph, Ozone, HDFS, LINSTOR or SeaweedFS, and not a table with commas,"
                                 + " semicolons or tabs; 'stowage plan --help' names what to save"));
-        final CsvHeader header = new CsvHeader(best.withUnits(file), best.separator, best.indexes(file, explicitHeadings));
+        final CsvHeader header =
+                new CsvHeader(best.withUnits(file), best.separator, best.indexes(file, explicitHeadings));
         header.check(file, explicitHeadings);
         return header;
     }
@@ -142,7 +143,8 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
             return Collections.min(
                     all,
                     Comparator.<Integer>comparingLong(i -> -names.getOrDefault(i, 0L))
-                            .thenComparing(i -> InventoryBuilder.key(row.cell(i)).startsWith("seri"))
+                            .thenComparing(
+                                    i -> InventoryBuilder.key(row.cell(i)).startsWith("seri"))
                             .thenComparing(usualFirst));
         }
         List<Integer> left = all;
@@ -159,8 +161,8 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
             final String first = row.cell(best.get(0));
             throw file.fault(
                     row.line(),
-                    "both '" + first + "' and '" + row.cell(best.get(1)) + "' may be the column for " + column.optionName()
-                            + "; choose by --column '" + column.optionName() + '=' + first + "'");
+                    "both '" + first + "' and '" + row.cell(best.get(1)) + "' may be the column for "
+                            + column.optionName() + "; choose by --column '" + column.optionName() + '=' + first + "'");
         }
         return best.getFirst();
     }

@@ -108,7 +108,9 @@ final class CsvSums {
         String node = "";
         String above = "";
         for (final CsvRow row : rows) {
-            node = header.cell(row, CsvColumn.NODE).isEmpty() ? node : InventoryBuilder.key(header.cell(row, CsvColumn.NODE));
+            node = header.cell(row, CsvColumn.NODE).isEmpty()
+                    ? node
+                    : InventoryBuilder.key(header.cell(row, CsvColumn.NODE));
             if (header.cell(row, CsvColumn.DISK).isEmpty()) {
                 nodeAbove.put(row, above);
                 above = "";

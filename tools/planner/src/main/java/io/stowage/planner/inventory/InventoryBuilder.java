@@ -51,7 +51,8 @@ final class InventoryBuilder {
      * case.
      */
     static String key(final String name) {
-        return INVISIBLE.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC))
+        return INVISIBLE
+                .matcher(Normalizer.normalize(name, Normalizer.Form.NFKC))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
     }
@@ -270,7 +271,9 @@ final class InventoryBuilder {
     private List<String> sentences(final Predicate<String> wanted) {
         return notes.entrySet().stream()
                 .filter(note -> wanted.test(note.getKey()))
-                .map(note -> note.getKey() + (note.getValue().isEmpty() ? "" : ": " + abbreviatedList(note.getValue())) + '.')
+                .map(note -> note.getKey()
+                        + (note.getValue().isEmpty() ? "" : ": " + abbreviatedList(note.getValue()))
+                        + '.')
                 .toList();
     }
 

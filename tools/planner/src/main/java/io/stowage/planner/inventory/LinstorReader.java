@@ -117,7 +117,8 @@ final class LinstorReader implements SystemReader {
     }
 
     static boolean isDiskless(final JsonNode pool) {
-        return InventoryBuilder.key(Fields.text(pool, "provider_kind", "driver")).contains("diskless");
+        return InventoryBuilder.key(Fields.text(pool, "provider_kind", "driver"))
+                .contains("diskless");
     }
 
     /** Returns whether a storage pool reports an error. LINSTOR's error codes have the two highest bits set. */

@@ -75,7 +75,8 @@ final class OzoneReader implements SystemReader {
         return flat;
     }
 
-    private static void warnIfTruncated(final InventoryFile file, final List<ObjectNode> listed, final InventoryBuilder builder) {
+    private static void warnIfTruncated(
+            final InventoryFile file, final List<ObjectNode> listed, final InventoryBuilder builder) {
         final boolean isUsage = listed.stream().allMatch(datanode -> datanode.has("ozoneUsed"));
         if (listed.size() == (isUsage ? USAGES_WITHOUT_COUNT : LISTED_WITHOUT_ALL)) {
             builder.warn(file.name() + " has " + listed.size() + " datanodes, which is where Ozone stops without "

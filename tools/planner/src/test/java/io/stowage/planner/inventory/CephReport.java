@@ -155,7 +155,9 @@ final class CephReport {
         }
         final boolean isTib = bytes >= 1L << 40;
         final double value = (double) bytes / (isTib ? 1L << 40 : 1L << 30);
-        return format(value >= wholeNumberThreshold ? "%.0f" : value * 10 >= wholeNumberThreshold ? "%.1f" : "%.2f", value)
+        return format(
+                        value >= wholeNumberThreshold ? "%.0f" : value * 10 >= wholeNumberThreshold ? "%.1f" : "%.2f",
+                        value)
                 + gap
                 + (isTib ? "TiB" : "GiB");
     }

@@ -86,10 +86,12 @@ class PastedTextTest {
 
         assertRefused(ceph.replaceAll("(?m)^(.{80})", "$1\n"), "cut off or wrapped");
         assertRefused(ceph.substring(ceph.indexOf('\n')), "include the line that starts with ID");
-        assertRefused(SampleFormat.CEPH_DF_AND_TREE.of(FOUR_NODES).split("\\$", 2)[0], "add the output of 'ceph osd tree'");
+        assertRefused(
+                SampleFormat.CEPH_DF_AND_TREE.of(FOUR_NODES).split("\\$", 2)[0], "add the output of 'ceph osd tree'");
         assertRefused(linstor.replace("tank", "\ntank"), "line 8: the row does not match LINSTOR's headings");
         assertRefused(ozone.substring(0, ozone.lastIndexOf("Ozone Available")), "usage of 3 of its 4 datanodes");
-        assertThat(PastedInventory.read(ceph.substring(0, ceph.lastIndexOf("\n  3 "))).warnings())
+        assertThat(PastedInventory.read(ceph.substring(0, ceph.lastIndexOf("\n  3 ")))
+                        .warnings())
                 .anyMatch(warning -> warning.contains("no TOTAL line"))
                 .anyMatch(warning -> warning.contains("rows may be missing: n3"));
         assertThat(PastedInventory.read(linstor.substring(0, linstor.indexOf("\u250A p \u250A n3")))

@@ -65,7 +65,11 @@ class RandomInventoryTest {
     }
 
     private static void assertSame(
-            final Cluster cluster, final Drive drive, final Disk disk, final SampleFormat report, final String description) {
+            final Cluster cluster,
+            final Drive drive,
+            final Disk disk,
+            final SampleFormat report,
+            final String description) {
         // Allow for rounding: Ceph's text has %USE with two decimals, and weights with five.
         final long size = drive.size() * Cluster.GIB;
         final long tolerance = report.name().startsWith("CEPH") ? size / 2_000 : 0;
@@ -87,7 +91,8 @@ class RandomInventoryTest {
         assertThat(disk.isEstimated()).as(description).isTrue();
         assertThat(disk.usedBytes())
                 .as(description)
-                .isGreaterThanOrEqualTo((long) ((double) cluster.reported(Drive::used) / others * size) - tolerance - 1);
+                .isGreaterThanOrEqualTo(
+                        (long) ((double) cluster.reported(Drive::used) / others * size) - tolerance - 1);
     }
 
     /** The excluded formats have no totals. */

@@ -166,7 +166,8 @@ public enum SampleFormat {
         final String bottom = "\u2570-----\u256F\n";
         return (top
                         + "| StoragePool | Node | Driver | PoolName | FreeCapacity | TotalCapacity | State | SharedName |\n|=====|\n"
-                        + cluster.formatEach(drive -> format("| Dflt | %s | DISKLESS |  |  |  | Ok |  |\n", drive.node()))
+                        + cluster.formatEach(
+                                drive -> format("| Dflt | %s | DISKLESS |  |  |  | Ok |  |\n", drive.node()))
                         + cluster.formatEach(drive -> format(
                                 "| p | %1$s | ZFS | tank | %2$s | %1$s;p |\n",
                                 drive.node(),

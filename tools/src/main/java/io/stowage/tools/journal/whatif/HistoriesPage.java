@@ -167,7 +167,8 @@ final class HistoriesPage implements Page {
 
     private String command(final Divergence divergence) {
         final var frame = divergence.entry().frame();
-        return schema.name(frame, 0, frame.capacity()) + " " + EntryPrinter.formatFields(schema, frame, 0, frame.capacity());
+        return schema.name(frame, 0, frame.capacity()) + " "
+                + EntryPrinter.formatFields(schema, frame, 0, frame.capacity());
     }
 
     private String answers(final List<EntryAnswers.Answer> answers) {

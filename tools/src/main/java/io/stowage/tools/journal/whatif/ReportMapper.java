@@ -1,8 +1,8 @@
 package io.stowage.tools.journal.whatif;
 
 import io.stowage.tools.journal.whatif.Counterparts.SegmentLocation;
-import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import io.stowage.tools.journal.whatif.ReportRows.Row;
+import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -76,7 +76,8 @@ final class ReportMapper {
                         (location, count) -> addRow(other, location, cell, count, 0));
             }
             final long rxGone = Math.min(
-                    -each.getValue().rxSegments(), SegmentPairs.segments(pairs.rx().get(cell)));
+                    -each.getValue().rxSegments(),
+                    SegmentPairs.segments(pairs.rx().get(cell)));
             if (rxGone > 0) {
                 pairs.abandonRepositions(
                         cell,
@@ -97,7 +98,8 @@ final class ReportMapper {
                     SegmentPairs.segments(pairs.rx().get(cell)));
             if (count > 0) {
                 final long bytes = row.rxBytes() / row.rxSegments();
-                pairs.completeRepositions(cell, count, bytes, (location, one) -> addRow(other, location, cell, one, -one));
+                pairs.completeRepositions(
+                        cell, count, bytes, (location, one) -> addRow(other, location, cell, one, -one));
                 left.add(cell, new Row(-count, -count * bytes, count, count * bytes));
             }
         }
@@ -125,7 +127,11 @@ final class ReportMapper {
     }
 
     private static void addRow(
-            final ReportRows other, final SegmentLocation location, final Cell cell, final long segments, final long rxSegments) {
+            final ReportRows other,
+            final SegmentLocation location,
+            final Cell cell,
+            final long segments,
+            final long rxSegments) {
         if (location.chunk() != Counterparts.NOWHERE) {
             other.add(
                     new Cell(location.chunk(), cell.spaceClass()),
@@ -135,8 +141,12 @@ final class ReportMapper {
 
     private ReportRows whatIfRows() {
         final ReportRows rows = new ReportRows();
-        pairs.segments().forEach((cell, bag) -> bag.locations().forEach((location, count) -> addRow(rows, location, cell, count, 0)));
-        pairs.rx().forEach((cell, bag) -> bag.locations().forEach((location, count) -> addRow(rows, location, cell, 0, count)));
+        pairs.segments()
+                .forEach((cell, bag) ->
+                        bag.locations().forEach((location, count) -> addRow(rows, location, cell, count, 0)));
+        pairs.rx()
+                .forEach((cell, bag) ->
+                        bag.locations().forEach((location, count) -> addRow(rows, location, cell, 0, count)));
         return rows;
     }
 }

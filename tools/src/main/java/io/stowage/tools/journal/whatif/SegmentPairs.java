@@ -133,7 +133,8 @@ final class SegmentPairs {
     }
 
     /** Completes repositions, by converting incoming (rx) segments at their destination into regular ones. */
-    void completeRepositions(final Cell cell, final long count, final long bytes, final Counterparts.Listener listener) {
+    void completeRepositions(
+            final Cell cell, final long count, final long bytes, final Counterparts.Listener listener) {
         for (long i = 0; i < count; i++) {
             final SegmentLocation location = at(true, cell).fullest(bytes);
             add(true, cell, location, -1);
@@ -145,7 +146,12 @@ final class SegmentPairs {
     /**
      * Converts thick segments to thin in place, and notifies the listener of each one's location in the what-if run.
      */
-    void madeThin(final Cell thick, final Cell thin, final long count, final long bytes, final Counterparts.Listener listener) {
+    void madeThin(
+            final Cell thick,
+            final Cell thin,
+            final long count,
+            final long bytes,
+            final Counterparts.Listener listener) {
         for (long i = 0; i < count; i++) {
             final SegmentLocation location = at(false, thick).fullest(bytes);
             add(false, thick, location, -1);
@@ -247,7 +253,8 @@ final class SegmentPairs {
 
     /** Visits all pairs of segments, whether reported or only granted. Running repositions are omitted. */
     void visit(final Visitor visitor) {
-        segments.forEach((cell, bag) -> bag.locations().forEach((location, count) -> visitor.onPair(cell, location, count)));
+        segments.forEach(
+                (cell, bag) -> bag.locations().forEach((location, count) -> visitor.onPair(cell, location, count)));
         pending.values()
                 .forEach(open -> open.segments()
                         .forEach((cell, bag) ->

@@ -3,8 +3,8 @@ package io.stowage.tools.journal.whatif;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Engine;
-import io.stowage.tools.journal.whatif.Grants.Requested;
 import io.stowage.tools.journal.whatif.Grants.Granted;
+import io.stowage.tools.journal.whatif.Grants.Requested;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +22,10 @@ final class Tally {
 
     /** Counts the results of a reservation's items. */
     void reservation(
-            final DirectBuffer frame, final List<Requested> requested, final List<Granted> granted, final ChunkDomains domains) {
+            final DirectBuffer frame,
+            final List<Requested> requested,
+            final List<Granted> granted,
+            final ChunkDomains domains) {
         final boolean isAllocation =
                 Engine.templateId(frame, 0, frame.capacity()) == ReserveForAllocationDecoder.TEMPLATE_ID;
         for (int i = 0; i < requested.size(); i++) {

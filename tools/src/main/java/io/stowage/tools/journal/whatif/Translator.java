@@ -21,8 +21,8 @@ import io.stowage.common.journal.JournalEntry;
 import io.stowage.engine.Engine;
 import io.stowage.engine.command.CommandShape;
 import io.stowage.tools.journal.whatif.Counterparts.SegmentLocation;
-import io.stowage.tools.journal.whatif.Grants.Requested;
 import io.stowage.tools.journal.whatif.Grants.Granted;
+import io.stowage.tools.journal.whatif.Grants.Requested;
 import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -120,7 +120,8 @@ final class Translator {
                         .wrapAndApplyHeader(frame, 0, HEADER)
                         .version();
                 final ReportRows recorded = reports.remove(em);
-                final ReportRows rows = mapper(em).report(version, recorded == null ? new ReportRows() : recorded, keepsExtra);
+                final ReportRows rows =
+                        mapper(em).report(version, recorded == null ? new ReportRows() : recorded, keepsExtra);
                 yield frames.report(frame, version, rows);
             }
             case SpaceDeltaDecoder.TEMPLATE_ID -> {
@@ -231,7 +232,11 @@ final class Translator {
     }
 
     private static void pair(
-            final SegmentPairs pairs, final long version, final Requested requested, final Granted recorded, final Granted other) {
+            final SegmentPairs pairs,
+            final long version,
+            final Requested requested,
+            final Granted recorded,
+            final Granted other) {
         for (int i = 0; i < Math.max(recorded.chunks().size(), other.chunks().size()); i++) {
             final boolean isRecorded = i < recorded.chunks().size();
             final int chunk = isRecorded ? recorded.chunks().get(i) : Counterparts.NOWHERE;

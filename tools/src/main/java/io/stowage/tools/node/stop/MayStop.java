@@ -9,8 +9,8 @@ import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.connect.ClientCommand;
-import io.stowage.tools.connect.OptionConverters;
 import io.stowage.tools.connect.FeatureLevelChecks;
+import io.stowage.tools.connect.OptionConverters;
 import io.stowage.tools.drain.NodeChoice;
 import io.stowage.tools.drain.StopSet;
 import io.stowage.tools.node.stop.StopCheck.Answer;
@@ -72,7 +72,8 @@ public final class MayStop extends ClientCommand {
         final StopSet set = nodes.stopSet(operator);
         final int level = operator.rules().level();
         final Quorum quorum = Quorum.of(operator, connection());
-        final List<String> cautions = Stream.concat(quorum.majorityLoss(set).stream(), quorum.unknownLocationWarning().stream())
+        final List<String> cautions = Stream.concat(
+                        quorum.majorityLoss(set).stream(), quorum.unknownLocationWarning().stream())
                 .collect(Collectors.toCollection(ArrayList::new));
         if (level < FeatureLevel.V0_4) {
             return print(StopReport.inferred(operator, set).withCautions(cautions), set, "");
@@ -92,7 +93,8 @@ public final class MayStop extends ClientCommand {
 
     private static StopReport checkWithoutLock(final StopSession session, final StopSet set) {
         try {
-            return session.awaitAnswer(StopMode.CHECK, set).orElseGet(() -> session.call(state -> inferred(state, set)));
+            return session.awaitAnswer(StopMode.CHECK, set)
+                    .orElseGet(() -> session.call(state -> inferred(state, set)));
         } finally {
             session.release();
         }

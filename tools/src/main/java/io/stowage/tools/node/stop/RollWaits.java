@@ -58,8 +58,9 @@ final class RollWaits {
             if (chunk != null && chunk.lastKeepAliveMs() > endedMs) {
                 firstKeepAliveMs.putIfAbsent(previous.chunk(), chunk.lastKeepAliveMs());
             }
-            final String whyNotBack =
-                    chunk == null ? "" : whyNotBack(previous, chunk, firstKeepAliveMs.getOrDefault(previous.chunk(), endedMs), evidence);
+            final String whyNotBack = chunk == null
+                    ? ""
+                    : whyNotBack(previous, chunk, firstKeepAliveMs.getOrDefault(previous.chunk(), endedMs), evidence);
             if (!whyNotBack.isEmpty()) {
                 missing.add(fleet.name(previous) + " (" + whyNotBack + ')');
             }
@@ -67,7 +68,8 @@ final class RollWaits {
         return missing.isEmpty() ? Optional.empty() : Optional.of("chunks " + Lines.abbreviate(missing));
     }
 
-    private static String whyNotBack(final ChunkRow previous, final ChunkRow chunk, final long afterMs, final Evidence evidence) {
+    private static String whyNotBack(
+            final ChunkRow previous, final ChunkRow chunk, final long afterMs, final Evidence evidence) {
         if (FleetSearch.isDead(chunk)) {
             return "down";
         } else if (evidence == Evidence.RESTART && chunk.incarnation() == previous.incarnation()) {

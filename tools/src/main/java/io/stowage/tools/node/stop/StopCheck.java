@@ -11,8 +11,8 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
-import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.DrainBlockers;
+import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Fleet;
@@ -173,7 +173,8 @@ public final class StopCheck {
                     + " may be on this node");
         }
         if (!stoppingChunks.isEmpty() && !outOfService.isEmpty()) {
-            uncertainties.add(where(place) + " has data on other chunks that are not in service: " + Lines.abbreviate(outOfService));
+            uncertainties.add(where(place) + " has data on other chunks that are not in service: "
+                    + Lines.abbreviate(outOfService));
         }
         if (uncertainties.size() > before) {
             stoppingChunks.forEach(

@@ -110,7 +110,12 @@ record StopReport(
 
     StopReport withCautions(final List<String> more) {
         return new StopReport(
-                answer, reasons, Stream.concat(cautions.stream(), more.stream()).toList(), emsToQuery, ems, awaitsCount);
+                answer,
+                reasons,
+                Stream.concat(cautions.stream(), more.stream()).toList(),
+                emsToQuery,
+                ems,
+                awaitsCount);
     }
 
     int exitCode() {

@@ -3,8 +3,8 @@ package io.stowage.tools.journal.whatif;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.tools.journal.whatif.Counterparts.SegmentLocation;
-import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import io.stowage.tools.journal.whatif.ReportRows.Row;
+import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,8 @@ class QuorumTest {
         final Quorum quorum = new Quorum(List.of(member(1, true), member(2, true), member(3, false)), true);
 
         assertThat(quorum.majorityLoss(set(3, 4))).isEmpty();
-        assertThat(quorum.majorityLoss(set(1)).orElseThrow()).contains("on these nodes: member 1; already down: member 3");
+        assertThat(quorum.majorityLoss(set(1)).orElseThrow())
+                .contains("on these nodes: member 1; already down: member 3");
         assertThat(quorum.allUp().majorityLoss(set(1))).isEmpty();
         assertThat(quorum.allUp().majorityLoss(set(1, 3))).isPresent();
         assertThat(quorum.unknownLocationWarning()).isEmpty();
@@ -29,7 +30,9 @@ class QuorumTest {
     void shouldWarnIfMemberLocationsAreUnknown() {
         final Quorum.Member elsewhere = new Quorum.Member("member 9", Set.of(), true);
 
-        assertThat(new Quorum(List.of(member(1, true), elsewhere), true).unknownLocationWarning().orElseThrow())
+        assertThat(new Quorum(List.of(member(1, true), elsewhere), true)
+                        .unknownLocationWarning()
+                        .orElseThrow())
                 .contains("no node has the address or name of member 9");
         assertThat(new Quorum(List.of(), true).unknownLocationWarning().orElseThrow())
                 .contains("locations of Stowage's members are unknown");
