@@ -2,7 +2,7 @@ package io.stowage.server;
 
 import io.stowage.engine.state.FeatureLevel;
 
-/** What becomes of the level of the rules where the data is of an older version: see {@code FeatureLevelUpgrade}. */
+/** Whether to raise the feature level of data that an older release wrote. See {@code FeatureLevelUpgrade}. */
 public enum UpgradePolicy {
     /** Raises it to the newest level that this release supports; in a cluster, once all members support it. */
     AUTO,

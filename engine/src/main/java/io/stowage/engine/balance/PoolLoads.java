@@ -97,7 +97,7 @@ public final class PoolLoads {
         return ChunkLoads.ppm(allocated(pool, tier), usable(pool, tier));
     }
 
-    /** The PERFORMANCE capacity of the chunks that are left out, and what extents cannot use of the others. */
+    /** Returns the PERFORMANCE capacity of lost and draining chunks, plus the unusable capacity of the others. */
     long leftOutCapacity(final int pool) {
         return leftOutCapacity[pool] + capacity(pool, SpaceClass.PERFORMANCE) - usable(pool, SpaceClass.PERFORMANCE);
     }

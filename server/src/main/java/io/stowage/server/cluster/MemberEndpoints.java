@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Where the members of a cluster are found: {@code 0=host0:5710,1=host1:5710,2=host2:5710}, the same text on every member and for
- * every client. A member takes {@link #PORTS} ports from its base port.
+ * The addresses of a cluster's members, written as {@code 0=host0:5710,1=host1:5710,2=host2:5710}. All members and
+ * clients use the same text. Each member uses {@link #PORTS} consecutive ports, starting at its base port.
  *
- * @param members in the order of their ids.
+ * @param members the members, sorted by ID.
  */
 public record MemberEndpoints(List<Member> members) {
     /** UDP ports of a member: ingress, consensus, log, catch-up and archive, in this order. */

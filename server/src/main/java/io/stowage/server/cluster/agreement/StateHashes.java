@@ -18,10 +18,13 @@ import io.stowage.server.session.Secrets;
 import org.agrona.DirectBuffer;
 
 /**
- * Holds this member's state against the others'. The {@link SlicedStateHash} is begun by each member at the same positions, with the first entry
- * of each term and where a multiple of the interval is crossed, and told to all through the log. A member that finds another hash than a majority has a state that is not
- * the log's: it stops, and leaves a mark. A member that has joined has all compare at the next entry. With its hash each tells to which level of the rules it agrees;
- * once all agree to a higher one, the leader has it raised ({@link io.stowage.server.host.FeatureLevelUpgrade}). Belongs to the service's thread.
+ * Detects divergence by comparing this member's state hash with those of the others. All members start a
+ * {@link SlicedStateHash} at the same positions: the first entry of each term, each multiple of the hash interval, and
+ * the entry after a member joins. They publish the results through the log. A member whose hash differs from the
+ * majority's writes a marker file and stops.
+ *
+ * <p>Each hash comes with the feature level that the member accepts. Once all accept a higher one, the leader raises it
+ * ({@code FeatureLevelUpgrade}). Confined to the service thread.
  */
 public final class StateHashes {
     /** Mixes the engine's position into the hash. It is odd, so that different positions give different products. */

@@ -1,8 +1,8 @@
 /**
- * How a member starts. Which directories it refuses is in {@link io.stowage.server.host.HostDirectory}.
+ * The startup of a member. {@link io.stowage.server.host.HostDirectory} decides which data directories are refused.
  *
- * <p>{@link io.stowage.server.cluster.start.MemberAssembly} puts the parts of all other rooms together, in the order in which they have to
- * start, and takes them apart again. Only {@code ClusterMember} calls it.
+ * <p>{@link io.stowage.server.cluster.start.MemberAssembly} starts the components of the other subpackages in order,
+ * and stops them again. Only {@code ClusterMember} calls it.
  */
 @NullMarked
 package io.stowage.server.cluster.start;
