@@ -106,8 +106,10 @@ final class AppendingProcess implements AutoCloseable {
     }
 
     private void destroy() {
+        // Process.destroyForcibly() would also close the pipe, and discard the acknowledgements still in it.
+        process.toHandle().destroyForcibly();
         // Wait for the exit: the directory lock is released only then, not when the signal is sent.
-        process.destroyForcibly().onExit().join();
+        process.onExit().join();
     }
 
     /** Appends until it is killed. */
