@@ -45,8 +45,6 @@ public final class BlockStore implements AutoCloseable {
     static final String FAST = "fast/thick";
 
     private static final String PACKAGE = "io.stowage.examples.blockstore.";
-    /** The offset of a member's datagram port from its base port. */
-    private static final int DATAGRAM_PORT_OFFSET = 5;
 
     private static final int REPLICAS = 3;
     private static final long EXTENT_BYTES = 4 << 20;
@@ -135,12 +133,7 @@ public final class BlockStore implements AutoCloseable {
     /** Starts a block store on a running cluster. */
     static BlockStore on(final MemberFleet fleet, final Path root, final String diskSize) {
         fleet.awaitCaughtUp();
-        final String datagrams = Pattern.compile("localhost:(\\d+)")
-                .matcher(fleet.channel())
-                .results()
-                .map(member -> "localhost:" + (Integer.parseInt(member.group(1)) + DATAGRAM_PORT_OFFSET))
-                .collect(Collectors.joining(",", "datagram:", ""));
-        return new BlockStore(root, fleet.root(), fleet.channel(), datagrams, diskSize, List.of());
+        return new BlockStore(root, fleet.root(), fleet.channel(), fleet.datagramChannel(), diskSize, List.of());
     }
 
     /** Starts a block store on a standalone server that listens on the given loopback port. */
@@ -199,8 +192,7 @@ public final class BlockStore implements AutoCloseable {
     /** Restarts the volume service so that each segment copy takes at least {@code ms} milliseconds. */
     void paceCopies(final long ms) {
         copyMs = ms;
-        volumes.terminate();
-        volumes.awaitExit();
+        volumes.stop();
         restartVolumeService();
     }
 

@@ -4,7 +4,6 @@ import io.stowage.faults.FreePorts;
 import io.stowage.system.blockstore.BlockStoreFaults.Kind;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.tools.Cli;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,14 +45,11 @@ class BlockStoreIT {
                     Kind.VOLUME_DELETED,
                     Kind.DAEMON_LOST);
         } finally {
-            server.get().terminate();
-            server.get().awaitExit();
+            server.get().stop();
         }
     }
 
     static ServerProcess serve(final Path directory, final int port) {
-        final ServerProcess server = SmallServer.start(Program.current(), directory, port);
-        server.await("serving cluster ");
-        return server;
+        return ServerProcess.serve(Program.current().small(), directory, port).awaitServing();
     }
 }

@@ -86,7 +86,7 @@ class RollIT {
                     users.requireNoFailure();
                     Files.createFile(scratch.resolve("restarted"));
                 }
-                assertThat(roll.awaitExit()).as("%s", roll.output()).isZero();
+                roll.awaitSuccess();
                 roll.output().forEach(System.out::println);
             }
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
-import io.stowage.faults.FreePorts;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
+import io.stowage.system.fixture.ClusterSpec;
+import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.AcknowledgedSpace;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.ReservationLoad;
@@ -22,9 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,11 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 class AdoptIT {
     private static final int REPLIES = 400;
     private static final int EMS = 4;
-    private static final int MAX_MEMBERS = 5;
-    private static final int PORT_STRIDE = 6;
 
     private final AcknowledgedSpace space = new AcknowledgedSpace();
-    private final int port = FreePorts.inARow(PORT_STRIDE * MAX_MEMBERS);
+    private final ClusterSpec cluster =
+            new ClusterSpec(MemberFleet.MAX_MEMBERS).small().with("cluster.election-timeout=3s");
 
     @TempDir
     private Path scratch;
@@ -64,7 +60,7 @@ class AdoptIT {
             clients.secrets(role -> Objects.requireNonNull(secrets.of(role)));
             serveStandalone(clients, random, single, true);
             adopt(single, "three", 3);
-            final ServerProcess old = run("serve", "--dir", single.toString());
+            final ServerProcess old = cluster.run("serve", "--dir", single.toString());
             assertThat(old.awaitExit()).isEqualTo(1);
             assertThat(String.join("\n", old.output())).contains("was handed over to other servers");
 
@@ -84,8 +80,8 @@ class AdoptIT {
         final Path members = scratch.resolve("members");
         final String member = members.resolve("member-0").toString();
         final String restored = scratch.resolve("restored").toString();
-        ServerProcess.run(Program.current(), "init", "--dir", members.toString(), "--members", endpoints(1));
-        try (ServerProcess server = run("serve", "--dir", member)) {
+        cluster.init(members, 1);
+        try (ServerProcess server = cluster.run("serve", "--dir", member)) {
             server.await("member 0 of cluster ");
             ServerProcess.run(Program.current(), "pool", "create", "survivor", "--dir", member, "--timeout", "60");
             ServerProcess.run(Program.current(), "cluster", "snapshot", "--dir", member, "--timeout", "60");
@@ -93,11 +89,11 @@ class AdoptIT {
         // Recording 0 is the log, and the others are the parts of the snapshot.
         Files.write(Path.of(member, "archive", "1-0.rec"), new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
 
-        final ServerProcess restore = run("cluster", "restore", "--from", member, "--dir", restored);
+        final ServerProcess restore = cluster.run("cluster", "restore", "--from", member, "--dir", restored);
 
-        assertThat(restore.awaitExit()).as("%s", restore.output()).isZero();
-        try (ServerProcess server = run("serve", "--dir", restored, "--port", "0")) {
-            server.await("serving cluster ");
+        restore.awaitSuccess();
+        try (ServerProcess server = cluster.run("serve", "--dir", restored, "--port", "0")) {
+            server.awaitServing();
             assertThat(ServerProcess.run(Program.current(), "pool", "list", "--dir", restored, "--timeout", "60"))
                     .contains("survivor");
         }
@@ -110,8 +106,8 @@ class AdoptIT {
         final Path member = members.resolve("member-0");
         final Path backup = scratch.resolve("backup");
         final Path restored = scratch.resolve("restored");
-        ServerProcess.run(Program.current(), "init", "--dir", members.toString(), "--members", endpoints(1));
-        try (ServerProcess server = run("serve", "--dir", member.toString())) {
+        cluster.init(members, 1);
+        try (ServerProcess server = cluster.run("serve", "--dir", member.toString())) {
             server.await("member 0 of cluster ");
             ServerProcess.run(
                     Program.current(),
@@ -123,11 +119,11 @@ class AdoptIT {
                     "--timeout",
                     "60");
             final ServerProcess copy =
-                    run("cluster", "backup", "--once", "--dir", member.toString(), "--to", backup.toString());
-            assertThat(copy.awaitExit()).as("%s", copy.output()).isZero();
+                    cluster.run("cluster", "backup", "--once", "--dir", member.toString(), "--to", backup.toString());
+            copy.awaitSuccess();
         }
 
-        final ServerProcess adoption = run(
+        final ServerProcess adoption = cluster.run(
                 "cluster",
                 "adopt",
                 "--from",
@@ -136,10 +132,10 @@ class AdoptIT {
                 restored.toString(),
                 "--config",
                 member.resolve("stowage.conf").toString());
-        assertThat(adoption.awaitExit()).as("%s", adoption.output()).isZero();
+        adoption.awaitSuccess();
 
-        try (ServerProcess server = run("serve", "--dir", restored.toString(), "--port", "0")) {
-            server.await("serving cluster ");
+        try (ServerProcess server = cluster.run("serve", "--dir", restored.toString(), "--port", "0")) {
+            server.awaitServing();
             assertThat(ServerProcess.run(
                             Program.current(), "chunk", "list", "--dir", restored.toString(), "--timeout", "60"))
                     .contains("127.0.0.41");
@@ -158,9 +154,9 @@ class AdoptIT {
                 "--config",
                 member.resolve("stowage.conf").toString(),
                 "--members",
-                endpoints(1));
+                cluster.memberList(1));
         try (ServerProcess server =
-                run("serve", "--dir", again.resolve("member-0").toString())) {
+                cluster.run("serve", "--dir", again.resolve("member-0").toString())) {
             server.await("member 0 of cluster ");
             requireIdsRaised(again.resolve("member-0"));
         }
@@ -186,32 +182,19 @@ class AdoptIT {
     /** Runs the load against a standalone server, and then kills the server. */
     private void serveStandalone(
             final FaultClients clients, final Random random, final Path directory, final boolean isFirst) {
-        try (ServerProcess server = run("serve", "--dir", directory.toString(), "--port", "0")) {
-            final String channel = SmallServer.channel(server);
+        try (ServerProcess server = cluster.run("serve", "--dir", directory.toString(), "--port", "0")) {
+            final String channel = server.awaitChannel();
             load(clients, random, channel, isFirst);
             server.kill();
-            server.awaitExit();
         }
     }
 
     private void serveAsMembers(
             final FaultClients clients, final Random random, final String clusterDirectory, final int members) {
-        final List<ServerProcess> processes = new ArrayList<>();
-        try {
-            for (int member = 0; member < members; member++) {
-                processes.add(run(
-                        "serve",
-                        "--dir",
-                        scratch.resolve(clusterDirectory)
-                                .resolve("member-" + member)
-                                .toString()));
-            }
-            load(clients, random, "cluster:" + endpoints(members), false);
-            wipeAndRejoin(processes.getLast(), scratch.resolve(clusterDirectory).resolve("member-" + (members - 1)));
-            processes.forEach(ServerProcess::terminate);
-            processes.forEach(ServerProcess::awaitExit);
-        } finally {
-            CloseHelper.closeAll(processes);
+        try (MemberFleet fleet = cluster.start(scratch.resolve(clusterDirectory), members)) {
+            load(clients, random, fleet.channel(), false);
+            wipeAndRejoin(fleet, members - 1);
+            fleet.stop();
         }
     }
 
@@ -219,13 +202,13 @@ class AdoptIT {
      * Wipes a member's state and restarts it. The cluster's initial state is not in its log, so the member must fetch
      * the snapshot.
      */
-    private static void wipeAndRejoin(final ServerProcess member, final Path directory) {
-        member.terminate();
-        member.awaitExit();
+    private static void wipeAndRejoin(final MemberFleet fleet, final int member) {
+        fleet.process(member).stop();
         for (final String state : List.of("cluster", "archive", "journal", "snapshots")) {
-            IoUtil.delete(directory.resolve(state).toFile(), true);
+            IoUtil.delete(fleet.directory(member).resolve(state).toFile(), true);
         }
-        try (ServerProcess empty = run("serve", "--dir", directory.toString())) {
+        fleet.start(member);
+        try (ServerProcess empty = fleet.process(member)) {
             empty.await("has fetched the state");
             empty.await("loaded the snapshot");
         }
@@ -261,28 +244,9 @@ class AdoptIT {
         final List<String> command = new ArrayList<>(
                 List.of("cluster", "adopt", "--from", from.toString(), "--dir", clusterDirectory.toString()));
         if (members > 0) {
-            command.addAll(List.of("--members", endpoints(members)));
+            command.addAll(List.of("--members", cluster.memberList(members)));
         }
-        final ServerProcess adoption = run(command.toArray(String[]::new));
-        final int status = adoption.awaitExit();
-        assertThat(status).as("%s", String.join("\n", adoption.output())).isZero();
+        cluster.run(command.toArray(String[]::new)).awaitSuccess();
         assertThat(Files.exists(from.resolve("given-away"))).isTrue();
-    }
-
-    private String endpoints(final int members) {
-        return IntStream.range(0, members)
-                .mapToObj(member -> member + "=localhost:" + (port + PORT_STRIDE * member))
-                .collect(Collectors.joining(","));
-    }
-
-    private static ServerProcess run(final String... args) {
-        final List<String> all = new ArrayList<>(List.of(args));
-        all.addAll(SmallServer.settings(
-                "cluster.log-term-bytes=1MiB",
-                "cluster.log-segment-bytes=4MiB",
-                "cluster.election-timeout=3s",
-                "cluster.startup-canvass-timeout=20s",
-                "cluster.hash-interval-bytes=4KiB"));
-        return ServerProcess.start(all.toArray(String[]::new));
     }
 }

@@ -95,7 +95,7 @@ class EmptyMemberIT {
                         "--dir",
                         fleet.directory(absent).toString());
                 load.runWhile(replacing::isAlive);
-                assertThat(replacing.awaitExit()).as("%s", replacing.output()).isZero();
+                replacing.awaitSuccess();
                 fleet.start(absent);
                 load.runUntilCaughtUp(absent);
                 for (int i = 0; i < ROUNDS; i++) {

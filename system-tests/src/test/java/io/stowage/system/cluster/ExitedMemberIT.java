@@ -28,8 +28,7 @@ class ExitedMemberIT {
             assertThat(members.role(follower)).isEqualTo("FOLLOWER");
 
             // when
-            members.process(follower).terminate();
-            members.process(follower).awaitExit();
+            members.process(follower).stop();
 
             // then
             assertThat(members.role(follower)).isEqualTo("SILENT");

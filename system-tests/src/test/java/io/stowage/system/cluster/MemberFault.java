@@ -148,8 +148,7 @@ public interface MemberFault {
                         .findFirst()
                         .orElse(leader);
                 done.add(next);
-                members.process(next).terminate();
-                members.process(next).awaitExit();
+                members.process(next).stop();
                 members.startWith(program, next);
             }
 
@@ -197,10 +196,7 @@ public interface MemberFault {
                 } catch (final IOException e) {
                     throw new UncheckedIOException(e);
                 }
-                if (members.process(member).isAlive()) {
-                    members.process(member).terminate();
-                }
-                members.process(member).awaitExit();
+                members.process(member).stop();
                 members.start(member);
             }
         };

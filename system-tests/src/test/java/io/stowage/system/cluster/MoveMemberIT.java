@@ -62,7 +62,7 @@ class MoveMemberIT {
         final int before = load.acknowledged();
         final ServerProcess setCommand = setMembers(fleet, other, moved + "=" + NEW_ADDRESS);
         load.runWhile(setCommand::isAlive);
-        assertThat(setCommand.awaitExit()).as("%s", setCommand.output()).isZero();
+        setCommand.awaitSuccess();
         assertThat(setCommand.output()).anyMatch(line -> line.contains(NAMES.get(moved)) && line.contains(NEW_ADDRESS));
 
         load.runWhile(fleet.process(moved)::isAlive);
@@ -105,7 +105,7 @@ class MoveMemberIT {
                 "--dir",
                 fleet.directory(moved).toString());
         load.runWhile(replacing::isAlive);
-        assertThat(replacing.awaitExit()).as("%s", replacing.output()).isZero();
+        replacing.awaitSuccess();
         System.out.println(String.join("\n", replacing.output()));
 
         fleet.start(moved);

@@ -66,7 +66,7 @@ class ReplaceMemberIT {
                 "--dir",
                 fleet.directory(lost).toString());
         load.runWhile(replacing::isAlive);
-        assertThat(replacing.awaitExit()).as("%s", replacing.output()).isZero();
+        replacing.awaitSuccess();
         System.out.println(String.join("\n", replacing.output()));
         final int meanwhile = load.acknowledged();
 

@@ -39,13 +39,13 @@ class RestoreBackupIT {
             requireRefusedWithoutItsSecret(fleet, load);
             final ServerProcess early = backup(fleet, backup);
             load.runWhile(early::isAlive);
-            assertThat(early.awaitExit()).as("%s", early.output()).isZero();
+            early.awaitSuccess();
             load.runRequests(REQUESTS);
             load.reconcile();
 
             // The second backup updates the first. Nothing is acknowledged after it starts, so it is complete.
             final ServerProcess late = backup(fleet, backup);
-            assertThat(late.awaitExit()).as("%s", late.output()).isZero();
+            late.awaitSuccess();
             System.out.println(String.join("\n", early.output()) + '\n' + String.join("\n", late.output()));
 
             startAllFrom(fleet, backup);

@@ -94,7 +94,7 @@ class SecureClusterIT {
             restore(fleet, backup, single, "--secrets", secrets);
             try (ServerProcess server =
                     fleet.run("serve", "--dir", single.toString(), "--port", "0", "-D", "admin.endpoint=none")) {
-                server.await("serving cluster");
+                server.awaitServing();
                 assertThat(Cli.run(
                                         "pool",
                                         "list",
@@ -104,8 +104,7 @@ class SecureClusterIT {
                                         "60")
                                 .text())
                         .contains("last");
-                server.terminate();
-                server.awaitExit();
+                server.stop();
             }
         }
     }
@@ -134,7 +133,7 @@ class SecureClusterIT {
 
     private static String succeed(final MemberFleet fleet, final String... args) {
         try (ServerProcess command = fleet.run(args)) {
-            assertThat(command.awaitExit()).as("%s", command.output()).isZero();
+            command.awaitSuccess();
             return String.join("\n", command.output());
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import io.stowage.tools.cli.ExitCode;
@@ -33,7 +34,7 @@ class AgentIT {
         final Path agentDirectory = scratch.resolve("agent");
         Cli.run("init", "--dir", serverDirectory.toString()).text();
         Cli.run("init", "--dir", agentDirectory.toString()).text();
-        final String port = Integer.toString(FreePorts.inARow(2));
+        final int port = FreePorts.inARow(2);
         final String server = "localhost:" + port;
         final String secrets = agentDirectory.resolve("secrets").toString();
 
@@ -50,7 +51,6 @@ class AgentIT {
                         "10.9.8.7")) {
             agent.await("trying again");
             wrong.kill();
-            wrong.awaitExit();
             Files.copy(
                     agentDirectory.resolve("secrets"),
                     serverDirectory.resolve("secrets"),
@@ -74,7 +74,7 @@ class AgentIT {
         final Path agentDirectory = scratch.resolve("agent");
         Cli.run("init", "--dir", serverDirectory.toString()).text();
         Cli.run("init", "--dir", agentDirectory.toString()).text();
-        final String port = Integer.toString(FreePorts.inARow(2));
+        final int port = FreePorts.inARow(2);
 
         try (ServerProcess server = serve(serverDirectory, port);
                 ServerProcess agent = ServerProcess.start(
@@ -93,13 +93,12 @@ class AgentIT {
     @Test
     void shouldLogDisconnectionAndReconnection() {
         final Path serverDirectory = scratch.resolve("server");
-        final String port = Integer.toString(FreePorts.inARow(2));
+        final int port = FreePorts.inARow(2);
         try (ServerProcess first = serve(serverDirectory, port);
                 ServerProcess agent = ServerProcess.start(
                         "agent", "--dir", scratch.resolve("agent").toString(), "--connect", "localhost:" + port)) {
             agent.await("is HEALTHY");
             first.kill();
-            first.awaitExit();
             agent.await("is lost; reconnecting");
 
             try (ServerProcess second = serve(serverDirectory, port)) {
@@ -128,9 +127,7 @@ class AgentIT {
         }
     }
 
-    private static ServerProcess serve(final Path directory, final String port) {
-        final ServerProcess server = ServerProcess.start("serve", "--dir", directory.toString(), "--port", port);
-        server.await("serving cluster ");
-        return server;
+    private static ServerProcess serve(final Path directory, final int port) {
+        return ServerProcess.serve(Program.current(), directory, port).awaitServing();
     }
 }

@@ -65,8 +65,7 @@ class ClusterUpIT {
             // then
             cluster.await(" is started again as process ");
             awaitLeader(root);
-            cluster.terminate();
-            cluster.awaitExit();
+            cluster.stop();
         }
     }
 

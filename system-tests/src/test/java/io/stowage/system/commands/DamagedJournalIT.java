@@ -2,6 +2,7 @@ package io.stowage.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import io.stowage.tools.cli.ExitCode;
@@ -34,7 +35,7 @@ class DamagedJournalIT {
     @BeforeEach
     void killServer() {
         try (ServerProcess server = serve()) {
-            server.await("serving cluster ");
+            server.awaitServing();
             for (final String name : List.of("node-1", "node-2", "node-3")) {
                 final String ip = "10.0.0." + name.substring("node-".length());
                 Cli.run(
@@ -104,7 +105,7 @@ class DamagedJournalIT {
         // when
         try (ServerProcess server = serve()) {
             final String output = server.await("journal had a torn tail (");
-            server.await("serving cluster ");
+            server.awaitServing();
 
             // then
             assertThat(output)
@@ -121,7 +122,7 @@ class DamagedJournalIT {
     }
 
     private ServerProcess serve() {
-        return ServerProcess.start("serve", "--dir", directory.toString(), "--port", "0");
+        return ServerProcess.serve(Program.current(), directory, 0);
     }
 
     private JsonNode verifyJournal(final int status) {

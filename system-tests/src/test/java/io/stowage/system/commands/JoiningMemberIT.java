@@ -2,7 +2,8 @@ package io.stowage.system.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.ClusterSpec;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import java.nio.file.Path;
@@ -26,13 +27,10 @@ class JoiningMemberIT {
     @Test
     void shouldReportThatAMemberIsStillJoining() throws InterruptedException {
         // given
-        final int port = FreePorts.inARow(30);
-        final String members = "0=localhost:" + port + ",1=localhost:" + (port + 10) + ",2=localhost:" + (port + 20);
-        Cli.run("init", "--dir", directory.toString(), "--members", members).text();
+        new ClusterSpec(3).init(directory, 3);
 
         // when
-        try (ServerProcess alone = ServerProcess.start(
-                "serve", "--dir", directory.resolve("member-0").toString())) {
+        try (ServerProcess alone = ServerProcess.serve(Program.current(), ClusterSpec.directory(directory, 0))) {
             // then
             Cli.Result status = Cli.run("cluster", "status", "--json", "--dir", directory.toString());
             while (status.out().isEmpty()) {

@@ -3,6 +3,8 @@ package io.stowage.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.ClusterSpec;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import io.stowage.tools.cli.ExitCode;
@@ -42,8 +44,8 @@ class SecureDefaultsIT {
         final String port = Integer.toString(FreePorts.inARow(2));
         for (final String host : List.of("localhost", "0.0.0.0", "[::]")) {
             try (ServerProcess server =
-                    ServerProcess.start("serve", "--dir", home.toString(), "-D=server.endpoint=" + host + ":" + port)) {
-                server.await("serving cluster ");
+                    ServerProcess.serve(Program.current().with("server.endpoint=" + host + ":" + port), home)) {
+                server.awaitServing();
 
                 assertThat(addresses(server.pid())).as(host).isNotEmpty().allMatch(InetAddress::isLoopbackAddress);
                 assertThat(permissions(home)).isEqualTo("rwx------");
@@ -53,11 +55,9 @@ class SecureDefaultsIT {
 
     @Test
     void shouldBindAMemberOnlyToItsConfiguredAddress() throws IOException {
-        final int port = FreePorts.inARow(6);
-        Cli.run("init", "--dir", scratch.toString(), "--members", "0=localhost:" + port)
-                .text();
+        new ClusterSpec(1).init(scratch, 1);
         final Path home = scratch.resolve("member-0");
-        try (ServerProcess member = ServerProcess.start("serve", "--dir", home.toString())) {
+        try (ServerProcess member = ServerProcess.serve(Program.current(), home)) {
             member.await("member 0 leads");
 
             assertThat(addresses(member.pid())).hasSizeGreaterThan(3).allMatch(InetAddress::isLoopbackAddress);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.stowage.faults.SmallDisk;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
@@ -25,14 +26,11 @@ class SharedMemoryIT {
     void shouldSayThatSharedMemoryIsTooSmall() throws IOException {
         // A separate process, so that its mappings of the small file system are released when it exits.
         try (SmallDisk shared = mountSharedMemory();
-                ServerProcess server = ServerProcess.start(
-                        "serve",
-                        "--dir",
-                        scratch.resolve("data").toString(),
-                        "--port",
-                        "0",
-                        "-D",
-                        "media.aeron-directory=" + shared.root().resolve("aeron"))) {
+                ServerProcess server = ServerProcess.serve(
+                        Program.current()
+                                .with("media.aeron-directory=" + shared.root().resolve("aeron")),
+                        scratch.resolve("data"),
+                        0)) {
             assertThat(server.awaitExit()).isEqualTo(ExitCode.FAILED);
             assertThat(server.output())
                     .last()

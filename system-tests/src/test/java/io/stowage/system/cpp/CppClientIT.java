@@ -1,5 +1,6 @@
 package io.stowage.system.cpp;
 
+import static io.stowage.system.fixture.MemberFleet.MEMBERS;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +15,9 @@ import io.stowage.faults.Subprocess;
 import io.stowage.probe.EchoResponder;
 import io.stowage.probe.PathProbe;
 import io.stowage.probe.Reading;
+import io.stowage.system.fixture.ClusterSpec;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import io.stowage.tools.cli.Version;
@@ -31,10 +35,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,9 +55,6 @@ class CppClientIT {
     private static final Path SOURCES = Path.of("..", "cpp");
     private static final String IP = "127.0.0.1";
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final int MEMBERS = 3;
-    private static final int PORT_STRIDE = 10;
-    private static final int DATAGRAM_PORT_OFFSET = 5;
     private static final long LIMIT_SECONDS = 120;
 
     /** The programs are built once for all tests. */
@@ -282,25 +280,14 @@ class CppClientIT {
     void shouldKeepItsChunkHealthyAcrossAFailover() throws Exception {
         // given
         final Path data = scratch.resolve("data");
-        final int port = FreePorts.inARow(MEMBERS * PORT_STRIDE);
-        Cli.run("init", "--dir", data.toString(), "--members", endpoints(member -> member + "=", port))
-                .text();
-        final List<ServerProcess> members = new ArrayList<>();
+        // A long timeout, so that a slow machine does not cause an election.
+        final ClusterSpec cluster = new ClusterSpec(MEMBERS)
+                .with("server.idle=BACKOFF", "cluster.election-timeout=10s")
+                .init(data, MEMBERS);
         final Path log = scratch.resolve("daemon.log");
-        final Process daemon =
-                daemon(log, endpoints(member -> "", port + DATAGRAM_PORT_OFFSET), data.resolve("member-0"));
-        try {
-            for (int member = 0; member < MEMBERS; member++) {
-                members.add(ServerProcess.start(
-                        "serve",
-                        "--dir",
-                        data.resolve("member-" + member).toString(),
-                        "-D",
-                        "server.idle=BACKOFF",
-                        // A long timeout, so that a slow machine does not cause an election.
-                        "-D",
-                        "cluster.election-timeout=10s"));
-            }
+        final Process daemon = keep(
+                daemon(log, cluster.endpoints(MEMBERS, ClusterSpec.DATAGRAM_PORT_OFFSET), data.resolve("member-0")));
+        try (MemberFleet members = cluster.start(data, MEMBERS)) {
             final JsonNode before = await(data.toString(), log, chunk -> true);
 
             // when
@@ -308,7 +295,7 @@ class CppClientIT {
                     .json()
                     .get("member")
                     .intValue();
-            members.get(leader).kill();
+            members.process(leader).kill();
 
             // then: the new leader receives keepalives from the same chunk
             final long lastKeepAlive = before.get("lastKeepAlive").longValue();
@@ -320,9 +307,6 @@ class CppClientIT {
             assertThat(after.get("chunk")).isEqualTo(before.get("chunk"));
             assertThat(text(log)).containsOnlyOnce("registered as chunk ");
             assertThat(daemon.isAlive()).isTrue();
-        } finally {
-            daemon.destroyForcibly().waitFor();
-            CloseHelper.closeAll(members);
         }
     }
 
@@ -330,13 +314,6 @@ class CppClientIT {
     void shouldHaveTheVersionOfThisBuild() throws IOException {
         assertThat(Files.readString(SOURCES.resolve("CMakeLists.txt")))
                 .contains("project(Stowage VERSION " + Version.text().replace("-SNAPSHOT", "") + " ");
-    }
-
-    /** Returns one endpoint for each member, such as {@code localhost:32505,localhost:32515}. */
-    private static String endpoints(final IntFunction<String> prefix, final int port) {
-        return IntStream.range(0, MEMBERS)
-                .mapToObj(member -> prefix.apply(member) + "localhost:" + (port + PORT_STRIDE * member))
-                .collect(Collectors.joining(","));
     }
 
     private Process daemon(final Path log, final String server, final Path data) throws IOException {
@@ -381,9 +358,7 @@ class CppClientIT {
     }
 
     private static ServerProcess serve(final String data, final int port) {
-        final ServerProcess server = ServerProcess.start("serve", "--dir", data, "--port", Integer.toString(port));
-        server.await("serving cluster ");
-        return server;
+        return ServerProcess.serve(Program.current(), Path.of(data), port).awaitServing();
     }
 
     /** Polls {@code chunk list} until the only chunk is healthy and satisfies the condition, and returns its row. */

@@ -1,5 +1,6 @@
 package io.stowage.system.cpp;
 
+import static io.stowage.system.fixture.MemberFleet.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.ChunkClient;
@@ -11,6 +12,9 @@ import io.stowage.engine.state.FeatureLevel;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.faults.Subprocess;
+import io.stowage.system.fixture.ClusterSpec;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.sdk.ExtentManagerTrial;
 import io.stowage.tools.Cli;
@@ -34,10 +38,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -55,9 +57,6 @@ import tools.jackson.databind.JsonNode;
 @Timeout(900)
 @Tag("slow")
 class CppExtentManagerIT {
-    private static final int MEMBERS = 3;
-    private static final int PORT_STRIDE = 10;
-    private static final int DATAGRAM_PORT_OFFSET = 5;
     private static final int TLS_PORT_OFFSET = 6;
     private static final int CHUNKS = 5;
     private static final int REPLICAS = 3;
@@ -142,8 +141,9 @@ class CppExtentManagerIT {
         final Authority authority = new Authority(scratch.resolve("authority"));
         final int port = FreePorts.inARow(3);
         Cli.run("init", "--dir", data()).text();
-        serve(data(), authority.server(), authority, port + 2, "--port", Integer.toString(port))
-                .await("serving cluster ");
+        final String[] settings = settings(authority.server(), authority, port + 2);
+        keep(ServerProcess.serve(Program.current().with(settings), Path.of(data()), port))
+                .awaitServing();
         final Disks disks = new Disks("localhost:" + (port + 1), Path.of(data(), "secrets"));
         final Relay relay = keep(new Relay(port + 2));
         final Authority.Issued own = authority.client("extent-manager");
@@ -260,21 +260,15 @@ class CppExtentManagerIT {
         // given
         final Authority authority = new Authority(scratch.resolve("authority"));
         final Authority.Issued memberCertificate = authority.server();
-        final int port = FreePorts.inARow(MEMBERS * PORT_STRIDE);
-        Cli.run("init", "--dir", data(), "--members", endpoints(member -> member + "=", port))
-                .text();
-        final List<ServerProcess> members = IntStream.range(0, MEMBERS)
-                .mapToObj(member -> serve(
-                        Path.of(data(), "member-" + member).toString(),
-                        memberCertificate,
-                        authority,
-                        port + PORT_STRIDE * member + TLS_PORT_OFFSET,
-                        // A long timeout, so that a slow machine does not cause an election.
-                        "-Dcluster.election-timeout=10s"))
-                .toList();
+        // A long timeout, so that a slow machine does not cause an election.
+        final ClusterSpec cluster = new ClusterSpec(MEMBERS).with("cluster.election-timeout=10s");
+        cluster.memberSettings(
+                member -> List.of(settings(memberCertificate, authority, cluster.port(member) + TLS_PORT_OFFSET)));
+        final Path root = Path.of(data());
+        final MemberFleet members = keep(cluster.init(root, MEMBERS).start(root, MEMBERS));
         final Path secrets = Path.of(data(), "member-0", "secrets");
-        final Disks disks = new Disks(endpoints(_ -> "", port + DATAGRAM_PORT_OFFSET), secrets);
-        final Service service = new Service(endpoints(_ -> "", port + TLS_PORT_OFFSET), authority.ca(), secrets);
+        final Disks disks = new Disks(cluster.endpoints(MEMBERS, ClusterSpec.DATAGRAM_PORT_OFFSET), secrets);
+        final Service service = new Service(cluster.endpoints(MEMBERS, TLS_PORT_OFFSET), authority.ca(), secrets);
         service.sendAndAwait("create first 50", "created first");
         final int leader = Cli.run("cluster", "leader", "--json", "--dir", data())
                 .json()
@@ -286,10 +280,10 @@ class CppExtentManagerIT {
             service.send("create v" + volume + " 2");
         }
         service.await("created v10\n");
-        members.get(leader).suspend();
+        members.process(leader).suspend();
         service.send("delete first");
         service.send("create last 30");
-        members.get(leader).kill();
+        members.process(leader).kill();
         service.await("created last");
 
         // then
@@ -334,33 +328,19 @@ class CppExtentManagerIT {
         return scratch.resolve("data").toString();
     }
 
-    private ServerProcess serve(
-            final String data,
-            final Authority.Issued own,
-            final Authority clientCa,
-            final int tlsPort,
-            final String... more) {
-        final Stream<String> words = Stream.of(
-                "serve",
-                "--dir",
-                data,
-                "-Dserver.idle=BACKOFF",
-                "-Dtls.endpoint=127.0.0.1:" + tlsPort,
-                "-Dtls.certificate=" + own.certificate(),
-                "-Dtls.key=" + own.key(),
-                "-Dtls.client-ca=" + clientCa.ca());
-        return keep(ServerProcess.start(Stream.concat(words, Stream.of(more)).toArray(String[]::new)));
+    private static String[] settings(final Authority.Issued own, final Authority clientCa, final int tlsPort) {
+        return new String[] {
+            "server.idle=BACKOFF",
+            "tls.endpoint=127.0.0.1:" + tlsPort,
+            "tls.certificate=" + own.certificate(),
+            "tls.key=" + own.key(),
+            "tls.client-ca=" + clientCa.ca()
+        };
     }
 
     private <T extends AutoCloseable> T keep(final T resource) {
         started.add(resource);
         return resource;
-    }
-
-    private static String endpoints(final IntFunction<String> prefix, final int port) {
-        return IntStream.range(0, MEMBERS)
-                .mapToObj(member -> prefix.apply(member) + "localhost:" + (port + PORT_STRIDE * member))
-                .collect(Collectors.joining(","));
     }
 
     private static void await(final BooleanSupplier condition, final Supplier<String> failureMessage) {

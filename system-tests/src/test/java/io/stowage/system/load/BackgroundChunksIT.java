@@ -7,7 +7,6 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Role;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +29,8 @@ class BackgroundChunksIT {
     void shouldKeepAliveWhileTheTestWaitsForSomethingElse() throws InterruptedException {
 
         try (FaultClients clients = new FaultClients();
-                ServerProcess server = SmallServer.start(scratch)) {
-            final String channel = SmallServer.channel(server);
+                ServerProcess server = ServerProcess.serveSmall(scratch)) {
+            final String channel = server.awaitChannel();
             clients.connectChunks(channel);
             try (BlockingOperator operator =
                     BlockingOperator.connect(clients.session(channel, Role.OPERATOR), FaultClients.TIMEOUT_NS)) {

@@ -112,9 +112,7 @@ public final class FleetProcess implements AutoCloseable {
     public String finish() {
         process.closeInput();
         final String counts = process.await(FleetProgram.DONE);
-        if (process.awaitExit() != 0) {
-            throw new AssertionError("the fleet ended with an error: " + process.output());
-        }
+        process.awaitSuccess();
         return counts;
     }
 

@@ -6,7 +6,6 @@ import io.stowage.server.journal.JournalVerifier;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.AcknowledgedSpace;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.ReservationLoad;
@@ -217,10 +216,10 @@ public final class CrashCampaign {
     }
 
     private ServerProcess start(final int round) {
-        final Program program = programs.apply(round);
-        final ServerProcess server = SmallServer.start(
-                program, fault.directory(), 0, "journal.sync=" + sync, "journal.block-bytes=" + BLOCK_BYTES + "B");
-        channel = SmallServer.channel(server);
+        final Program program =
+                programs.apply(round).small("journal.sync=" + sync, "journal.block-bytes=" + BLOCK_BYTES + "B");
+        final ServerProcess server = ServerProcess.serve(program, fault.directory(), 0);
+        channel = server.awaitChannel();
         return server;
     }
 }

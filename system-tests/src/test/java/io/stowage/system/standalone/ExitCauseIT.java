@@ -6,13 +6,11 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.stowage.faults.FreePorts;
 import io.stowage.faults.LoopFileSystem;
 import io.stowage.faults.Subprocess;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
@@ -102,19 +100,21 @@ class ExitCauseIT {
     }
 
     private ServerProcess start(final Path disk) {
-        final List<String> args =
-                new ArrayList<>(List.of("serve", "--dir", disk.resolve("data").toString()));
-        args.addAll(SmallServer.settings(
-                "media.aeron-directory=" + scratch.resolve("shm"), "server.idle=sleep", "session.max-sessions=64"));
-        args.addAll(
-                isMember
-                        ? SmallServer.options(
-                                "cluster.members=0=localhost:" + port,
-                                "cluster.member=0",
-                                "server.cluster-id=" + new UUID(1, 2),
-                                "cluster.log-term-bytes=1MiB")
-                        : List.of("--port", "0"));
-        return ServerProcess.start(args.toArray(String[]::new));
+        final Path data = disk.resolve("data");
+        final Program program = Program.current()
+                .small(
+                        "media.aeron-directory=" + scratch.resolve("shm"),
+                        "server.idle=sleep",
+                        "session.max-sessions=64");
+        if (!isMember) {
+            return ServerProcess.serve(program, data, 0);
+        }
+        final Program member = program.with(
+                "cluster.members=0=localhost:" + port,
+                "cluster.member=0",
+                "server.cluster-id=" + new UUID(1, 2),
+                "cluster.log-term-bytes=1MiB");
+        return ServerProcess.serve(member, data);
     }
 
     private ServerProcess awaitStart(final ServerProcess server) {

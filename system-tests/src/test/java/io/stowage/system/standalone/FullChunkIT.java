@@ -14,7 +14,6 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.faults.Sometimes;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FaultClients;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +40,7 @@ class FullChunkIT {
         final long granted;
         try (FaultClients clients = new FaultClients(CAPACITY_BYTES)) {
             try (ServerProcess server = start()) {
-                final String channel = SmallServer.channel(server);
+                final String channel = server.awaitChannel();
                 clients.connectChunks(channel);
                 try (BlockingOperator operator = connect(clients, channel)) {
                     operator.connectEm(1, 1).outcome().orThrow();
@@ -56,7 +55,7 @@ class FullChunkIT {
                 }
             }
             try (ServerProcess server = start()) {
-                final String channel = SmallServer.channel(server);
+                final String channel = server.awaitChannel();
                 clients.connectChunks(channel);
                 try (BlockingOperator operator = connect(clients, channel)) {
                     assertThat(reserveAll(operator)).isZero();
@@ -94,7 +93,7 @@ class FullChunkIT {
     }
 
     private ServerProcess start() {
-        return SmallServer.start(scratch.resolve("server"));
+        return ServerProcess.serveSmall(scratch.resolve("server"));
     }
 
     private static BlockingOperator connect(final FaultClients clients, final String channel) {

@@ -11,13 +11,12 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.faults.SmallDisk;
 import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FaultClients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -93,7 +92,7 @@ class FullDiskIT {
     @Test
     void shouldDeleteTheUnfinishedSnapshotOfAKilledServer() throws IOException {
         try (ServerProcess server = start()) {
-            server.await("serving cluster ");
+            server.awaitServing();
             server.kill();
             final Path unfinished = directory()
                     .resolve("snapshots")
@@ -103,7 +102,7 @@ class FullDiskIT {
         }
 
         try (ServerProcess server = start()) {
-            server.await("serving cluster ");
+            server.awaitServing();
             assertThat(unfinished()).isEmpty();
         }
     }
@@ -177,15 +176,11 @@ class FullDiskIT {
     }
 
     private ServerProcess start(final String... settings) {
-        final List<String> args =
-                new ArrayList<>(List.of("serve", "--dir", directory().toString(), "--port", "0"));
-        args.addAll(SmallServer.settings("limits.nodes=1024", "limits.chunks=1024"));
-        args.addAll(SmallServer.options(settings));
-        return ServerProcess.start(args.toArray(String[]::new));
+        final Program program = Program.current().small("limits.nodes=1024", "limits.chunks=1024");
+        return ServerProcess.serve(program.with(settings), directory(), 0);
     }
 
     private static BlockingOperator connect(final FaultClients clients, final ServerProcess server) {
-        return BlockingOperator.connect(
-                clients.session(SmallServer.channel(server), Role.OPERATOR), FaultClients.TIMEOUT_NS);
+        return BlockingOperator.connect(clients.session(server.awaitChannel(), Role.OPERATOR), FaultClients.TIMEOUT_NS);
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FaultClients;
 import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ class SecondServerIT {
     void shouldRefuseASecondServerOnTheDirectory() {
         try (FaultClients clients = new FaultClients();
                 ServerProcess first = start("media.liveness-timeout=300s")) {
-            final String channel = SmallServer.channel(first);
+            final String channel = first.awaitChannel();
             try (ServerProcess second = start()) {
                 assertThat(second.awaitExit()).isEqualTo(ExitCode.FAILED);
                 assertThat(second.output().stream().filter(line -> line.startsWith("stowage: ")))
@@ -52,6 +51,6 @@ class SecondServerIT {
     }
 
     private ServerProcess start(final String... settings) {
-        return SmallServer.start(directory(), settings);
+        return ServerProcess.serveSmall(directory(), settings);
     }
 }

@@ -5,15 +5,13 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.codecs.Role;
 import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.fixture.SettableClock;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FaultClients;
 import io.stowage.tools.demo.FaultedFleet;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
@@ -59,7 +57,6 @@ public final class ServerClockSteps {
                 progress.accept("step " + step + ": clock ahead by " + ahead + ", " + fleet.answers() + " answered");
             }
             server.kill();
-            server.awaitExit();
             clock.set(Duration.ofDays(-1));
             server = start();
             work(fleet);
@@ -72,12 +69,10 @@ public final class ServerClockSteps {
     }
 
     private ServerProcess start() {
-        final List<String> arguments =
-                new ArrayList<>(List.of("serve", "--dir", directory.toString(), "--port", Integer.toString(port)));
-        arguments.addAll(SmallServer.settings());
-        final ServerProcess server = ServerProcess.startThrough(clock.prefix(), arguments.toArray(String[]::new));
-        SmallServer.channel(server);
-        return server;
+        final String[] arguments = Program.current()
+                .small()
+                .arguments("serve", "--dir", directory.toString(), "--port", Integer.toString(port));
+        return ServerProcess.startThrough(clock.prefix(), arguments).awaitServing();
     }
 
     private SessionContext session(final FaultClients clients, final Role role) {

@@ -9,6 +9,7 @@ import io.stowage.faults.LoopFileSystem;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.KernelRoots;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.load.FaultClients;
 import io.stowage.tools.Cli;
@@ -56,15 +57,8 @@ class SlowDiskIT {
     void shouldAvoidASlowDiskWithinAMinuteAndReuseItAfterRecovery() throws Exception {
         final Path group = controlGroup();
         final String server = "127.0.0.1:" + FreePorts.inARow(2);
-        open(ServerProcess.start(
-                        "serve",
-                        "--dir",
-                        scratch.resolve("server").toString(),
-                        "-D",
-                        "server.endpoint=" + server,
-                        "-D",
-                        "admin.endpoint=127.0.0.1:0"))
-                .await("serving cluster ");
+        final Program program = Program.current().with("server.endpoint=" + server, "admin.endpoint=127.0.0.1:0");
+        open(ServerProcess.serve(program, scratch.resolve("server"))).awaitServing();
         run("config", "set", "EXTENT_BYTES", "1MiB").text();
         final String device = startNode(1, server, group);
         for (int node = 2; node <= NODES; node++) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.AcknowledgedSpace;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.ReservationLoad;
@@ -39,7 +38,7 @@ class SuspendedServerIT {
     void shouldKeepServingAfterAPauseBeyondTheClientTimeout() {
         try (FaultClients clients = new FaultClients();
                 ServerProcess server = start()) {
-            final String channel = SmallServer.channel(server);
+            final String channel = server.awaitChannel();
             connect(clients, channel);
             reserve(clients, channel, 1, () -> suspend(server, SHORT_PAUSE_NS));
 
@@ -60,7 +59,7 @@ class SuspendedServerIT {
     void shouldExitWithoutDataLossAfterAPauseBeyondTheDriverTimeout() {
         try (FaultClients clients = new FaultClients()) {
             try (ServerProcess server = start("media.liveness-timeout=2s")) {
-                final String channel = SmallServer.channel(server);
+                final String channel = server.awaitChannel();
                 connect(clients, channel);
                 reserve(clients, channel, 1, () -> suspend(server, LONG_PAUSE_NS));
 
@@ -71,7 +70,7 @@ class SuspendedServerIT {
                                 assertThat(line).contains("this process stalled for longer", "restart the server"));
             }
             try (ServerProcess server = start()) {
-                reconcile(clients, SmallServer.channel(server));
+                reconcile(clients, server.awaitChannel());
             }
         }
     }
@@ -116,6 +115,6 @@ class SuspendedServerIT {
     }
 
     private ServerProcess start(final String... settings) {
-        return SmallServer.start(directory, settings);
+        return ServerProcess.serveSmall(directory, settings);
     }
 }

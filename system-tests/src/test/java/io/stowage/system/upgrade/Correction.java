@@ -1,5 +1,6 @@
 package io.stowage.system.upgrade;
 
+import java.lang.module.ModuleDescriptor.Version;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,9 +76,9 @@ enum Correction {
 
     /** Returns the corrections that apply when a recording is opened with the given {@code upgrade.level}. */
     static Set<Correction> of(final Recording recording, final UpgradeLevelMode mode) {
-        final String version = recording.version().getFileName().toString();
+        final Version version = Version.parse(recording.version().getFileName().toString());
         return Stream.of(values())
-                .filter(each -> version.compareTo(each.lastAffectedVersion) <= 0)
+                .filter(each -> version.compareTo(Version.parse(each.lastAffectedVersion)) <= 0)
                 .filter(each -> each.since == UpgradeLevelMode.HOLD || mode == UpgradeLevelMode.AUTO)
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -203,7 +203,7 @@ class OperatorsWeekIT {
                     fleet.root().toString()));
             restore.addAll(List.of("--members", fleet.channel().substring("cluster:".length())));
             final ServerProcess restoring = fleet.run(restore.toArray(String[]::new));
-            assertThat(restoring.awaitExit()).as("%s", restoring.output()).isZero();
+            restoring.awaitSuccess();
             System.out.println(String.join("\n", restoring.output()));
             IoUtil.delete(old.toFile(), false);
             fleet.startAll(fleet.size());

@@ -5,7 +5,6 @@ import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ReleasedProgram;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FleetProcess;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,10 +65,10 @@ class ReleasedClientIT {
         final int port = FreePorts.inARow(1);
         final String counts;
         try (ServerProcess first = start(server, port);
-                FleetProcess fleet = FleetProcess.start(clients, SmallServer.channel(first), SEED)) {
+                FleetProcess fleet = FleetProcess.start(clients, first.awaitChannel(), SEED)) {
             first.kill();
             try (ServerProcess second = start(server, port)) {
-                SmallServer.channel(second);
+                second.awaitServing();
                 fleet.awaitProgress();
                 counts = fleet.finish();
             }
@@ -78,6 +77,6 @@ class ReleasedClientIT {
     }
 
     private ServerProcess start(final Program program, final int port) {
-        return SmallServer.start(program, scratch.resolve("server"), port);
+        return ServerProcess.serve(program.small(), scratch.resolve("server"), port);
     }
 }

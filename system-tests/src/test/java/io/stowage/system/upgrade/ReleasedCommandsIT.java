@@ -4,7 +4,6 @@ import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ReleasedProgram;
 import io.stowage.system.fixture.ServerProcess;
-import io.stowage.system.fixture.SmallServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +46,8 @@ class ReleasedCommandsIT {
     }
 
     private void useServer(final Program commands, final Program server) {
-        try (ServerProcess process = SmallServer.start(server, scratch.resolve("server"), 0)) {
-            final String channel = SmallServer.channel(process);
+        try (ServerProcess process = ServerProcess.serve(server.small(), scratch.resolve("server"), 0)) {
+            final String channel = process.awaitChannel();
             final String endpoint = channel.substring(channel.indexOf('=') + 1);
             new Commands(commands, server, List.of("--connect", endpoint), scratch).runAll();
         }

@@ -86,7 +86,7 @@ final class SecureSetup implements AutoCloseable {
                 "--from", old.resolve("member-" + leader).toString(),
                 "--dir", fleet.root().toString(),
                 "--members", fleet.memberList(MemberFleet.MAX_MEMBERS))) {
-            assertThat(adopt.awaitExit()).as("%s", adopt.output()).isZero();
+            adopt.awaitSuccess();
             assertThat(adopt.output()).noneMatch(line -> line.contains("still needed"));
         }
         IoUtil.delete(old.toFile(), false);

@@ -1,28 +1,28 @@
 package io.stowage.system.upgrade;
 
+import static io.stowage.system.fixture.MemberFleet.MEMBERS;
+
 import io.stowage.engine.state.FeatureLevel;
-import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.ClusterSpec;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import tools.jackson.databind.JsonNode;
 
 /** Runs this build on the data directories of a recording: either a standalone server or all members of a cluster. */
 final class Servers implements AutoCloseable {
-    private static final int MEMBERS = 3;
-    private static final int PORT_STRIDE = 10;
     private static final long MORE_THAN_A_TICK_MS = 1_900;
 
     private final List<Path> directories;
-    private final List<ServerProcess> processes = new ArrayList<>();
+    private final List<ServerProcess> processes;
     private final String address;
 
     /**
@@ -31,21 +31,16 @@ final class Servers implements AutoCloseable {
      */
     Servers(final Path root, final UpgradeLevelMode mode) {
         directories = directories(root);
-        final List<String> options = new ArrayList<>(mode.options());
         if (directories.size() == 1) {
             address = "ipc";
+            processes = List.of(ServerProcess.serve(Program.current().with(mode.setting()), root));
         } else {
-            final int port = FreePorts.inARow(PORT_STRIDE * MEMBERS);
-            final String members = IntStream.range(0, MEMBERS)
-                    .mapToObj(member -> member + "=localhost:" + (port + PORT_STRIDE * member))
-                    .collect(Collectors.joining(","));
-            options.addAll(List.of("-D", "cluster.members=" + members, "-D", "cluster.election-timeout=3s"));
-            address = "cluster:" + members;
-        }
-        for (final Path directory : directories) {
-            final List<String> command = new ArrayList<>(List.of("serve", "--dir", directory.toString()));
-            command.addAll(options);
-            processes.add(ServerProcess.start(command.toArray(String[]::new)));
+            final ClusterSpec cluster = new ClusterSpec(MEMBERS);
+            cluster.with(
+                    mode.setting(), "cluster.members=" + cluster.memberList(MEMBERS), "cluster.election-timeout=3s");
+            final MemberFleet fleet = cluster.start(root, MEMBERS);
+            address = fleet.channel();
+            processes = fleet.processes();
         }
         processes.forEach(process -> process.await(" cluster "));
         if (mode == UpgradeLevelMode.AUTO) {
@@ -59,7 +54,7 @@ final class Servers implements AutoCloseable {
      */
     static List<Path> directories(final Path root) {
         final List<Path> members = IntStream.range(0, MEMBERS)
-                .mapToObj(member -> root.resolve("member-" + member))
+                .mapToObj(member -> ClusterSpec.directory(root, member))
                 .toList();
         return Files.exists(members.getFirst()) ? members : List.of(root);
     }
@@ -115,8 +110,7 @@ final class Servers implements AutoCloseable {
 
     /** Stops all servers with SIGTERM, and waits until they have exited. */
     void stop() {
-        processes.forEach(ServerProcess::terminate);
-        processes.forEach(ServerProcess::awaitExit);
+        ServerProcess.stopAll(processes);
     }
 
     @Override

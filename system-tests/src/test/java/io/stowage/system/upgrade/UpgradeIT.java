@@ -108,12 +108,10 @@ class UpgradeIT {
     }
 
     private static void serve(final Program program, final Path directory, final Runnable meanwhile) {
-        try (ServerProcess server =
-                ServerProcess.start(program, "serve", "--dir", directory.toString(), "--port", "0")) {
-            server.await("serving cluster ");
+        try (ServerProcess server = ServerProcess.serve(program, directory, 0)) {
+            server.awaitServing();
             meanwhile.run();
-            server.terminate();
-            server.awaitExit();
+            server.stop();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.stowage.system.upgrade;
 
-import java.util.List;
 import java.util.Locale;
 
 /** The {@code upgrade.level} with which this build opens a data directory of an older version. */
@@ -10,8 +9,8 @@ enum UpgradeLevelMode {
     /** Raises the feature level to this build's newest. */
     AUTO;
 
-    /** Returns the command-line options that select this mode. */
-    List<String> options() {
-        return List.of("-D", "upgrade.level=" + name().toLowerCase(Locale.ROOT));
+    /** Returns the setting that selects this mode. */
+    String setting() {
+        return "upgrade.level=" + name().toLowerCase(Locale.ROOT);
     }
 }

@@ -37,8 +37,7 @@ public record Versions(Program released, Program held, Program current) {
      */
     void requireRollbackRefused(final Path directory) {
         final Map<String, String> before = files(directory);
-        try (ServerProcess refused =
-                ServerProcess.start(released, "serve", "--dir", directory.toString(), "--port", "0")) {
+        try (ServerProcess refused = ServerProcess.serve(released, directory, 0)) {
             final int status = refused.awaitExit();
             if (status == 0 || refused.output().stream().noneMatch(UPGRADE_ADVICE.asPredicate())) {
                 throw new AssertionError("the released program ended with " + status + ": " + refused.output());
