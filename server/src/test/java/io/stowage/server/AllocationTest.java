@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.stowage.codecs.Role;
+import io.stowage.server.journal.SyncLevel;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Checks that the server loop allocates no heap memory per request. The loop runs on the test's thread, so that
@@ -20,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 class AllocationTest {
-    private static final int WARM_UP = 100_000;
-    private static final int MEASURED = 100_000;
 
     private static final int IN_FLIGHT = 64;
 
@@ -30,11 +30,13 @@ class AllocationTest {
 
     private long nowNs;
 
-    @Test
-    void shouldAllocateNothingPerCommand() {
+    /** With {@code BATCH}, every command here waits for its own flush, so fewer are sent. */
+    @ParameterizedTest
+    @CsvSource({"PROCESS, 100000", "BATCH, 2000"})
+    void shouldAllocateNothingPerCommand(final SyncLevel sync, final int requests) {
         final StandaloneServer.Context ctx =
                 TestServers.context(directory).useAgentInvoker(true).tickIntervalMs(TimeUnit.HOURS.toMillis(1));
-        ctx.journal().cycleBytes(512 << 20);
+        ctx.journal().syncLevel(sync).cycleBytes(512 << 20);
         // The clock advances 1 microsecond per read, so the number of slow ticks does not depend on the machine's
         // speed.
         ctx.nanoClock(() -> nowNs += 1_000);
@@ -44,16 +46,16 @@ class AllocationTest {
             final AgentInvoker invoker = Objects.requireNonNull(server.invoker());
             final UnsafeBuffer command = client.frames.connectEm();
             final UnsafeBuffer query = client.frames.statusQuery();
-            exchange(client, invoker, command, query, WARM_UP);
+            exchange(client, invoker, command, query, requests);
 
-            final long bytes = exchange(client, invoker, command, query, MEASURED);
+            final long bytes = exchange(client, invoker, command, query, requests);
 
             // The free-space check allocates a few small objects twice a second, so the bound is not zero, but far
             // below one object per request.
-            assertThat((double) bytes / MEASURED)
+            assertThat((double) bytes / requests)
                     .as("bytes of garbage a request")
                     .isLessThan(1.0);
-            System.out.println("garbage: " + bytes + " bytes over " + MEASURED + " requests");
+            System.out.println("garbage: " + bytes + " bytes over " + requests + " requests");
         }
     }
 

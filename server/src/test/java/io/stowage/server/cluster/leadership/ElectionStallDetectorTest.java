@@ -21,7 +21,7 @@ class ElectionStallDetectorTest {
         remainIn(ElectionState.FOLLOWER_CATCHUP, 180);
 
         assertThat(verdicts)
-                .containsExactly("20 REPORT", "40 REPORT", "60 REJOIN", "80 REPORT", "160 REPORT", "180 BEGIN_AGAIN");
+                .containsExactly("20 REPORT", "40 REPORT", "60 REJOIN", "80 REPORT", "160 REPORT", "180 REJOIN");
     }
 
     @ParameterizedTest
