@@ -300,7 +300,10 @@ final class Allocations {
         repliedAtNs = nowNs;
         final PendingAllocation allocation = inFlight.remove(correlationId);
         // An overdue allocation may have been served from stock, with a save whose outcome was unknown.
-        if (allocation == null || allocation.result.isDone() || (allocation.isOverdue && !isNew(allocation.id))) {
+        if (allocation == null
+                || stopCause != null
+                || allocation.result.isDone()
+                || (allocation.isOverdue && !isNew(allocation.id))) {
             scheduleRetry(allocation, 0);
             return ReserveAction.ABANDON;
         }

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the calls to the application's {@link Disks}, listeners and error handler. Futures complete on any thread;
@@ -31,6 +32,7 @@ final class CallDispatcher {
     private final Map<Call, Runnable> undelivered = new HashMap<>();
     private final DeadlineQueue<Call> redeliveries = new DeadlineQueue<>();
     private final ErrorHandler errors;
+    private @Nullable Error pendingError;
     private int throttled;
     private long nowNs;
 
@@ -40,6 +42,14 @@ final class CallDispatcher {
 
     CallFailures failures() {
         return failures;
+    }
+
+    /** Counts a call that threw. An {@link Error} is rethrown by {@link #reportErrors}, where it interrupts no work. */
+    void onThrown(final ApplicationCall kind, final long subject, final Throwable failure) {
+        failures.onFailure(kind, subject);
+        if (pendingError == null && failure instanceof Error error) {
+            pendingError = error;
+        }
     }
 
     /**
@@ -86,10 +96,10 @@ final class CallDispatcher {
             undelivered.remove(call);
             redeliveries.remove(call);
             failures.onSuccess(kind, subject);
-        } catch (final Exception failure) {
+        } catch (final Exception | Error failure) {
             undelivered.put(call, event);
             redeliveries.add(call, nowNs + SECOND_NS);
-            failures.onFailure(kind, subject);
+            onThrown(kind, subject, failure);
             reportThrottled("notify a listener", failure);
         }
     }
@@ -124,6 +134,11 @@ final class CallDispatcher {
     void reportErrors() {
         for (int i = unreported.size(); i > 0 && !unreported.isEmpty(); i--) {
             errors.onError(unreported.remove());
+        }
+        final Error error = pendingError;
+        if (error != null) {
+            pendingError = null;
+            throw error;
         }
     }
 

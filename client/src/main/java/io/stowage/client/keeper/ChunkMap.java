@@ -1,6 +1,7 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.space.ChunkListing;
+import io.stowage.client.space.ExtentProtocol;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
@@ -130,6 +131,11 @@ final class ChunkMap implements ChunkListing.Listener {
      */
     boolean isLoaded() {
         return isLoaded;
+    }
+
+    /** Returns whether this map follows the server. If not, any chunk may have failed or restarted unnoticed. */
+    boolean isCurrent(final ExtentProtocol protocol) {
+        return isLoaded && protocol.isServerReachable();
     }
 
     /** Returns whether a chunk is lost, removed or unknown. */

@@ -82,7 +82,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         final ExtentKind sameTierKind = policy.kindIn(kind.tier());
         final ExtentKind otherTierKind = isFast ? policy.capacity() : policy.performance();
         if (otherTierKind != null
-                && (sameTierKind == null || isDue || (blocked != null && keepsRedundancy(blocked, otherTierKind)))) {
+                && (sameTierKind == null || (blocked == null ? isDue : keepsRedundancy(blocked, otherTierKind)))) {
             final Cause cause = blocked != null
                     ? (blocked.isMove() ? Cause.DRAIN : Cause.REBUILD)
                     : (sameTierKind == null ? Cause.POLICY : Cause.USAGE);

@@ -42,12 +42,15 @@ final class ConversionRetries {
 
     private record Demand(ConversionPlan.Lane lane, ExtentKind target, int pool) {}
 
+    /** The key for refusals of a conversion in place, which concern only one extent. */
+    private record InPlace(long extent) {}
+
     /** Identifies the counter that includes a refused extent. */
     private record Refused(Int2IntCounterMap counters, int key) {}
 
     private static final Backoff NONE = new Backoff(0, 0, PolicyObstacle.NONE, 0);
 
-    /** The backoffs, keyed by extent id or by {@link Demand}. */
+    /** The backoffs: after failures by extent id, after refusals by {@link Demand} or {@link InPlace}. */
     private final Map<Object, Backoff> backoffs = new HashMap<>();
 
     private final DeadlineQueue<Object> backoffExpiries = new DeadlineQueue<>();
@@ -134,12 +137,13 @@ final class ConversionRetries {
     /** Records a grant. Returns true if it ends a series of refusals that also delayed other extents. */
     boolean onGranted(final long extent, final ConversionPlan plan) {
         uncount(extent);
-        return !plan.isInPlace() && remove(demand(extent, plan));
+        return remove(demand(extent, plan)) && !plan.isInPlace();
     }
 
     /** Drops the retry state of an extent that is converted or no longer needs a conversion. */
     void forget(final long extent) {
         failing.remove(extent);
+        remove(new InPlace(extent));
         remove(extent);
         uncount(extent);
     }
@@ -169,7 +173,7 @@ final class ConversionRetries {
     }
 
     private static Object demand(final long extent, final ConversionPlan plan) {
-        return plan.isInPlace() ? (Object) extent : new Demand(plan.lane(), plan.target(), plan.pool());
+        return plan.isInPlace() ? new InPlace(extent) : new Demand(plan.lane(), plan.target(), plan.pool());
     }
 
     private static boolean isActive(final Backoff backoff, final long nowNs) {

@@ -411,7 +411,10 @@ final class Conversions {
             end(protocol, job, false);
             return;
         }
-        if (!plan.isInPlace() && (generation < extent.generation() || !job.areDestinationsValid(protocol, chunks))) {
+        if (!plan.isInPlace()
+                && (generation < extent.generation()
+                        || !chunks.isCurrent(protocol)
+                        || !job.areDestinationsValid(protocol, chunks))) {
             retryLater(protocol, job);
             return;
         }

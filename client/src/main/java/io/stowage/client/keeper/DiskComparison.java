@@ -55,6 +55,10 @@ final class DiskComparison {
     private Phase phase = Phase.READ_TABLE;
     private @Nullable Iterator<DiskSegment> listing;
     private int marked;
+
+    /** The expected segments that were not found so far, and that the table may still list as current. */
+    private long unconfirmed;
+
     private long lost;
     private long unknown;
     private boolean isComplete = true;
@@ -74,6 +78,11 @@ final class DiskComparison {
     /** Returns whether listing the disk has failed. */
     boolean hasFailed() {
         return phase == Phase.FAILED;
+    }
+
+    /** Returns whether the disk lacks a segment that has not been marked as stale. */
+    boolean contradictsTable() {
+        return unconfirmed > 0 && (phase == Phase.MARK_MISSING || phase == Phase.DONE);
     }
 
     long lost() {
@@ -123,6 +132,7 @@ final class DiskComparison {
             if (extent != null && extent.generation() > 0 && extent.isCurrentOn(chunk.id())) {
                 extents[i] = extent;
                 isAnyExpected = true;
+                unconfirmed++;
             }
         }
         if (isAnyExpected) {
@@ -174,6 +184,7 @@ final class DiskComparison {
             final Extent before = page.getValue().extents[at];
             if (before != null && segment.belongsTo(before) && segment.generation() >= before.generation()) {
                 page.getValue().extents[at] = null;
+                unconfirmed--;
             }
         }
     }
@@ -202,6 +213,7 @@ final class DiskComparison {
         if (extent == null
                 || !extent.isCurrentOn(chunk.id())
                 || extent.kind().tier() != before.kind().tier()) {
+            unconfirmed--;
             return;
         }
         if (extent.currentChunks().size() <= extent.kind().needed()) {
@@ -211,6 +223,7 @@ final class DiskComparison {
         }
         try {
             accounting.markStale(extent, chunk.id());
+            unconfirmed--;
         } catch (final IOException notSaved) {
             components.calls().reportError("save extent " + extent.id(), notSaved);
             isComplete = false;

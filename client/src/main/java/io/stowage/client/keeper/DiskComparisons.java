@@ -61,11 +61,11 @@ final class DiskComparisons {
     }
 
     /**
-     * Returns whether a comparison has completed without finding lost segments since the chunk last changed or became
-     * suspect.
+     * Returns whether a comparison has completed since the chunk last changed or became suspect, and no current segment
+     * is known to be missing. A change counts even while it is still queued.
      */
     boolean isVerified(final int chunk) {
-        return verified.contains(chunk);
+        return verified.contains(chunk) && !components.chunks().isChanged(chunk);
     }
 
     /** Returns, by chunk id, the number of missing segments whose extents have too few others to rebuild them. */
@@ -96,6 +96,9 @@ final class DiskComparisons {
             final DiskComparison comparison = Objects.requireNonNull(running.get(chunk));
             for (int step; work < WORK_PER_POLL && (step = comparison.step(nowNs)) > 0; ) {
                 work += step;
+            }
+            if (comparison.contradictsTable()) {
+                verified.remove(chunk);
             }
             if (comparison.hasFailed()) {
                 running.remove(chunk);

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param tier null for plain {@link Disks}, which hold one segment of an extent whatever its tier.
  */
 record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation) {
+    DiskSegment withoutGeneration() {
+        return new DiskSegment(extent, chunk, tier, 0);
+    }
+
     /** Returns whether the given table entry has a segment, stale or not, on this chunk and in this tier. */
     boolean belongsTo(final @Nullable Extent entry) {
         return entry != null

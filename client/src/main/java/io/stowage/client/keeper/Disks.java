@@ -8,6 +8,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>No method may block. A future may complete on any thread, and must eventually complete or fail, so give your
  * requests a timeout. The keeper retries failed operations.
+ *
+ * <p>A write or deletion whose future has failed must not take effect after a later call for the same segment. A late
+ * deletion could otherwise remove the only copy.
  */
 public interface Disks {
     /**

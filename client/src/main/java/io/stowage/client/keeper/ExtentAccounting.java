@@ -233,27 +233,12 @@ final class ExtentAccounting {
                 outcome.onKnown(isStored);
             });
         } catch (final IOException failure) {
-            if (table.isInDoubt(after.id()) && before.kind().equals(after.kind())) {
-                indexCommonSegments(before, after);
+            if (table.isInDoubt(after.id())) {
+                // Spread reports and stop checks must hold for either outcome.
+                extentIndex.addAlternative(
+                        after.id(), after.kind().tier(), after.kind().needed(), chunksOf(after), staleMask(after));
             }
             throw failure;
-        }
-    }
-
-    /**
-     * Indexes as current only the segments that are current both before and after a save in doubt, so that spread
-     * reports and stop checks hold for either outcome. Does nothing if those segments are too few to read the extent.
-     */
-    private void indexCommonSegments(final Extent before, final Extent after) {
-        final Extent common = new Extent(
-                before.id(),
-                before.kind(),
-                before.generation(),
-                before.segments().stream()
-                        .map(each -> new Segment(each.chunk(), each.isStale() || !after.isCurrentOn(each.chunk())))
-                        .toList());
-        if (common.currentChunks().size() >= common.kind().needed()) {
-            addToIndex(common);
         }
     }
 
@@ -298,12 +283,22 @@ final class ExtentAccounting {
     }
 
     private void addToIndex(final Extent extent) {
+        extentIndex.put(extent.id(), extent.kind().tier(), extent.kind().needed(), chunksOf(extent), staleMask(extent));
+    }
+
+    private static int[] chunksOf(final Extent extent) {
         final int[] chunks = new int[extent.segments().size()];
-        long stale = 0;
         for (int i = 0; i < chunks.length; i++) {
             chunks[i] = extent.segments().get(i).chunk();
+        }
+        return chunks;
+    }
+
+    private static long staleMask(final Extent extent) {
+        long stale = 0;
+        for (int i = 0; i < extent.segments().size(); i++) {
             stale |= extent.segments().get(i).isStale() ? 1L << i : 0;
         }
-        extentIndex.put(extent.id(), extent.kind().tier(), extent.kind().needed(), chunks, stale);
+        return stale;
     }
 }

@@ -261,7 +261,8 @@ public final class ExtentKeeper implements AutoCloseable {
 
     /**
      * {@return whether the server has refused this keeper permanently, for example because another process took over
-     * its id; if so, stop writing}
+     * its id; if so, stop writing. The keeper no longer changes the table, so {@link #markStale} and {@link #delete}
+     * fail}
      */
     public boolean isStopped() {
         return client.state() == ExtentState.STOPPED;

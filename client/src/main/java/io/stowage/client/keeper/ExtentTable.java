@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * The keeper calls the table only from within its own methods.
  *
  * <p>Any method may throw an unchecked exception, which the keeper reports and retries. A {@link #save} or
- * {@link #remove} that does so may have taken effect: the keeper reads the extent back and saves what it finds.
+ * {@link #remove} that does so may have taken effect: the keeper reads the extent back and saves what it finds, or
+ * removes it again.
+ *
+ * <p>A table that several processes can reach must fence its writers: once a new keeper has read it, writes of the old
+ * one must fail. The old keeper may not know yet that it was replaced.
  */
 public interface ExtentTable {
     /** {@return all extents; called at startup} */
@@ -59,7 +63,8 @@ public interface ExtentTable {
     void save(Extent extent) throws IOException;
 
     /**
-     * Durably removes an extent.
+     * Durably removes an extent. After an unchecked exception the call is repeated, and must make the removal durable
+     * even if {@link #extent} already returns null.
      *
      * @param id the extent id.
      * @throws IOException if it was not removed; the table must be unchanged.

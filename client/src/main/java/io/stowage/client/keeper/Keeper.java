@@ -77,6 +77,7 @@ public final class Keeper implements ExtentListener {
         accounting.setChangeListener(policies::review);
         accounting.table().setResolvedListener(this::onResolved);
         repairs.setBlockedListener(policies::review);
+        orphans.setSuspectListener(this::onSuspect);
     }
 
     public ExtentLedger ledger() {
@@ -88,7 +89,7 @@ public final class Keeper implements ExtentListener {
         chunks.subscribeTo(protocol.chunkListing());
         accounting.attach(protocol);
         tiering.attach(protocol);
-        protocol.reportSpread(accounting.index(), chunk -> comparisons.isVerified(chunk) && !chunks.isChanged(chunk));
+        protocol.reportSpread(accounting.index(), comparisons::isVerified);
         repairs.pickMoves(protocol);
         protocol.takeMoves(components.settings().balances);
         protocol.repositions().maxRunning(components.settings().maxCopies);
@@ -108,7 +109,7 @@ public final class Keeper implements ExtentListener {
                 + allocations.poll(protocol, nowNs)
                 + leaseOwners.poll(nowNs);
         components.reports().poll(protocol, nowNs);
-        if (!chunks.isLoaded()) {
+        if (!chunks.isLoaded() || accounting.table().isReadOnly()) {
             return work;
         }
         work += processChunkChanges(nowNs)
@@ -248,17 +249,22 @@ public final class Keeper implements ExtentListener {
     }
 
     /**
-     * Drops all prefetched placements. Returns true if there was a stock; the next space report then releases its
-     * space.
+     * Begins to close: stops allocating and drops all prefetched placements. Returns true if there was a stock; the next
+     * space report then releases its space.
      */
     public boolean releaseStock() {
+        stopAllocating();
         final boolean hasStock = prefetcher.isUsed();
         prefetcher.dropAll();
         return hasStock;
     }
 
-    public void close() {
+    private void stopAllocating() {
         allocations.stop(new StowageException("the keeper is closed"));
+    }
+
+    public void close() {
+        stopAllocating();
         allocations.runCompletions();
         leaseOwners.close();
     }
@@ -411,6 +417,7 @@ public final class Keeper implements ExtentListener {
         final StowageException cause = new StowageException(
                 "stopped permanently: " + ResultText.of(result, reason, expected, found), result, reason);
         allocations.stop(cause);
+        accounting.table().makeReadOnly(cause);
         prefetcher.dropAll();
         orphans.setReported(false);
         calls.reportError(cause);

@@ -48,7 +48,7 @@ final class LeaseOwners {
     }
 
     void onRanked(final long correlationId, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {
-        final CompletableFuture<List<Chunk>> result = inFlight.remove(correlationId);
+        final CompletableFuture<List<Chunk>> result = inFlight.get(correlationId);
         if (result == null) {
             return;
         }
@@ -60,7 +60,11 @@ final class LeaseOwners {
                 owners.add(chunk);
             }
         }
-        calls.defer(() -> result.complete(List.copyOf(owners)));
+        // The query stays in flight until then, so that close() can still end it.
+        calls.defer(() -> {
+            inFlight.remove(correlationId);
+            result.complete(List.copyOf(owners));
+        });
     }
 
     int poll(final long nowNs) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  *       move ended are ignored, because the extent keeps the redundancy that it had.
  *   <li>The server has accepted a space report in this session. A server that has lost its state accepts none until it
  *       knows all chunks of the table again.
+ *   <li>The server is reachable, so the states of the chunks are current and no other keeper has taken over.
  * </ul>
  */
 final class OrphanCollector {
@@ -42,6 +44,10 @@ final class OrphanCollector {
      */
     private final Map<DiskSegment, Set<Integer>> lostBeforeMove = new HashMap<>();
 
+    /** The waiting orphans whose last deletion failed, each with generation 0. */
+    private final Set<DiskSegment> failedDeletions = new HashSet<>();
+
+    private IntConsumer suspectListener = _ -> {};
     private boolean isReported;
 
     OrphanCollector(
@@ -87,6 +93,11 @@ final class OrphanCollector {
         }
     }
 
+    /** Sets the listener that receives the id of each chunk whose disk must be compared again. */
+    void setSuspectListener(final IntConsumer listener) {
+        suspectListener = listener;
+    }
+
     void setReported(final boolean isAccepted) {
         isReported = isAccepted;
     }
@@ -112,6 +123,9 @@ final class OrphanCollector {
             final IntPredicate isVerified,
             final LongPredicate isCopying,
             final long nowNs) {
+        if (!chunks.isCurrent(protocol)) {
+            return 0;
+        }
         int work = 0;
         for (DiskSegment segment;
                 work < CHECKS_PER_POLL
@@ -135,9 +149,13 @@ final class OrphanCollector {
             final long nowNs) {
         final Chunk chunk = chunks.get(segment.chunk());
         final Extent extent = accounting.extent(segment.extent());
+        if (extent != null) {
+            suspectLateDeletions(extent);
+        }
         if (chunk == null || !chunk.isAlive() || segment.belongsTo(extent) || !isAccountedFor(segment, chunk.id())) {
             // If the segment is an orphan after all, the next disk comparison finds it.
             lostBeforeMove.remove(segment);
+            failedDeletions.remove(segment.withoutGeneration());
             return;
         }
         if (!isReported && !protocol.isReporting()) {
@@ -149,9 +167,19 @@ final class OrphanCollector {
             waiting.add(segment, nowNs + RETRY_NS);
         } else if (deleting.add(segment.extent())) {
             lostBeforeMove.remove(segment);
+            failedDeletions.remove(segment.withoutGeneration());
             delete(chunk, segment, nowNs);
         } else {
             waiting.add(segment, nowNs + RETRY_NS / 10);
+        }
+    }
+
+    /** Requests a comparison of each disk that got a segment of the extent where a deletion had failed before. */
+    private void suspectLateDeletions(final Extent extent) {
+        for (final Segment each : extent.segments()) {
+            if (failedDeletions.remove(disks.segment(extent.id(), extent.kind(), each.chunk(), 0))) {
+                suspectListener.accept(each.chunk());
+            }
         }
     }
 
@@ -170,6 +198,7 @@ final class OrphanCollector {
                 _ -> deleting.remove(segment.extent()),
                 () -> {
                     deleting.remove(segment.extent());
+                    failedDeletions.add(segment.withoutGeneration());
                     waiting.add(segment, nowNs + 5 * RETRY_NS);
                 });
     }

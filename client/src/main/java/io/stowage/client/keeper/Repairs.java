@@ -416,9 +416,11 @@ final class Repairs implements MovableSegments {
         // The chunk of a segment that is being rebuilt may have come back.
         final boolean replacesCopy = job.plan.isMove() || (extent.isCurrentOn(replaced) && chunks.isAlive(replaced));
         if (replacesCopy
-                && (protocol.isInMaintenance(reposition.destination()) || !chunks.isAlive(reposition.destination()))) {
-            // The destination's node may have been cleared to stop on the basis of the segment that this copy would
-            // replace.
+                && (!chunks.isCurrent(protocol)
+                        || protocol.isInMaintenance(reposition.destination())
+                        || !chunks.isAlive(reposition.destination()))) {
+            // The destination may have failed, or its node may have been cleared to stop on the basis of the segment
+            // that this copy would replace.
             protocol.endReposition(reposition, false);
             end(job, nowNs);
             orphans.add(segment(copy, reposition.destination(), 0), nowNs);

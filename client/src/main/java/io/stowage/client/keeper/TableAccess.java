@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write that throws an exception other than {@link IOException} may have been stored in memory, on disk or both.
  * Its extent is then <i>in doubt</i> and cannot be read, so none of its segments is copied or deleted. This is resolved
- * by reading the extent back and saving the result again.
+ * by reading the extent back and saving or removing it again.
  */
 final class TableAccess {
     private static final int RESOLVED_PER_POLL = 16;
@@ -33,7 +33,7 @@ final class TableAccess {
      *
      * @param written the extent that was being saved; null for a removal.
      */
-    private record InDoubtWrite(@Nullable Extent written, Exception cause, Outcome outcome) {}
+    private record InDoubtWrite(@Nullable Extent written, Throwable cause, Outcome outcome) {}
 
     private final ExtentTable table;
     private final CallDispatcher calls;
@@ -47,6 +47,7 @@ final class TableAccess {
     private final Queue<Long> unscheduled = new ArrayDeque<>();
 
     private Consumer<Extent> resolvedListener = _ -> {};
+    private @Nullable Exception readOnlyCause;
 
     TableAccess(final ExtentTable table, final CallDispatcher calls) {
         this.table = table;
@@ -56,6 +57,15 @@ final class TableAccess {
     /** Sets the listener that receives each existing extent whose write in doubt has been resolved. */
     void setResolvedListener(final Consumer<Extent> listener) {
         resolvedListener = listener;
+    }
+
+    /** Fails all further writes, because another keeper may own the table now. */
+    void makeReadOnly(final Exception cause) {
+        readOnlyCause = cause;
+    }
+
+    boolean isReadOnly() {
+        return readOnlyCause != null;
     }
 
     boolean overridesPolicy() {
@@ -102,7 +112,7 @@ final class TableAccess {
             final Extent extent = table.extent(id);
             calls.failures().onSuccess(ApplicationCall.LOOKUP, id);
             return extent;
-        } catch (final Exception failure) {
+        } catch (final Exception | Error failure) {
             throw unavailable(ApplicationCall.LOOKUP, "read extent ", id, failure);
         }
     }
@@ -113,7 +123,7 @@ final class TableAccess {
                     table.policy(extent), "the policy is null; return ExtentPolicy.NONE instead");
             calls.failures().onSuccess(ApplicationCall.POLICY, extent.id());
             return policy;
-        } catch (final Exception failure) {
+        } catch (final Exception | Error failure) {
             throw unavailable(ApplicationCall.POLICY, "read the policy of extent ", extent.id(), failure);
         }
     }
@@ -134,14 +144,14 @@ final class TableAccess {
             final boolean wasDeleted = table.wasDeleted(id);
             calls.failures().onSuccess(ApplicationCall.WAS_DELETED, id);
             return wasDeleted;
-        } catch (final Exception failure) {
+        } catch (final Exception | Error failure) {
             throw unavailable(ApplicationCall.WAS_DELETED, "check the deletion of extent ", id, failure);
         }
     }
 
     private TableUnavailableException unavailable(
-            final ApplicationCall call, final String action, final long id, final Exception failure) {
-        calls.failures().onFailure(call, id);
+            final ApplicationCall call, final String action, final long id, final Throwable failure) {
+        calls.onThrown(call, id, failure);
         calls.reportThrottled(action + id, failure);
         return new TableUnavailableException(failure);
     }
@@ -157,7 +167,7 @@ final class TableAccess {
             store(extent.id(), extent);
         } catch (final IOException notStored) {
             throw notStored;
-        } catch (final Exception failure) {
+        } catch (final Exception | Error failure) {
             if (isKnownAbsent(extent.id())) {
                 // If the extent appears after a restart, it has no data, and its space is counted then.
                 throw new IOException(failure);
@@ -189,7 +199,7 @@ final class TableAccess {
         } catch (final IOException notStored) {
             outcome.onKnown(false);
             throw notStored;
-        } catch (final Exception failure) {
+        } catch (final Exception | Error failure) {
             addInDoubt(id, new InDoubtWrite(extent, failure, outcome));
             throw new IOException(failure);
         }
@@ -201,15 +211,22 @@ final class TableAccess {
      * put the extent in doubt.
      */
     void saveAgain(final Extent extent) {
+        storeAgain(extent.id(), extent);
+    }
+
+    private void storeAgain(final long id, final @Nullable Extent extent) {
         try {
-            store(extent.id(), extent);
-        } catch (final Exception failure) {
-            calls.reportThrottled("save extent " + extent.id(), failure);
+            store(id, extent);
+        } catch (final Exception | Error failure) {
+            calls.reportThrottled((extent == null ? "remove extent " : "save extent ") + id, failure);
             throw new TableUnavailableException(failure);
         }
     }
 
     private void store(final long id, final @Nullable Extent extent) throws IOException {
+        if (readOnlyCause != null) {
+            throw new IOException(readOnlyCause.getMessage(), readOnlyCause);
+        }
         final ApplicationCall call = extent == null ? ApplicationCall.REMOVE : ApplicationCall.SAVE;
         try {
             if (extent == null) {
@@ -217,8 +234,8 @@ final class TableAccess {
             } else {
                 table.save(extent);
             }
-        } catch (final Exception failure) {
-            calls.failures().onFailure(call, id);
+        } catch (final Exception | Error failure) {
+            calls.onThrown(call, id, failure);
             throw failure;
         }
         calls.failures().onSuccess(call, id);
@@ -230,6 +247,9 @@ final class TableAccess {
     }
 
     int poll(final long nowNs) {
+        if (isReadOnly()) {
+            return 0;
+        }
         for (Long id; (id = unscheduled.poll()) != null; ) {
             retries.add(id, nowNs);
         }
@@ -250,8 +270,8 @@ final class TableAccess {
             return;
         }
         final Extent found = lookUp(id);
-        if (found != null) {
-            saveAgain(found);
+        if (found != null || inDoubtWrite.written == null) {
+            storeAgain(id, found);
         }
         inDoubtWrites.remove(id);
         retries.remove(id);

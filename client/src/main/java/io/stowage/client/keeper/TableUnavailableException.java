@@ -11,7 +11,7 @@ final class TableUnavailableException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    TableUnavailableException(final Exception cause) {
+    TableUnavailableException(final Throwable cause) {
         super(null, cause, false, false);
     }
 }

@@ -51,7 +51,7 @@ public final class ExtentIndex {
     private final Int2IntHashMap ordinals = new Int2IntHashMap(-1);
     private final IntArrayList chunkIds = new IntArrayList();
 
-    /** Scratch space for the record that {@link #replace} stores, without its attachment. */
+    /** Scratch space for the record that {@link #append} stores, without its attachment. */
     private final int[] record = new int[SEGMENTS + COUNT_MASK];
 
     /**
@@ -77,6 +77,27 @@ public final class ExtentIndex {
      * @throws IllegalArgumentException if the tier or a segment count is not valid; nothing is changed.
      */
     public void put(final long id, final Tier tier, final int needed, final int[] chunks, final long stale) {
+        encode(id, tier, needed, chunks, stale);
+        store(id, true);
+    }
+
+    /**
+     * Adds another layout that an extent may have, while the outcome of a write to the table is unknown. Until the next
+     * {@link #put} or {@link #remove}, each layout is counted and listed as an extent, so stop checks hold for all.
+     *
+     * @param id the extent id.
+     * @param tier the tier of the layout.
+     * @param needed the number of segments needed to read it.
+     * @param chunks the chunk id of each segment.
+     * @param stale the bit mask of its stale segments.
+     * @throws IllegalArgumentException as for {@link #put}.
+     */
+    public void addAlternative(final long id, final Tier tier, final int needed, final int[] chunks, final long stale) {
+        encode(id, tier, needed, chunks, stale);
+        store(id, false);
+    }
+
+    private void encode(final long id, final Tier tier, final int needed, final int[] chunks, final long stale) {
         if (needed < 1 || needed > chunks.length || chunks.length > COUNT_MASK) {
             throw new IllegalArgumentException("extent " + id + " has " + chunks.length + " segments and needs "
                     + needed + "; it must have at most " + COUNT_MASK + ", and need from 1 to all of them");
@@ -92,13 +113,22 @@ public final class ExtentIndex {
             final int ordinal = ordinal(chunks[i]);
             record[SEGMENTS + i] = (stale & (1L << i)) == 0 ? ordinal : ~ordinal;
         }
+    }
+
+    private void store(final long id, final boolean replaces) {
         final int[] records = buckets[bucketOf(id)];
         final int old = find(id);
         if (old == 0) {
-            replace(0, 0, false);
-        } else {
-            replace(node(records, old), zone(records, old), mayFollow(records, old));
+            append(0, 0, false);
+            return;
         }
+        final int node = node(records, old);
+        final int zone = zone(records, old);
+        final boolean mayFollow = mayFollow(records, old);
+        if (replaces) {
+            remove(id);
+        }
+        append(node, zone, mayFollow);
     }
 
     /**
@@ -122,14 +152,16 @@ public final class ExtentIndex {
         }
         System.arraycopy(records, offset, record, 0, SEGMENTS + width(records, offset));
         record[SHAPE] &= (1 << MARK_SHIFT) - 1;
-        replace(node, zone, follows);
+        removeAt(bucketOf(id), offset);
+        append(node, zone, follows);
+        // An alternative layout, if there is one, now comes first.
+        attach(id, node, zone, mayFollow);
     }
 
-    private void replace(final int node, final int zone, final boolean mayFollow) {
+    private void append(final int node, final int zone, final boolean mayFollow) {
         final int length = SEGMENTS + width(record, 0);
         final long id = id(record, 0);
         final boolean isAttached = node != 0 || zone != 0;
-        remove(id);
         highestId = Math.max(highestId, id);
         final int bucket = bucketOf(id);
         final int offset = buckets[bucket][0];
@@ -168,15 +200,17 @@ public final class ExtentIndex {
      * @param id the extent id; an unknown id is ignored.
      */
     public void remove(final long id) {
-        final int bucket = bucketOf(id);
-        final int offset = find(id);
-        if (offset != 0) {
-            observer.onRecord(bucket, offset, -1);
-            final int[] records = buckets[bucket];
-            final int next = next(records, offset);
-            System.arraycopy(records, next, records, offset, records[0] - next);
-            resize(bucket, records[0] - (next - offset));
+        for (int offset; (offset = find(id)) != 0; ) {
+            removeAt(bucketOf(id), offset);
         }
+    }
+
+    private void removeAt(final int bucket, final int offset) {
+        observer.onRecord(bucket, offset, -1);
+        final int[] records = buckets[bucket];
+        final int next = next(records, offset);
+        System.arraycopy(records, next, records, offset, records[0] - next);
+        resize(bucket, records[0] - (next - offset));
     }
 
     /** {@return the heap memory used by the extent records, in bytes} */

@@ -733,6 +733,11 @@ public final class ExtentProtocol {
         return connector.state();
     }
 
+    /** {@return whether the state is READY and the server has answered within {@code EM_SESSION_TIMEOUT_MS}} */
+    public boolean isServerReachable() {
+        return connector.state() == ExtentState.READY && lease.isValid();
+    }
+
     /** {@return the progress of the current space report} */
     public ReportState reportState() {
         return report.state();

@@ -56,6 +56,10 @@ final class SlotLease {
         quotas.resume();
     }
 
+    boolean isValid() {
+        return isValid;
+    }
+
     int poll(final long nowNs) {
         if (!isValid || timeoutNs == 0 || nowNs - renewedAtNs <= timeoutNs) {
             return 0;

@@ -124,8 +124,16 @@ class KeeperBalanceTest {
         fillAndAddRack(Store.REPLICAS);
         store.await("a third has moved", () -> store.disks.copies.size() >= 60);
 
+        final List<Copy> running = store.disks.copies.stream()
+                .filter(copy -> store.keeper.isCopying(copy.extent().id())
+                        && store.extent(copy.extent().id())
+                                        .indexOf(copy.destination().id())
+                                < 0)
+                .toList();
         store.restartServer(10_000);
         assertThat(store.disks.copies).hasSizeLessThan(120);
+        // These ended without a server and were discarded, so only they may be repeated.
+        store.disks.copies.removeAll(running);
         writeUntilEven();
 
         assertEvenAndEachMovedOnce(183);

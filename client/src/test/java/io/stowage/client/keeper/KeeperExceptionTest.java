@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.ApplicationCall;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopMode;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.store.MemoryTable;
 import io.stowage.sim.store.Store;
@@ -76,8 +78,13 @@ class KeeperExceptionTest {
 
         @Override
         public void remove(final long id) {
-            super.remove(id);
+            if (effect == Effect.ONLY_IN_MEMORY) {
+                removeFromMemory(id);
+            } else {
+                super.remove(id);
+            }
             call(ApplicationCall.REMOVE);
+            super.remove(id);
         }
     }
 
@@ -267,5 +274,75 @@ class KeeperExceptionTest {
         recover();
         assertThat(leaseHints).containsEntry(1, false).containsEntry(2, true);
         assertThat(chunks).containsEntry(1, store.keeper.chunk(1)).containsEntry(2, store.keeper.chunk(2));
+    }
+
+    @Test
+    void shouldKeepTheSegmentsUntilARemovalInDoubtIsDurable() {
+        final long id = store.fill(1, FAST).getFirst().id();
+        effect = Effect.ONLY_IN_MEMORY;
+        fails = ApplicationCall.REMOVE::equals;
+
+        assertThatThrownBy(() -> store.delete(id)).isInstanceOf(IOException.class);
+        store.runFor(10_000);
+
+        assertThat(disks.deletions).isZero();
+        assertThatThrownBy(() -> store.delete(id)).isInstanceOf(IOException.class);
+        recover();
+        assertThat(store.table.asOnDisk().extents()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAnswerStopChecksForBothLayoutsWhileASaveIsInDoubt(final boolean converts) {
+        policy = ExtentPolicy.NONE;
+        final CompletableFuture<Extent> allocation =
+                store.allocate(ExtentKind.replicas(FAST.spaceClass(), Store.MIB, 1));
+        store.await("it is allocated", allocation::isDone);
+        final long id = allocation.resultNow().id();
+        final List<Integer> before = store.extent(id).currentChunks();
+        if (converts) {
+            policy = ExtentPolicy.of(CODED);
+            store.keeper.policyChanged(id);
+        } else {
+            store.server.require(store.server.removeChunk(store.operator, before.getFirst()));
+        }
+        store.await("it runs", () -> store.keeper.isCopying(id));
+        effect = Effect.STORED;
+        fails = ApplicationCall.SAVE::equals;
+        store.runFor(10_000);
+        final List<Integer> added = store.extent(id).currentChunks().stream()
+                .filter(chunk -> !before.contains(chunk))
+                .toList();
+
+        assertThat(mayStop(added)).isEqualTo(StopAnswer.NO);
+        assertThat(mayStop(before)).isEqualTo(StopAnswer.NO);
+        recover();
+        assertThat(mayStop(before)).isEqualTo(StopAnswer.YES);
+    }
+
+    private StopAnswer mayStop(final List<Integer> nodes) {
+        store.checkStop(1, StopMode.CHECK, nodes);
+        store.runFor(5_000);
+        return store.checkStop(1, StopMode.CHECK, nodes).answer();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SAVE", "LOOKUP", "POLICY"})
+    void shouldRethrowAnErrorWithoutStrandingTheExtent(final ApplicationCall broken) {
+        final long id = store.fill(1, FAST).getFirst().id();
+        policy = ExtentPolicy.of(CODED);
+        store.keeper.policyChanged(id);
+        store.await("it sinks", () -> store.keeper.isCopying(id));
+        fails = call -> {
+            if (call == broken && disks.running.isEmpty()) {
+                throw new NoClassDefFoundError("driver");
+            }
+            return false;
+        };
+
+        assertThatThrownBy(() -> store.runFor(10_000)).isInstanceOf(NoClassDefFoundError.class);
+
+        recover();
+        assertThat(store.extent(id).kind()).isEqualTo(CODED);
     }
 }

@@ -109,4 +109,19 @@ class KeeperOtherTierTest {
         cluster.awaitConsistent();
         assertThat(store.errors).isEmpty();
     }
+
+    @Test
+    void shouldNotRebuildAnIdleExtentIntoLessRedundancy() {
+        addTiers(3);
+        cluster.fill(130, ExtentPolicy.of(FAST));
+        final ExtentKind single = ExtentKind.replicas(Store.THICK, Store.MIB, 1);
+        final List<Long> ids = cluster.fill(1, ExtentPolicy.tiered(FAST, single));
+
+        cluster.disks.of(1).isUp = false;
+        store.runFor(PolicyCluster.SLOW_IDLE_MS + 30_000);
+
+        assertThat(cluster.converted()).isEmpty();
+        cluster.disks.of(1).isUp = true;
+        cluster.awaitKind(ids, single);
+    }
 }

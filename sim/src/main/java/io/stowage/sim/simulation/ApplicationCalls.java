@@ -139,13 +139,9 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
     @Override
     public void save(final Extent extent) throws IOException {
         mayFail(Call.SAVE);
-        final Extent before = keeper.table().extent(extent.id());
         keeper.table().save(extent);
         application.onSaved(extent);
-        // Not for a change of tier: until that doubt ends, spread reports assume the old layout
-        // (docs/reference/limits.md).
-        if (injectFault("save threw after storing", Call.SAVE)
-                && (before == null || before.kind().tier() == extent.kind().tier())) {
+        if (injectFault("save threw after storing", Call.SAVE)) {
             throw new InjectedException(Call.SAVE);
         }
     }

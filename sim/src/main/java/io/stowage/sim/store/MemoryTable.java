@@ -35,6 +35,10 @@ public class MemoryTable implements ExtentTable {
         extents.put(extent.id(), extent);
     }
 
+    public void removeFromMemory(final long id) {
+        extents.remove(id);
+    }
+
     @Override
     public Collection<Extent> extents() {
         return List.copyOf(extents.values());
