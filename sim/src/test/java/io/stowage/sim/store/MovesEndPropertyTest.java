@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.blocking.DrainFillRow;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.ExtentKind;
-import io.stowage.client.keeper.Segment;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Feasibility;
 import io.stowage.sim.store.MoveOracle.Site;
@@ -42,7 +41,7 @@ class MovesEndPropertyTest {
 
     private static final int GRAIN = 2;
 
-    private static final String RETURNS = "returns after a sibling has moved";
+    private static final String RETURNS = "returns after a spread repair";
 
     /** The periods for which a cluster is watched after balance has ended; longer than a failed move is remembered. */
     private static final int WATCHED_PERIODS = 80;
@@ -72,6 +71,14 @@ class MovesEndPropertyTest {
     @ValueSource(ints = {129, 397, 573, 617})
     void shouldDrainClustersThatOnceFailed(final int seed) {
         forEachCluster(seed, 1, false, this::drain);
+    }
+
+    /** Spread repair moves three segments of an extent out of one domain, and balance moves the first of them back. */
+    @Test
+    void shouldLetBalanceReturnASegmentThatSpreadRepairMoved() {
+        forEachCluster(187, 1, false, this::grow);
+
+        assertThat(counts).containsEntry(RETURNS, 1);
     }
 
     private void forEachCluster(final boolean isThin, final BiConsumer<RandomCluster, Random> check) {
@@ -203,11 +210,7 @@ class MovesEndPropertyTest {
                         .count())
                 .as("copies for balance after its end")
                 .isZero();
-        // A segment that returns is a documented limit, seen once in a long run. Any further case fails with its seed.
-        final int returns = countReturns(cluster, first);
-        if (returns > 0) {
-            assertThat(counts.merge(RETURNS, returns, Integer::sum)).as(RETURNS).isLessThanOrEqualTo(CLUSTERS / 700);
-        }
+        counts.merge(RETURNS, countReturns(cluster, first), Integer::sum);
     }
 
     /**
@@ -244,29 +247,31 @@ class MovesEndPropertyTest {
     }
 
     /**
-     * Counts the segments that returned to a chunk that they had left, from {@code firstCopy} on. Asserts that a
-     * sibling moved in between, which is the only valid reason in a cluster that no longer changes.
+     * Counts the segments that returned to a chunk that they had left, from {@code firstCopy} on. Asserts the only
+     * valid cause: spread repair moved the segment away, and its siblings have moved since, so that its next move, for
+     * balance, can go back without losing spread.
      */
     private int countReturns(final RandomCluster cluster, final int firstCopy) {
         int returns = 0;
         final List<Copy> copies = cluster.store.disks.copies;
-        final Map<List<Long>, List<Segment>> left = new HashMap<>();
+        final Map<List<Long>, Copy> left = new HashMap<>();
         for (final Copy copy : copies.subList(firstCopy, copies.size())) {
             final long id = copy.extent().id();
             final long index = copy.index();
-            final List<Segment> siblings = new ArrayList<>(copy.extent().segments());
-            final int source = siblings.remove(copy.index()).chunk();
-            final List<Segment> formerSiblings =
+            final int source = copy.extent().segments().get(copy.index()).chunk();
+            final Copy departure =
                     left.get(List.of(id, index, (long) copy.destination().id()));
-            if (formerSiblings != null) {
-                assertThat(siblings)
+            if (departure != null) {
+                assertThat(departure.destination().id() == source
+                                && cluster.spreadGain(departure) > 0
+                                && cluster.spreadGain(copy) == 0)
                         .as(
                                 "a segment of extent %d returns to chunk %d",
                                 id, copy.destination().id())
-                        .isNotEqualTo(formerSiblings);
+                        .isTrue();
                 returns++;
             }
-            left.put(List.of(id, index, (long) source), siblings);
+            left.put(List.of(id, index, (long) source), copy);
         }
         counts.merge("copies", copies.size() - firstCopy, Integer::sum);
         return returns;

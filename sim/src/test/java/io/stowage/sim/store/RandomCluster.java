@@ -156,16 +156,20 @@ final class RandomCluster implements AutoCloseable {
      */
     boolean isForBalance(final Copy copy) {
         final Site from = sites.get(copy.extent().segments().get(copy.index()).chunk() - 1);
+        return from.disk().isUp && !from.disk().reportsFailure && spreadGain(copy) <= 0;
+    }
+
+    /** Returns how many fewer live siblings share the segment's rack or zone after the copy. */
+    int spreadGain(final Copy copy) {
+        final Site from = sites.get(copy.extent().segments().get(copy.index()).chunk() - 1);
         final Site to = sites.get(copy.destination().id() - 1);
         final List<Integer> domainsOfSiblings = copy.extent().segments().stream()
                 .map(segment -> sites.get(segment.chunk() - 1))
                 .filter(site -> site.disk().isUp && !site.equals(from))
                 .map(Site::domain)
                 .toList();
-        return from.disk().isUp
-                && !from.disk().reportsFailure
-                && Collections.frequency(domainsOfSiblings, to.domain())
-                        >= Collections.frequency(domainsOfSiblings, from.domain());
+        return Collections.frequency(domainsOfSiblings, from.domain())
+                - Collections.frequency(domainsOfSiblings, to.domain());
     }
 
     /** Returns the maximum error of a measured fill, in percentage points. */
