@@ -25,7 +25,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record FailingScenario(List<String> lines, String note) {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final String CHANGED = "changed the state";
 
     static FailingScenario of(final List<LogEntry> log, final LogCheck.Outcome outcome) {
         final List<String> lines = new ArrayList<>(ScenarioWriter.write(log));
@@ -74,7 +73,7 @@ record FailingScenario(List<String> lines, String note) {
         if (outcome.invariant().equals("S6")) {
             return List.of(json.objectNode().put("restart", "log"));
         }
-        if (outcome.text().contains(CHANGED)) {
+        if (outcome.text().contains(LogCheck.STATE_CHANGED)) {
             return List.of(
                     json.objectNode().put("command", "stateHash"),
                     expect(json.objectNode().put("stateHash", HexFormat.of().toHexDigits(hashBefore))));

@@ -20,6 +20,9 @@ public final class LogCheck implements AutoCloseable {
     /** The invariant ID in an outcome without a violation. */
     public static final String NO_VIOLATION = "";
 
+    /** The part of a violation's message that means that a refused command changed the state. */
+    public static final String STATE_CHANGED = " that was refused: expected state ";
+
     /**
      * The result of replaying a log.
      *

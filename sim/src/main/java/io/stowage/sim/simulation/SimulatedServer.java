@@ -438,7 +438,7 @@ final class SimulatedServer implements AutoCloseable {
         if (!mayHavePaused && engine.stateHash() != hashBefore) {
             throw new InvariantBroken(
                     "S7",
-                    "a command of template " + FrameFields.templateId(frame) + " that was refused: expected state "
+                    "a command of template " + FrameFields.templateId(frame) + LogCheck.STATE_CHANGED
                             + Long.toHexString(hashBefore) + ", found " + Long.toHexString(engine.stateHash()));
         }
     }
