@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.FindPeersEncoder;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.engine.command.LogPosition;
+import io.stowage.engine.explain.Explanation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -155,6 +159,31 @@ class NetworkWatchTest {
             period((node, peer) -> chance(0.005));
         }
         assertThat(isolated).isEmpty();
+    }
+
+    @Test
+    void shouldExplainAChunkThatProbesHaveIsolated() {
+        while (isolated.isEmpty() && periods < 10) {
+            period((node, peer) -> node == 7 || peer == 7);
+        }
+        fixture.connectEm(1, 1);
+        final var request = fixture.local.allocation(fixture.em(1, 1), 1);
+        request.item(0).extents(1).replicas((short) 1);
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + request.encodedLength();
+
+        final Explanation explanation = fixture.engine.explain(
+                LogPosition.after(fixture.engine.position(), length),
+                fixture.local.nowMs(),
+                7,
+                fixture.local.buffer(),
+                0,
+                length,
+                0);
+
+        assertThat(Objects.requireNonNull(explanation.items().getFirst().funnel())
+                        .heldBack())
+                .singleElement()
+                .matches(held -> held.chunk() == 7 && held.isSubHealth() && !held.isMaintenance());
     }
 
     @Test

@@ -169,7 +169,7 @@ public record Explanation(
      *
      * @param nodeName the node's name, which may be empty.
      * @param isMaintenance whether its node is in maintenance.
-     * @param isSubHealth whether the chunk was isolated manually.
+     * @param isSubHealth whether the chunk was isolated, manually or by peer probes.
      */
     public record HeldBack(
             int chunk,

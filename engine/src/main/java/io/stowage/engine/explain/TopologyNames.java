@@ -111,7 +111,7 @@ final class TopologyNames {
                 AdminState.get((short) chunks.adminState(chunk)),
                 Health.get((short) chunks.health(chunk)),
                 (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) != 0,
-                (chunks.isolation(chunk) & ChunkTable.SUBHEALTH_BIT) != 0);
+                (chunks.isolation(chunk) & (ChunkTable.SUBHEALTH_BIT | ChunkTable.NETWORK_BIT)) != 0);
     }
 
     private String text() {
