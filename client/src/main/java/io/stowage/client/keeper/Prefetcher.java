@@ -56,6 +56,7 @@ final class Prefetcher {
     private final ChunkMap chunks;
     private final ReportRequests reports;
     private final StockTargets targets;
+    private final ReplacementDelay replacements = new ReplacementDelay();
     private final Map<Stock.Key, Stock> stocks = new LinkedHashMap<>();
     private final Map<Long, Refill> refills = new HashMap<>();
     private final ReserveRequest request = new ReserveRequest();
@@ -255,6 +256,9 @@ final class Prefetcher {
         isPlanDue = false;
         plannedAtNs = nowNs;
         final List<Stock> all = List.copyOf(stocks.values());
+        if (replacements.tryEnd(droppedInVersion == 0, nowNs)) {
+            all.forEach(stock -> stock.deferred = 0);
+        }
         planFallbacks(all);
         targets.update(protocol, stocks.values(), nowNs);
         stocks.values().forEach(stock -> release(stock, stock.surplus()));
@@ -415,7 +419,11 @@ final class Prefetcher {
     void onChecked(final long correlationId, final PlacementCheckReplyDecoder.RejectedDecoder indexes) {
         for (final Stock stock : stocks.values()) {
             if (stock.check.awaits(correlationId)) {
-                stock.check.onReply(indexes, placement -> drop(stock, placement));
+                stock.check.onReply(indexes, placement -> {
+                    drop(stock, placement);
+                    stock.deferred++;
+                    replacements.onRejected(nowNs);
+                });
                 isPlanDue = true;
             }
         }

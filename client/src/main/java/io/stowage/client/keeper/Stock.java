@@ -47,6 +47,9 @@ final class Stock {
     /** The number of placements requested by refills in flight. */
     int requested;
 
+    /** The number of rejected placements whose replacement waits for the {@link ReplacementDelay}. */
+    int deferred;
+
     long refillFromNs;
 
     private long usedAtNs;
@@ -117,7 +120,7 @@ final class Stock {
 
     /** Returns how many placements to request; 0 until enough are missing for the smallest refill. */
     int missing() {
-        final int missing = target - placements.size() - requested;
+        final int missing = target - placements.size() - requested - deferred;
         return missing >= smallestRefill() ? missing : 0;
     }
 

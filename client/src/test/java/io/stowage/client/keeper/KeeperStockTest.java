@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a stock holds only placements that the server would grant now, and is used when it is needed. */
@@ -348,56 +350,64 @@ class KeeperStockTest {
 
     /**
      * Guards against a placement check that is stricter than placement itself, which would replace the same placements
-     * forever. Stocks that fill a disk by themselves are a known limit.
+     * forever. The stocks themselves may fill a disk or make a host critical.
      */
-    @Test
-    void shouldStopRejectingPlacementsInRandomClusters() {
-        for (int seed = 0; seed < Integer.getInteger("tests.seeds", 40); seed++) {
-            final Random random = new Random(seed * 7_919L);
-            try (Store site = new Store(0, random)) {
-                site.configure(ConfigKey.MIN_SPREAD, random.nextInt(4) == 0 ? 0 : 1);
-                final int nodes = random.nextInt(3, 11);
-                for (int node = 1; node <= nodes; node++) {
-                    site.zone = "z" + random.nextInt(1 + seed % 3);
-                    site.rack = site.zone + "r" + random.nextInt(3);
-                    for (int disks = random.nextInt(1, 3); disks > 0; disks--) {
-                        site.addDisk(node, (2_000 * MIB) << random.nextInt(9)).reportsFailure = random.nextInt(8) == 0;
-                    }
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldStopRejectingPlacementsInRandomClusters(final int seed) {
+        final Random random = new Random(seed * 7_919L);
+        try (Store site = new Store(0, random)) {
+            site.configure(ConfigKey.MIN_SPREAD, random.nextInt(4) == 0 ? 0 : 1);
+            final int nodes = random.nextInt(3, 11);
+            for (int node = 1; node <= nodes; node++) {
+                site.zone = "z" + random.nextInt(1 + seed % 3);
+                site.rack = site.zone + "r" + random.nextInt(3);
+                for (int disks = random.nextInt(1, 3); disks > 0; disks--) {
+                    site.addDisk(node, (20 * MIB) << random.nextInt(9)).reportsFailure = random.nextInt(8) == 0;
                 }
-                site.enablePrefetching();
-                site.runFor(1_000);
-                for (int i = 0; i < 3; i++) {
-                    final Location near = Objects.requireNonNull(site.keeper.location(1 + random.nextInt(nodes)));
-                    final ExtentKind kind = ExtentKind.replicas(
-                            random.nextBoolean() ? Store.THICK : Store.THIN,
-                            (MIB / 2) << random.nextInt(3),
-                            1 + random.nextInt(Math.min(nodes, 5)));
-                    site.keeper.prefetch(
-                            ExtentPolicy.of(kind)
-                                    .attachedTo(random.nextInt(2) * near.node())
-                                    .preferZone(random.nextInt(2) * near.zone()),
-                            site.nowNs());
-                }
-                site.runFor(90_000);
-                final String name = "rejected with seed " + seed;
-                site.tap = new Store.Tap() {
-                    @Override
-                    public void beforeClient(final UnsafeBuffer frame) {
-                        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(frame, 0);
-                        if (header.templateId() == PlacementCheckReplyDecoder.TEMPLATE_ID) {
-                            assertThat(new PlacementCheckReplyDecoder()
-                                            .wrapAndApplyHeader(frame, 0, header)
-                                            .rejected()
-                                            .count())
-                                    .as(name)
-                                    .isZero();
-                        }
-                    }
-                };
-                site.runFor(10_000);
-                site.server.engine().verify();
             }
+            site.enablePrefetching();
+            site.runFor(1_000);
+            for (int i = 0; i < 3; i++) {
+                final Location near = Objects.requireNonNull(site.keeper.location(1 + random.nextInt(nodes)));
+                final ExtentKind kind = ExtentKind.replicas(
+                        random.nextBoolean() ? Store.THICK : Store.THIN,
+                        (MIB / 2) << random.nextInt(3),
+                        1 + random.nextInt(Math.min(nodes, 5)));
+                site.keeper.prefetch(
+                        ExtentPolicy.of(kind)
+                                .attachedTo(random.nextInt(2) * near.node())
+                                .preferZone(random.nextInt(2) * near.zone()),
+                        site.nowNs());
+            }
+            site.runFor(90_000);
+            final String name = "rejected with seed " + seed;
+            site.tap = new Store.Tap() {
+                @Override
+                public void beforeClient(final UnsafeBuffer frame) {
+                    final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(frame, 0);
+                    if (header.templateId() == PlacementCheckReplyDecoder.TEMPLATE_ID) {
+                        assertThat(new PlacementCheckReplyDecoder()
+                                        .wrapAndApplyHeader(frame, 0, header)
+                                        .rejected()
+                                        .count())
+                                .as(name)
+                                .isZero();
+                    }
+                }
+            };
+            // Longer than the longest delay of a replacement.
+            site.runFor(35_000);
+            site.server.engine().verify();
         }
+    }
+
+    /** Returns the seeds that once failed, and the first {@code tests.seeds}. */
+    private static IntStream seeds() {
+        return IntStream.concat(
+                        IntStream.of(55, 66, 112, 134, 295, 307, 376, 422, 499, 691),
+                        IntStream.range(0, Integer.getInteger("tests.seeds", 40)))
+                .distinct();
     }
 
     @Test

@@ -4,10 +4,12 @@ import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.FittingExtents;
 import io.stowage.engine.candidate.PoolFill;
 import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Term;
 
 /**
  * Finds the <i>critical</i> nodes: those with so much of the pool's free space that every further extent must use them,
@@ -45,6 +47,7 @@ final class CriticalNodes {
     private static final int STRIDE = 4;
 
     private final ChunkTable chunks;
+    private final ChunkSpaceTable space;
     private final SpaceLimits limits;
     private final CandidateIndex index;
     private final TopologyOrder order;
@@ -54,6 +57,7 @@ final class CriticalNodes {
     private final long[] cache = new long[KINDS * STRIDE];
     private int nodes;
     private int count;
+    private long fittingExtents;
     private PlacementRequest request = new PlacementRequest();
     private int separationLevel;
     private long kind;
@@ -62,6 +66,7 @@ final class CriticalNodes {
 
     CriticalNodes(final Tables tables, final CandidateIndex index) {
         chunks = tables.chunks;
+        space = tables.chunkSpace;
         limits = tables.limits;
         this.index = index;
         order = index.order();
@@ -106,6 +111,7 @@ final class CriticalNodes {
                 starts[count++] = start;
             }
         }
+        fittingExtents = fitting;
         remember(fitting);
         for (int i = count - 1; i >= 0 && request.existingCount() > 0; i--) {
             final int chunk = order.chunk(starts[i]);
@@ -163,6 +169,27 @@ final class CriticalNodes {
 
     int count() {
         return count;
+    }
+
+    /**
+     * Returns whether the node at a position is critical, or would be without its prefetched placements and
+     * reservations. It may then have been critical when one of them was granted. Call {@link #find} first.
+     */
+    boolean mayHaveBeenCritical(final int position) {
+        final int tier = SpaceClass.tier(request.spaceClass());
+        final int start = separationLevel == CHUNKS ? position : order.start(position, separationLevel);
+        long segments = 0;
+        for (int each = start; each < end(start); each++) {
+            final int chunk = order.chunk(each);
+            if (index.isEligible(chunk) && chunks.offers(chunk, tier)) {
+                final long free = limits.freeBytes(chunk, request.limitedClass(), request.protects())
+                        + space.term(chunk, tier, Term.PREFETCHED)
+                        + space.term(chunk, tier, Term.THICK_PENDING)
+                        + space.term(chunk, tier, Term.THIN_PENDING);
+                segments += Math.max(0, free) / request.segmentBytes();
+            }
+        }
+        return fittingExtents > 0 && segments >= fittingExtents;
     }
 
     private void measure() {

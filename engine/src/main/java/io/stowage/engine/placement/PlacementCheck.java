@@ -73,7 +73,7 @@ public final class PlacementCheck {
         load.begin(newRequest);
         allowed.begin(newRequest);
         critical.begin(newRequest, areNodesApart ? TopologyOrder.NODE : CriticalNodes.CHUNKS);
-        criticalCount = newRequest.width() > 1 && critical.mayExist() ? critical.find(spread) : 0;
+        criticalCount = newRequest.width() > 1 ? critical.find(spread) : 0;
         localNode = localChunks.node(localNodeId);
         needsLocalSegment = getsFirstSegment(localChunks.emptiest(newRequest, localNode));
     }
@@ -90,7 +90,7 @@ public final class PlacementCheck {
             hash = mix(hash, isAboveHighWater(chunk));
             hash = mix(hash, isCandidate(position, true));
             hash = mix(hash, isCandidate(position, false));
-            hash = mix(hash, isCritical(position));
+            hash = mix(mix(hash, isCritical(position)), mayHaveBeenCritical(position));
             hash = mix(hash + tables.disks.score(chunk), load.allowsLocality(chunk));
         }
         return Math.max(1, (int) (hash >>> (Integer.SIZE + 1)));
@@ -140,8 +140,11 @@ public final class PlacementCheck {
 
     private boolean hasBetterChunk(final int[] placement, final int segment) {
         final int chunk = placement[segment];
-        if (chunks.node(chunk) == localNode && request.width() > 1 && !isAvoided(chunk) && !isAboveHighWater(chunk)) {
-            // The local segment is placed first, and the others adapt to it.
+        // The local segment is placed first, and the others adapt to it. So is its substitute if the local node is too
+        // full, even though the segments on critical hosts cannot adapt.
+        final boolean isPlacedFirst = chunks.node(chunk) == localNode
+                || (segment == 0 && localNode != RowTable.NONE && usesCriticalHost(placement));
+        if (isPlacedFirst && request.width() > 1 && !isAvoided(chunk) && !isAboveHighWater(chunk)) {
             return false;
         }
         spread.clear(request.pool(), areNodesApart);
@@ -152,6 +155,15 @@ public final class PlacementCheck {
         }
         final Found found = searchZones(chunk, true);
         return (found == Found.NOTHING ? searchZones(chunk, false) : found) == Found.BETTER;
+    }
+
+    private boolean usesCriticalHost(final int[] placement) {
+        for (int i = 0; i < request.width(); i++) {
+            if (mayHaveBeenCritical(order.position(placement[i]))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Found searchZones(final int chunk, final boolean belowHighWater) {
@@ -187,17 +199,17 @@ public final class PlacementCheck {
 
     /**
      * Returns whether the current region has a candidate whose disk score exceeds {@code aboveScore}. For a segment on
-     * a critical host, only candidates on critical hosts count.
+     * a host that may have been critical, only candidates on that host count.
      */
     private boolean hasAlternative(final int position, final boolean belowHighWater, final int aboveScore) {
         if (region.weigh() == 0) {
             return false;
         }
-        final boolean needsCritical = isCritical(position);
+        final boolean keepsHost = mayHaveBeenCritical(position);
         for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
             if (isCandidate(at, belowHighWater)
                     && tables.disks.score(order.chunk(at)) > aboveScore
-                    && (!needsCritical || isCritical(at))) {
+                    && (!keepsHost || isSameHost(at, position))) {
                 return true;
             }
         }
@@ -225,6 +237,17 @@ public final class PlacementCheck {
         return index.views().contains(CandidateView.view(request.spaceClass(), false, belowHighWater), position)
                 && limits.fits(chunk, request.spaceClass(), request.segmentBytes(), false)
                 && (!belowHighWater || limits.staysBelowHighWater(chunk, tier, request.segmentBytes()));
+    }
+
+    /** Each chunk counts as a host if segments may share a node. */
+    private boolean isSameHost(final int position, final int other) {
+        return areNodesApart
+                ? chunks.node(order.chunk(position)) == chunks.node(order.chunk(other))
+                : position == other;
+    }
+
+    private boolean mayHaveBeenCritical(final int position) {
+        return request.width() > 1 && critical.mayHaveBeenCritical(position);
     }
 
     private boolean isCritical(final int position) {
