@@ -22,7 +22,7 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
     private static final int QUICK_CHUNKS = 100;
     private static final int QUICK_MANAGERS = 10;
 
-    /** Longer than the keepalive interval. */
+    /** The measurement time with {@code --quick}, which must exceed the keepalive interval. */
     private static final int QUICK_SECONDS = 3;
 
     @Option(names = "--quick", description = "Smoke test: 100 daemons and 10 extent managers.")

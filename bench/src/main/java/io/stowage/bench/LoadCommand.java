@@ -18,7 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code bench load}: compares a journaling server with an echo. Options compare transports or other systems instead.
+ * {@code bench load}: compares a journaling server with an echo server that only replies. With options, it compares
+ * transports or other systems instead.
  */
 @Command(name = "load", description = "Compare a journaling server over Aeron IPC with an echo of the same bytes.")
 final class LoadCommand extends BenchmarkCommand<Report> {

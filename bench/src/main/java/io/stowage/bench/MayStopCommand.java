@@ -8,7 +8,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench may-stop}: measures how long a keeper takes to answer a stop check, and its longest poll. */
+/**
+ * {@code bench may-stop}: measures how long an {@code ExtentKeeper} takes to answer whether nodes can be stopped
+ * safely, and its longest poll.
+ */
 @Command(
         name = "may-stop",
         description = "Time until a keeper has answered a stop check, and its longest poll, by the size of its table.")

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client for a storage daemon. It registers the node and the chunk, sends keepalives with space measurements and
- * fences, and reconnects automatically.
+ * fences (log positions that show how recent a measurement is), and reconnects automatically.
  *
  * <p>Call {@link #poll()} in a duty cycle, or run the client with an {@code AgentInvoker} or {@code AgentRunner}. Only
  * {@link #connect} blocks. Not thread-safe.
@@ -100,7 +100,10 @@ public final class ChunkClient implements Agent, AutoCloseable {
         return new ChunkClient(context, registration, storedIdentity, session, deadline);
     }
 
-    /** Stores the chunk's id in its data directory, before the first keepalive is sent under that id. */
+    /**
+     * Writes the chunk's id, cluster UUID and address to its data directory, if it has one and they have changed. Runs
+     * before the first keepalive under that id; a write failure goes to the error handler.
+     */
     private void storeIdentity() {
         final ChunkIdentity now = new ChunkIdentity(clusterId, chunk(), registration.ip(), registration.port());
         if (directory == null || chunk() == 0 || now.equals(storedIdentity)) {

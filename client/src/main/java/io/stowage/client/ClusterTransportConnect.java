@@ -18,11 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens a session with a cluster in two phases. First, Aeron Cluster finds the leader and checks the credentials. Then
  * the connect request is sent again, this time through the replicated log, and the Stowage service accepts or refuses
- * the session.
- *
- * <pre>
- *  LeaderSearch: members tried --&gt; credentials --&gt; [challenge --&gt; proof] --&gt; session --&gt; ConnectRequest --&gt; SessionEvent
- * </pre>
+ * the session with a {@code SessionEvent}.
  */
 final class ClusterTransportConnect implements TransportConnect {
     private final SessionContext context;

@@ -19,8 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport for a chunk's session over plain UDP datagrams. It costs the server only a table row, and no Aeron
- * stream.
+ * The transport for a chunk's session over plain UDP datagrams. It costs the server only an entry in its session table,
+ * and no Aeron stream.
  *
  * <p>The server answers every frame, and a chunk's frames are idempotent, so an unanswered frame is retransmitted up to
  * twice, one second apart. A lost datagram therefore does not end the session, and an unresponsive server is detected

@@ -16,7 +16,8 @@ record Deadline(long atNs, long timeoutNs, boolean isPerStep) {
     static final String BUSY = "this machine is too busy; allow more time";
 
     /**
-     * A step that started with less than the timeout divided by this number is not reported as the cause of a timeout.
+     * If a connection step starts with less than {@code timeoutNs / MIN_STEP_DIVISOR} left, a timeout is blamed on the
+     * earlier steps.
      */
     private static final int MIN_STEP_DIVISOR = 10;
 

@@ -20,8 +20,8 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The low-level client for an extent manager. It reserves and releases space, maintains the versioned ledger, sends
- * space reports, and reconnects automatically. Most applications should use
+ * The low-level client for an extent manager. It reserves and releases space, maintains the ledger (its segment and
+ * byte totals for each chunk), sends space reports, and reconnects automatically. Most applications should use
  * {@link io.stowage.client.keeper.ExtentKeeper}, which adds repair and cleanup on top of this class.
  *
  * <p>Call {@link #poll()} in a duty cycle, or run the client with an {@code AgentInvoker} or {@code AgentRunner}. A
@@ -193,8 +193,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Adds one segment or copy destination of a deferred reply to the ledger. Call it when the application stores that
-     * location in its extent table.
+     * Adds one reserved segment or copy destination to the ledger, for a reply that the listener deferred (kept open to
+     * decide later). Call it when the application stores that location in its extent table.
      *
      * @param correlationId the id of the request whose reply the listener deferred.
      * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
@@ -207,7 +207,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Releases segments or copy destinations of a deferred reply that the application will not use.
+     * Releases reserved segments or copy destinations that the application will not use, for a reply that the listener
+     * deferred (kept open to decide later).
      *
      * @param correlationId the id of the request whose reply the listener deferred.
      * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
@@ -228,7 +229,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Completes a deferred reply, after each of its locations has been committed or abandoned.
+     * Finishes a reservation reply that the listener deferred (kept open to decide later). Call it after each of its
+     * locations has been committed or abandoned.
      *
      * @param correlationId the id of the request whose reply the listener deferred.
      * @return false if no such reply is deferred.
@@ -335,7 +337,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Ends a copy that was started through the {@link #repositions() queue}, and releases its slots.
+     * Ends a copy that was started through the {@link #repositions() queue}, and releases its slots (the permits that
+     * limit concurrent copies on a chunk).
      *
      * @param reposition the copy that has ended.
      * @param succeeded whether the destination now holds the segment.
@@ -345,7 +348,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Tries to acquire a slot for one sink or elevate operation; see {@link ExtentProtocol#tryAcquireSlot}.
+     * Tries to acquire a slot (a concurrency permit) for moving data down to the CAPACITY tier (sink) or up to the
+     * PERFORMANCE tier (elevate); see {@link ExtentProtocol#tryAcquireSlot}.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
      * @param chunk the id of the extent's lease owner; any value for an elevate.
@@ -356,7 +360,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Releases a slot acquired with {@link #tryAcquireSlot}, after its operation has ended.
+     * Releases a slot (a permit for one move between tiers) acquired with {@link #tryAcquireSlot}, after its operation
+     * has ended.
      *
      * @param kind the kind with which the slot was acquired.
      * @param chunk the chunk id with which the slot was acquired.
@@ -366,8 +371,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Sets the number of operations that are waiting for a slot. Call it whenever that number changes;
-     * {@link ExtentListener#onSlots} is called when slots become available.
+     * Sets the number of moves between tiers that are waiting for a slot (a concurrency permit). Call it whenever that
+     * number changes; {@link ExtentListener#onSlots} is called when slots become available.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
      * @param chunk the id of the lease owner.
@@ -378,7 +383,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Queries which of an extent's chunks should own its lease. The result goes to
+     * Queries which of an extent's chunks should own its lease, that is, serve its I/O. The result goes to
      * {@link ExtentListener#onLeaseOwners}.
      *
      * @param chunks the ids of the chunks that hold the extent's segments.
@@ -398,7 +403,10 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         protocol.needsRecover(needed);
     }
 
-    /** Schedules a space report to be sent as soon as possible. */
+    /**
+     * Schedules a space report (this extent manager's segment and byte totals for each chunk) to be sent as soon as
+     * possible.
+     */
     public void reportSpace() {
         protocol.reportSpace();
     }
@@ -423,7 +431,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Returns the ledger, for inspection or for calling {@link ExtentLedger#preload} before the first poll.
+     * Returns the ledger (the segment and byte totals for each chunk), for inspection or for calling
+     * {@link ExtentLedger#preload} before the first poll.
      *
      * @return the ledger set in the context, or the one that the client created.
      */

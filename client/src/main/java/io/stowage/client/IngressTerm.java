@@ -3,7 +3,8 @@ package io.stowage.client;
 import io.stowage.codecs.Role;
 
 /**
- * Chooses the Aeron term length of a client's ingress channel to a cluster. A frame can be at most an eighth of a term.
+ * Chooses the Aeron term length (log buffer size) of a client's ingress channel to a cluster. A frame can be at most an
+ * eighth of a term.
  *
  * <p>Client and leader each map three terms per session and eventually touch all their pages. Chunks, of which there
  * are thousands, therefore get short terms, just long enough for a keepalive that reports on 1,600 peers.

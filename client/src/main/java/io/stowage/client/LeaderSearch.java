@@ -156,7 +156,7 @@ final class LeaderSearch implements AutoCloseable {
         return timeoutText(state(), what);
     }
 
-    /** Formats the error message for an expired deadline from a step and its suspected cause. */
+    /** Formats the error message for an expired deadline from a connection step and its suspected cause. */
     String timeoutText(final ConnectState state, final String what) {
         return "no session with " + context.channel() + " " + deadline.text() + " (" + state + "): "
                 + deadline.cause(beganNs, what);

@@ -160,7 +160,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Registers an extent manager on its behalf, if the server allows that.
+     * Registers an extent manager from this operator session, as if it had connected itself, if the server allows that.
      *
      * @param em the extent manager's id.
      * @param incarnation the extent manager's incarnation.
@@ -270,8 +270,8 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Registers a chunk under its previous id, after the server's state was started afresh. Normally the server assigns
-     * the ids.
+     * Registers a chunk under its previous id, after the server's state was lost and the server restarted empty.
+     * Normally the server assigns the ids.
      *
      * @param previousId the id by which extent managers know the chunk; 0 for a new chunk.
      * @param ip the node's IP address on the data network.

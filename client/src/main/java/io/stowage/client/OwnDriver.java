@@ -20,8 +20,8 @@ import org.agrona.ErrorHandler;
  */
 public final class OwnDriver implements AutoCloseable {
     /**
-     * The same term length as a cluster's ingress, which allows commands of up to 1 MiB. Three terms of Aeron's default
-     * 16 MiB would fill a container's shared memory.
+     * The length of the driver's Aeron term buffers. It equals that of a cluster's ingress, and allows commands of up
+     * to 1 MiB. Three terms of Aeron's default 16 MiB would fill a container's shared memory.
      */
     private static final int TERM_BYTES = 8 << 20;
 

@@ -11,8 +11,8 @@ final class RestartProbe {
     static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /**
-     * Limits the probes after a request, because some frames never get a reply. They cover the time that Aeron needs to
-     * detect a restart by itself.
+     * The maximum number of restart probes after a request; there is a limit because some frames never get a reply. The
+     * probes span the time that Aeron needs to detect a restart by itself.
      */
     static final int MAX_PROBES = 50;
 

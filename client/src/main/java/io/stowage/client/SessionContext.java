@@ -471,7 +471,8 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Concludes the context within a blocking caller's deadline, or within the connect timeout if the deadline is null.
+     * Validates the settings and creates any Aeron client needed, within a blocking caller's deadline, or within the
+     * connect timeout if the deadline is null.
      */
     void concludeFor(final @Nullable Deadline deadline) {
         if (deadline == null) {
@@ -481,7 +482,9 @@ public final class SessionContext implements AutoCloseable {
         }
     }
 
-    /** Concludes the context, waiting for the media driver only until the deadline. */
+    /**
+     * Validates the settings and creates any Aeron client needed, waiting for the media driver only until the deadline.
+     */
     SessionContext conclude(final Deadline deadline) {
         if (isConcluded) {
             throw new IllegalStateException("the context was already used; create a new one for each client");

@@ -99,7 +99,7 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     }
 
     /**
-     * Starts opening a session without blocking.
+     * Starts opening a session without waiting for the server. May wait for the media driver.
      *
      * @param context a context that has not been used before.
      * @return the connection attempt; poll it until it returns the session.

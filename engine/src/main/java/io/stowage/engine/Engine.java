@@ -277,12 +277,18 @@ public final class Engine implements AutoCloseable {
         tables.spaceRows.visit(tables.ems, tables.chunks, visitor);
     }
 
-    /** Passes each reposition whose end has not been reported to the visitor, grouped by extent manager. */
+    /**
+     * Passes each running segment copy (a rebuild or move whose end has not been reported) to the visitor, grouped by
+     * extent manager.
+     */
     public void visitRepositions(final RepositionVisitor visitor) {
         tables.repositions.visit(tables.ems, tables.chunks, visitor);
     }
 
-    /** Passes the quotas for operations that need no reservation to the visitor, grouped by extent manager. */
+    /**
+     * Passes each extent manager's quotas to the visitor. A quota limits concurrent operations that need no
+     * reservation.
+     */
     public void visitQuotas(final QuotaVisitor visitor) {
         tables.quotas.visit(tables.ems, tables.chunks, visitor);
     }

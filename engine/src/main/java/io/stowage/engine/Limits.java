@@ -24,7 +24,10 @@ public record Limits(
     /** Upper bound for the configured number of extent managers. */
     public static final int MAX_EXTENT_MANAGERS = 1 << 10;
 
-    /** Maximum number of space versions with open reservations, per extent manager. */
+    /**
+     * Maximum number of space versions (values of its report counter) under which one extent manager may have open
+     * reservations.
+     */
     public static final int VERSIONS_IN_FLIGHT = 8;
 
     /** Maximum width of an extent: its replicas, or its k+m shards. */

@@ -4,11 +4,11 @@ package io.stowage.engine;
 @FunctionalInterface
 public interface QuotaVisitor {
     /**
-     * Receives one quota of an extent manager.
+     * Receives one limit on an extent manager's concurrent operations.
      *
-     * @param chunk the lease owner's ID, or 0 for a cluster-wide quota.
+     * @param chunk the ID of the chunk that serves the I/O, or 0 for a cluster-wide quota.
      * @param bound the most operations that it can be running, whichever allowance it last received.
-     * @param allowance its latest allowance, which it may not have received yet.
+     * @param allowance its latest limit, which it may not have received yet.
      */
     void onQuota(int em, int kind, int chunk, int bound, int allowance);
 }

@@ -1,10 +1,10 @@
 package io.stowage.engine;
 
-/** Receives the running repositions. */
+/** Receives the running repositions: segment copies for rebuilds and moves. */
 @FunctionalInterface
 public interface RepositionVisitor {
     /**
-     * Receives one reposition that holds slots.
+     * Receives one running segment copy.
      *
      * @param destination the ID of the chunk being written.
      * @param sources the IDs of the chunks being read.

@@ -36,7 +36,10 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
      */
     private static final long CAPACITY_STEP_BYTES = 64L << 20;
 
-    /** Thin segments count in blocks of the cluster's {@code THIN_BLOCK_BYTES}. */
+    /**
+     * The block size to which a thin segment's usage is rounded up. It must match the cluster's
+     * {@code THIN_BLOCK_BYTES} setting.
+     */
     private static final long THIN_BLOCK_BYTES = 256L << 10;
 
     private final Path directory;

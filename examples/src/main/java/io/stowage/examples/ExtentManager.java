@@ -117,13 +117,16 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         return work;
     }
 
-    /** Called after the first connect, and again after each reconnect. */
+    /** Prints that the client is ready, after the first connect and after each reconnect. */
     @Override
     public void onReady(final long version) {
         System.out.println("ready");
     }
 
-    /** Saves the granted locations before accepting them, because space reports must match the stored table. */
+    /**
+     * Saves the granted locations and then accepts them, because space reports must match the stored table. Abandons
+     * the reservation if saving fails.
+     */
     @Override
     public ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {

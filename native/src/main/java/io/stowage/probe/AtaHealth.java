@@ -33,7 +33,7 @@ final class AtaHealth {
     private static final int LOGS_BIT = 1 << 5;
     private static final int SOLID_STATE = 1;
 
-    // The directory of logs, and the page of Solid State Device Statistics.
+    // Offsets and values in the ATA log directory and in the Solid State Device Statistics page.
     private static final int STATISTICS_PAGE_COUNT_OFFSET = 2 * 4;
     private static final int SOLID_STATE_PAGE = 7;
     private static final int PAGE_NUMBER_OFFSET = 2;
@@ -117,13 +117,15 @@ final class AtaHealth {
                 ReadingSource.readingOf(() -> page(AtaCommand.SMART_THRESHOLDS)).toOptional());
     }
 
-    // If an adapter drops the SMART status, derive it from the attributes, as the disk itself does.
+    // Returns whether the disk predicts its failure. If an adapter drops the SMART status, derives it from the
+    // attributes, as the disk itself does.
     private static boolean isFailing(final int smartStatus, final Map<Integer, AtaAttribute> attributes) {
         return smartStatus == STATUS_FAILING
                 || (smartStatus != STATUS_GOOD && attributes.values().stream().anyMatch(AtaAttribute::fails));
     }
 
-    // Wear attributes are vendor-specific, so use the standard Device Statistics log.
+    // Returns the used share of an SSD's endurance, if reported. Reads the standard Device Statistics log, because wear
+    // attributes are vendor-specific.
     private Optional<Integer> percentageUsed(final DrivePage identity) throws IOException {
         if (identity.u16(ROTATION_OFFSET) != SOLID_STATE
                 || (identity.u16(LOGS_SUPPORTED_OFFSET) & LOGS_BIT) == 0

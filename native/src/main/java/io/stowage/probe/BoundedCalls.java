@@ -106,7 +106,7 @@ final class BoundedCalls {
         return Reading.unavailable(subject + ": cancelled, the asking thread was interrupted");
     }
 
-    // Passes any exception to the caller, where it becomes the reading's reason; it would otherwise be lost.
+    // Runs the call and completes the future, also with an unchecked exception, which would otherwise be lost.
     private <T> void run(
             final String subject, final ReadingSource<T> source, final CompletableFuture<Reading<T>> result) {
         try {

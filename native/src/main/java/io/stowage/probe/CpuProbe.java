@@ -64,8 +64,8 @@ public final class CpuProbe {
         });
     }
 
-    // x86-64 has "model name". AArch64 usually has only numeric IDs, so fall back to the machine's name in the device
-    // tree.
+    // Returns the processor's name. On x86-64, /proc/cpuinfo has "model name". AArch64 usually has only numeric IDs, so
+    // fall back to the machine's name in the device tree.
     private Reading<String> model() {
         final Path cpuInfo = roots.proc().resolve("cpuinfo");
         return ReadingSource.readingOf(() -> KernelText.contentOf(cpuInfo))

@@ -146,7 +146,7 @@ final class DirectFile implements AutoCloseable {
     }
 
     /**
-     * Fills a buffer from the file.
+     * Reads a whole buffer from the file with one {@code pread}.
      *
      * @param buffer allocated by {@link #buffer}
      * @param offsetBytes a multiple of {@link #blockBytes}

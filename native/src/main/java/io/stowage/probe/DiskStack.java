@@ -86,8 +86,8 @@ final class DiskStack {
         }
     }
 
-    // A partition's directory is inside its disk's, and its name starts with the disk's. An NVMe drive's is inside its
-    // controller's.
+    // Returns the name of the whole disk behind a dangling sysfs link. A partition's directory is inside its disk's,
+    // and its name starts with the disk's. An NVMe drive's is inside its controller's.
     private static String diskOfLink(final Path link) throws IOException {
         final String name = String.valueOf(link.getFileName());
         final String above = String.valueOf(
@@ -99,7 +99,7 @@ final class DiskStack {
         return KernelText.text(directory.resolve("dm/uuid")).orElse("").startsWith("mpath-");
     }
 
-    // All paths lead to the same disk, which must not count twice.
+    // Picks one path of a multipath device, preferably a working one, so that its disk is not counted twice.
     private static List<Path> onePathOf(final List<Path> paths) {
         final Stream<Path> working = paths.stream()
                 .filter(path -> Set.of("running", "live")
@@ -107,7 +107,7 @@ final class DiskStack {
         return Stream.concat(working, paths.stream()).limit(1).toList();
     }
 
-    // A btrfs mount names only one of its devices; its sysfs directory lists them all.
+    // Returns all devices of a btrfs file system from sysfs, because its mount names only one.
     private List<Path> membersOfBtrfs(final Path node) throws IOException {
         final Path mounted = sysfsDirectoryOf(node).toRealPath();
         for (final Path fileSystem : entriesOf(sys.resolve("fs/btrfs"))) {
@@ -119,7 +119,7 @@ final class DiskStack {
         return List.of(mounted);
     }
 
-    // For the encoding of major and minor numbers, see major(3).
+    // Returns the sysfs directory of a device node. For the encoding of major and minor numbers, see major(3).
     private Path sysfsDirectoryOf(final Path node) throws IOException {
         final long number = (long) Files.getAttribute(node, "unix:rdev");
         final long major = ((number >>> 8) & 0xfff) | ((number >>> 32) & 0xfffff000L);

@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 final class EchoLayout {
     static final int MAGIC_OFFSET = 0;
     static final int VERSION_OFFSET = MAGIC_OFFSET + Integer.BYTES;
-    /** {@link #REQUEST} or {@link #REPLY}. */
+    /** The offset of the packet's kind: {@link #REQUEST} or {@link #REPLY}. */
     static final int KIND_OFFSET = VERSION_OFFSET + Byte.BYTES;
     /** The prober's sequence number, counted separately for each peer. */
     static final int SEQUENCE_OFFSET = KIND_OFFSET + Byte.BYTES + Short.BYTES;
@@ -25,7 +25,7 @@ final class EchoLayout {
     /** The length of every valid packet. */
     static final int SIZE_BYTES = SENT_NS_OFFSET + Long.BYTES;
 
-    /** "STWE". */
+    /** The first four bytes of every echo packet: "STWE" in ASCII. */
     static final int MAGIC = 0x53545745;
 
     static final byte VERSION = 1;

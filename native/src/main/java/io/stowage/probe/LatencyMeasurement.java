@@ -14,7 +14,10 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
-/** One run of {@link DirectReadLatency}, in its own thread. */
+/**
+ * Performs one measurement for {@link DirectReadLatency}, on its own thread: writes a temporary file and times random
+ * reads of it.
+ */
 final class LatencyMeasurement {
     private static final int QUEUE_DEPTH = 1;
     private static final int WRITE_BYTES = 1 << 20;
@@ -66,7 +69,8 @@ final class LatencyMeasurement {
         }
     }
 
-    // Writes real data, because reads of allocated but unwritten blocks do not reach the disk.
+    // Fills the file with random data, because reads of unwritten blocks do not reach the disk. Returns why it ended
+    // early, or null.
     private @Nullable Ending write(final DirectFile file) throws IOException {
         final int blockBytes = file.blockBytes(bounds.blockBytes());
         final long wholeBytes = wholeBytes(blockBytes);

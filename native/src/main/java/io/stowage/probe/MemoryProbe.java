@@ -43,7 +43,7 @@ public final class MemoryProbe {
                 .orElseGet(() -> Reading.unavailable(file + ": has no " + name)));
     }
 
-    // "MemTotal:       24684084 kB", or a bare count without a unit; the kernel's kB are 1024 bytes.
+    // Parses a line such as "MemTotal: 24684084 kB" into bytes (1 kB is 1024), or a bare count without a unit.
     private static Reading<Long> amount(final String line, final Path file) {
         final String[] words = line.strip().split("\\s+", -1);
         try {

@@ -60,7 +60,7 @@ record MountEntry(
         return Arrays.asList(options.split(",", -1)).contains(READ_ONLY);
     }
 
-    // The kernel writes space, tab, line feed and backslash as \040, \011, \012 and \134.
+    // Decodes octal escapes: the kernel writes space, tab, line feed and backslash as \040, \011, \012 and \134.
     private static String unescaped(final String text) {
         return OCTAL.matcher(text)
                 .replaceAll(match ->

@@ -147,7 +147,8 @@ public final class NetworkProbe {
         return link.ready() ? State.UP : State.NOT_READY;
     }
 
-    // The two ends of a veth pair name each other; neither is below the other.
+    // Returns the interface beneath a link, or null. The two ends of a veth pair name each other, but neither is
+    // beneath the other.
     private static @Nullable NetworkLink lower(final NetworkLink link, final Map<Integer, NetworkLink> links) {
         final NetworkLink lower = links.get(link.lowerIndex());
         return lower == null || lower.lowerIndex() == link.index() ? null : lower;

@@ -98,7 +98,7 @@ public final class NodeProbe {
         return cpus;
     }
 
-    // On platforms other than Linux the name comes from the resolver, which may block on the network.
+    // Returns the host name. On platforms other than Linux it comes from the resolver, which may block on the network.
     private Reading<String> hostName(final Reading<Uname> uname, final Deadline deadline) {
         if (Platform.current().isSupported()) {
             return uname.map(Uname::hostName);

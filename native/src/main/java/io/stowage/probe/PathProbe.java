@@ -151,7 +151,7 @@ public final class PathProbe implements AutoCloseable {
         public static final long INTERVAL_NS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
         /** The maximum interval and reply timeout: 10 min. */
         public static final long LIMIT_NS_MAX = TimeUnit.MINUTES.toNanos(10);
-        /** Largest window allowed. */
+        /** The maximum number of recent packets that a peer's report may cover. */
         public static final int WINDOW_COUNT_MAX = 10_000;
 
         private InetSocketAddress localAddress = new InetSocketAddress(0);

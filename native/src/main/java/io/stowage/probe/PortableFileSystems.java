@@ -55,7 +55,7 @@ final class PortableFileSystems {
                         0)));
     }
 
-    // The JVM returns a negative value for a size that overflows a long.
+    // Converts a negative size, which the JVM returns on overflow, to Long.MAX_VALUE.
     private static long saturated(final long bytes) {
         return bytes < 0 ? Long.MAX_VALUE : bytes;
     }

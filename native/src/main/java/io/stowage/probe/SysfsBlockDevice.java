@@ -85,7 +85,8 @@ final class SysfsBlockDevice {
                         : Reading.measured(bytes.intValue()));
     }
 
-    // Checks devices/virtual/block only, because multipath NVMe drives are under devices/virtual too.
+    // Returns whether the device has no hardware of its own. Checks devices/virtual/block only, because multipath NVMe
+    // drives are under devices/virtual too.
     private boolean isVirtual() {
         return realDirectory()
                 .map(path -> path.startsWith(realSysRoot().resolve("devices/virtual/block")))

@@ -78,7 +78,8 @@ public final class TuningProbe {
         return SysfsNumaNode.of(roots, roots.sys().resolve("class/net").resolve(name));
     }
 
-    // "n/a" means that no latency is allowed, and 0 means no limit.
+    // Returns a CPU's limit on wake-up latency, or Long.MAX_VALUE if it has none. In the file, "n/a" means that no
+    // latency is allowed, and 0 means no limit.
     private long latencyLimitUs(final int cpu) {
         final Path file = directoryOf(cpu).resolve("power/pm_qos_resume_latency_us");
         if (KernelText.text(file).orElse("").equals("n/a")) {
@@ -88,7 +89,8 @@ public final class TuningProbe {
         return limitUs == 0 ? Long.MAX_VALUE : limitUs;
     }
 
-    // Reads the machine-wide limit that tools such as tuned set. Only root can read it.
+    // Reads the machine-wide limit on CPU wake-up latency that tools such as tuned set. Returns Long.MAX_VALUE if it is
+    // unreadable, as it is for all but root.
     private long machineLatencyLimitUs() {
         try (InputStream limit = Files.newInputStream(roots.dev().resolve("cpu_dma_latency"))) {
             final byte[] bytes = limit.readNBytes(Integer.BYTES);

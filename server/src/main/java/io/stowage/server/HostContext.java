@@ -54,7 +54,7 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
         return config;
     }
 
-    /** {@return this context} */
+    /** {@return this context as its concrete type, for chaining setters} */
     protected abstract C self();
 
     /** {@return the mutable session settings} */
@@ -86,7 +86,7 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
         return self();
     }
 
-    /** {@return the data directory} */
+    /** {@return the data directory, which must have been set} */
     @Override
     public Path directory() {
         return Objects.requireNonNull(directory, "directory is not set");

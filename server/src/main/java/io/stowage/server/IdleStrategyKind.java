@@ -50,7 +50,10 @@ public enum IdleStrategyKind {
         return create(() -> false);
     }
 
-    /** Creates a strategy that may park for longer while the supplier reports that no client has a session. */
+    /**
+     * Creates a strategy of this kind. BACKOFF parks for longer while the supplier reports that no client has a
+     * session.
+     */
     IdleStrategy create(final BooleanSupplier hasNoSessions) {
         return switch (this) {
             case BACKOFF -> new AdaptiveIdleStrategy(hasNoSessions);

@@ -133,7 +133,7 @@ public final class StandaloneServer implements AutoCloseable {
         assembly.close();
     }
 
-    /** Settings of a server; concluded by {@link #launch}. */
+    /** The launch settings of a standalone server, which {@link #launch} validates and freezes. */
     public static final class Context extends HostContext<Context> {
         /**
          * The default of {@link #limits(Limits)}. It allows the maximum number of extent managers, since a standalone
@@ -204,8 +204,8 @@ public final class StandaloneServer implements AutoCloseable {
         }
 
         /**
-         * Restarts an existing cluster, whose state is lost, on an empty directory. No space is granted until each of
-         * the given extent managers has reported or been removed.
+         * Configures the server to restart an existing cluster, whose state is lost, on an empty directory. No space is
+         * granted until each of the given extent managers has reported its usage or been removed.
          *
          * @param extentManagers their IDs; none for a normal start.
          */
@@ -243,7 +243,7 @@ public final class StandaloneServer implements AutoCloseable {
             return this;
         }
 
-        /** {@return whether the caller runs the loop} */
+        /** {@return whether the caller runs the server's main loop, instead of a server thread} */
         public boolean useAgentInvoker() {
             return useAgentInvoker;
         }

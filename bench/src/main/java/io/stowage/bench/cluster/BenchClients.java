@@ -75,8 +75,8 @@ public final class BenchClients implements AutoCloseable {
     }
 
     /**
-     * Sends an extent manager's space report with a thick and a thin row per chunk, and returns the number of accepted
-     * rows.
+     * Sends an extent manager's space report with one thick and one thin usage entry per chunk, and returns the number
+     * of entries accepted.
      */
     long report(final BenchedCluster cluster, final int id, final int[] chunks) {
         return ReportingManagers.report(session(cluster, Role.EXTENT_MANAGER, id), chunks, idle.create());

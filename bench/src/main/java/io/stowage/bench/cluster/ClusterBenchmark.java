@@ -119,7 +119,10 @@ public final class ClusterBenchmark {
         }
     }
 
-    /** Resumes a cluster and measures one turn. The first commands are not measured, because the caches are cold. */
+    /**
+     * Resumes a suspended cluster, measures one interval of load, and suspends it again. The first commands are not
+     * measured, because the caches are cold.
+     */
     private Sample turn(final BenchedCluster cluster, final Traffic traffic, final Loop loop) {
         cluster.resume();
         Loop.send(traffic, SETTLING_COMMANDS, options.window());

@@ -40,7 +40,10 @@ public record ClusterOptions(
         int snapshotChunks,
         List<String> memberOptions,
         @Nullable Path directory) {
-    /** The longest turn, which keeps suspended members well within their timeouts. */
+    /**
+     * The longest time for which one cluster is measured while the other is suspended. It is well within the members'
+     * timeouts.
+     */
     public static final int MAX_TURN_SECONDS = 1;
 
     private static final long TURNS_PER_ROUND = 4;
@@ -76,7 +79,7 @@ public record ClusterOptions(
                 members, 1, 1, 0, 1, chunks, SyncLevel.BATCH, true, idle, 0, 0, chunks, jvmOptions, null);
     }
 
-    /** Returns the duration of one turn. */
+    /** Returns how long each system runs each workload in one round. */
     public long turnNs() {
         return TimeUnit.SECONDS.toNanos(seconds) / (rounds * TURNS_PER_ROUND);
     }

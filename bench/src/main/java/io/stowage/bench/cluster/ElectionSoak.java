@@ -24,7 +24,7 @@ final class ElectionSoak {
     private static final long SLICE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PROGRESS_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The longest chunk timeout that can be set is an hour. */
+    /** The interval between chunk keepalives, well below the chunk timeout, which is set to its maximum of one hour. */
     private static final long KEEP_ALIVE_NS = TimeUnit.MINUTES.toNanos(20);
 
     private final BenchedCluster cluster;

@@ -100,7 +100,9 @@ final class EtcdCluster implements AutoCloseable {
         http.shutdownNow();
     }
 
-    /** Waits until all members name the same leader and have the same log. */
+    /**
+     * Waits until all members name the same leader and have the same Raft index, and returns the leader's member index.
+     */
     private int awaitLeader() {
         final long begunNs = System.nanoTime();
         while (true) {

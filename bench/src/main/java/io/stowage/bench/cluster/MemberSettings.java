@@ -21,8 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param members all members, in the format of {@code cluster.members}.
  * @param journal whether a Stowage member writes its own journal.
  * @param times the member's timeouts.
- * @param reserved the echo's reply to a reservation, in hexadecimal.
- * @param freed the echo's reply to any other request, in hexadecimal.
+ * @param reserved the baseline echo service's canned reply to a reservation, in hexadecimal.
+ * @param freed its canned reply to any other request, in hexadecimal.
  */
 public record MemberSettings(
         MemberKind kind,

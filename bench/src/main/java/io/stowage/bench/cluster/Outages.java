@@ -65,7 +65,10 @@ final class Outages {
         return outagesNs;
     }
 
-    /** Requests a hand-over while sending commands, and returns the longest gap between replies in nanoseconds. */
+    /**
+     * Requests a planned leader change while sending commands, and returns the longest gap between replies in
+     * nanoseconds.
+     */
     long handOver(final PrintStream progress) {
         sendAndAwait(COMMANDS_BETWEEN);
         awaitCaughtUp();

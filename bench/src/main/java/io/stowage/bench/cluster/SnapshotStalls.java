@@ -48,7 +48,10 @@ final class SnapshotStalls {
         }
     }
 
-    /** Registers the fleet, sends the extent managers' space reports, and returns the number of space rows. */
+    /**
+     * Registers the chunks, sends the extent managers' space reports, and returns the total number of usage entries in
+     * those reports.
+     */
     static long fill(
             final BenchedCluster cluster,
             final BenchClients clients,
@@ -92,7 +95,7 @@ final class SnapshotStalls {
         return longestNs;
     }
 
-    /** Runs the load for one slice, and returns the longest latency, measured from when a command was due. */
+    /** Runs the load for 250 ms, and returns the longest latency, measured from when a command was due. */
     private long longestNs() {
         final Sample sample = load.run(traffic, SLICE_NS);
         return sample.latenciesNs().getMaxValue();

@@ -30,7 +30,10 @@ final class Managers implements Agent, AutoCloseable {
     private static final int CONNECTING_AT_ONCE = 32;
     private static final int TERM_LENGTH = 64 << 10;
 
-    /** A small ledger size, because these clients have no extents. */
+    /**
+     * The expected number of entries in a client's space usage table. It is small, because these clients have no
+     * extents.
+     */
     private static final int ROWS = 16;
 
     private static final long PAUSE_MS = 10;

@@ -20,7 +20,10 @@ final class OneServer implements FleetServer {
         process = start();
     }
 
-    /** Runs in the child JVM. The arguments are the data directory, the session port and the secrets file. */
+    /**
+     * Runs a standalone server in the child JVM. The arguments are the data directory, the session port and the secrets
+     * file.
+     */
     public static void main(final String[] args) {
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(Path.of(args[0]))

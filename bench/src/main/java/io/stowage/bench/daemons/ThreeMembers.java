@@ -40,7 +40,10 @@ final class ThreeMembers implements FleetServer {
         leader = awaitLeader();
     }
 
-    /** Runs in the child JVM. The arguments are the data directory, the member list, the member id and the secrets file. */
+    /**
+     * Runs a cluster member in the child JVM. The arguments are the data directory, the member list, the member id and
+     * the secrets file.
+     */
     public static void main(final String[] args) {
         final ClusterMemberContext context = new ClusterMemberContext()
                 .directory(Path.of(args[0]))

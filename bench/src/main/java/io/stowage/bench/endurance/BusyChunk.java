@@ -10,8 +10,8 @@ import io.stowage.engine.local.Sender;
 import java.util.SplittableRandom;
 
 /**
- * A simulated chunk that sends keepalives with random usage. It sometimes sends an outdated fence, restarts, or reports
- * part of its capacity as failed.
+ * A simulated chunk that sends keepalives with random usage. It sometimes restarts, reports part of its capacity as
+ * failed, or sends an outdated fence (the log position that dates its measurement).
  */
 final class BusyChunk {
     static final long CAPACITY_BYTES = 512L << 30;

@@ -13,9 +13,9 @@ import io.stowage.engine.state.SpaceClass;
 import java.util.SplittableRandom;
 
 /**
- * A simulated extent manager that randomly reserves, frees, repositions, sends reports and deltas, restarts, and is
- * removed. Each report covers exactly the earlier space versions. It also sends invalid commands, loses replies, and
- * abandons or corrupts reports.
+ * A simulated extent manager that randomly reserves and frees space, moves segments, sends full and incremental usage
+ * reports, restarts, and is removed. Each full report covers exactly the reservations made before it began. It also
+ * sends invalid commands, loses replies, and abandons or corrupts reports.
  */
 final class BusyExtentManager {
     private static final int ODDS = 10_000;
@@ -100,7 +100,10 @@ final class BusyExtentManager {
         version = Math.max(version, local.reply(connectReply).lastVersion()) + 1;
     }
 
-    /** Simulates a crash that loses all grants since the last report before they reach the table. */
+    /**
+     * Simulates a crash that disconnects the extent manager, and loses the reservations that it has not yet recorded in
+     * its segment table.
+     */
     private void crash() {
         granted.clear();
         report.abandon();
@@ -123,7 +126,10 @@ final class BusyExtentManager {
         }
     }
 
-    /** Adds all outstanding grants to the table, and begins a report with the next space version. */
+    /**
+     * Moves all outstanding reservations into the segment table, and begins a full space report with the next version
+     * number.
+     */
     private void beginReport() {
         while (granted.size() > 0) {
             table.add(granted.remove(granted.size() - 1));

@@ -14,8 +14,8 @@ final class InvalidCommandSender {
     private static final int KINDS = 6;
 
     /**
-     * Exceeds an extent manager's total reservations. A smaller size could be accepted, because the engine tracks only
-     * totals.
+     * A size larger than an extent manager's total reservations, so that freeing it is refused. A smaller size could be
+     * accepted, because the engine tracks only totals.
      */
     private static final long NEVER_RESERVED_BYTES = 1L << 47;
 

@@ -5,7 +5,7 @@ import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 
-/** Sends a full space report one fragment at a time. The table must not change meanwhile. */
+/** Sends an extent manager's full space report one fragment at a time. Its segment table must not change meanwhile. */
 final class OpenReport {
     private static final int ROWS_PER_FRAGMENT = 64;
 

@@ -4,11 +4,13 @@ import io.stowage.bench.fleet.Coding;
 
 /**
  * A multiset of segments, each packed into an integer key. Adding, removing and counting take constant time and do not
- * allocate. The rx bit marks the destination of a reposition.
+ * allocate. A row number identifies a chunk and space class, and is the key shifted right by three bits.
  *
  * <pre>
- *  key:  chunk index | space class (3 bits) | rx (1 bit) | coding (2 bits)
- *  row:  chunk index | space class
+ *  bits 6 and up  chunk index
+ *  bits 5-3       space class (tier, thick or thin, priority)
+ *  bit  2         rx: set if the segment is still being copied to the chunk
+ *  bits 1-0       ordinal of the Coding
  * </pre>
  */
 final class Segments {

@@ -23,7 +23,7 @@ public final class BenchFleet {
     /** The id of the extent manager whose requests are measured. */
     public static final int MEASURED_EM = 1;
 
-    /** The id of the extent manager that owns the initial fill. */
+    /** The id of the extent manager that reserves space to fill the cluster before a measurement. */
     public static final int FILLING_EM = 2;
 
     /** The space class that benchmarks request: thick segments in the CAPACITY tier. */
@@ -48,7 +48,7 @@ public final class BenchFleet {
     private final Commander commander;
     private final Sender operator = new Sender(Role.OPERATOR, 0, 1, SESSION_ID);
 
-    /** Uses a commander for either an in-process engine or a server. */
+    /** Creates a builder that sends its commands through {@code commander}, to an in-process engine or a server. */
     public BenchFleet(final Commander commander) {
         this.commander = commander;
     }
@@ -121,7 +121,7 @@ public final class BenchFleet {
         return commander.registeredChunk();
     }
 
-    /** Sends a chunk's keepalive with its capacity and no fence. */
+    /** Sends a chunk's keepalive that reports only its capacity. */
     public void keepAlive(final int chunk, final long capacityBytes) {
         final KeepAliveWriter alive = commander.keepAlive(as(chunk), -1);
         alive.tier(Tier.CAPACITY, capacityBytes);

@@ -4,11 +4,14 @@ package io.stowage.bench.fleet;
 public enum Coding {
     /** Replicas, each as large as the extent. */
     REPLICAS(0, 0),
-    /** EC(2,1). */
+    /** Erasure coding with two data shards and one parity shard. */
     EC_2_1(2, 1),
-    /** EC(4,2). */
+    /** Erasure coding with four data shards and two parity shards. */
     EC_4_2(4, 2),
-    /** EC(3,2): its shards are rounded up to the thin block. */
+    /**
+     * Erasure coding with three data shards and two parity shards. The shard size is rounded up to a multiple of
+     * {@link #THIN_BLOCK_BYTES}.
+     */
     EC_3_2(3, 2);
 
     /** The default extent size. */

@@ -18,7 +18,7 @@ public record FleetShape(int chunks) {
     private static final int SIZES = 3;
     private static final int DOMAINS_PER_NODE = 3;
 
-    /** Checks the shape. */
+    /** Checks that the number of chunks is in the supported range. */
     public FleetShape {
         if (chunks < ZONES * MIN_CHUNKS_PER_RACK || chunks > Limits.MAX_CHUNKS) {
             throw new IllegalArgumentException("chunks must be between " + ZONES * MIN_CHUNKS_PER_RACK + " and "
@@ -60,14 +60,17 @@ public record FleetShape(int chunks) {
         return sum;
     }
 
-    /** Returns engine limits for this fleet and a few extent managers with a row on every chunk. */
+    /** Returns engine table sizes that fit this fleet and a few extent managers that use every chunk. */
     public Limits limits() {
         // Registering a node requires spare rows for a zone, a rack and a brick, even if it does not use them.
         final int domains = ZONES * (1 + racksPerZone()) + DOMAINS_PER_NODE;
         return new Limits(chunks, domains, 16, chunks, 16, 4 * chunks, 4 * chunks, 8 * chunks);
     }
 
-    /** Returns {@link #limits()} extended by extent managers that each have a thick and a thin row on every chunk. */
+    /**
+     * Returns {@link #limits()} enlarged for additional extent managers that each report thick and thin usage on every
+     * chunk.
+     */
     public Limits limits(final int extentManagers) {
         final Limits few = limits();
         final int rows = 2 * chunks;

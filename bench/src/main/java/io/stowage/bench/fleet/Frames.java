@@ -53,7 +53,7 @@ public final class Frames {
         return length(encoder.value(value).key(key).encodedLength());
     }
 
-    /** Encodes a request for the leader to hand over. */
+    /** Encodes a request for the leader to transfer leadership to another member. */
     public int handOver(final MutableDirectBuffer buffer, final int leader) {
         final MemberControlEncoder encoder = Blank.message(new MemberControlEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());

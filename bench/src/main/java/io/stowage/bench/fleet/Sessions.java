@@ -9,12 +9,12 @@ public final class Sessions {
 
     private Sessions() {}
 
-    /** Returns an extent manager in its first incarnation. */
+    /** Returns the sender identity of an extent manager that has never restarted. */
     public static Sender extentManager(final int id) {
         return new Sender(Role.EXTENT_MANAGER, id, 1, ofExtentManager(id, 1));
     }
 
-    /** Returns a chunk in its first incarnation. */
+    /** Returns the sender identity of a chunk that has never restarted. */
     public static Sender chunk(final int id) {
         return new Sender(Role.CHUNK, id, 1, ofChunk(id, 1));
     }

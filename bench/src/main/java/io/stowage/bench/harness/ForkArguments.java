@@ -12,10 +12,16 @@ public final class ForkArguments {
     private static final List<String> INHERITED =
             List.of("--add-", "--enable-native-access", "--sun-misc-unsafe", "-Dagrona.", "-Dio.stowage.");
 
-    /** The prefix of the register spilling flag. It is tuned for Stowage, so peers do not get it. */
+    /**
+     * The prefix of the JIT compiler's register spilling flag. It is tuned for Stowage, so the JVMs of other systems do
+     * not get it.
+     */
     private static final String COMPILER = "-XX:-UseFPU";
 
-    /** A small fixed heap without collector threads is enough, because the engine's state is off-heap. */
+    /**
+     * The heap and collector options of a JMH fork. A small fixed heap with the serial collector is enough, because the
+     * engine's state is off-heap.
+     */
     private static final List<String> OWN = List.of("-Xms512m", "-Xmx512m", "-XX:+UseSerialGC");
 
     private ForkArguments() {}

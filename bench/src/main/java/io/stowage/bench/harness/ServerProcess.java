@@ -141,7 +141,10 @@ public final class ServerProcess implements AutoCloseable {
         abandon();
     }
 
-    /** Quotes the end of the log, because the file may be deleted with the run's directory. */
+    /**
+     * Returns the exception for an unexpected exit of the process. It quotes the end of the log, because the file may
+     * be deleted with the run's directory.
+     */
     private BenchException exited() {
         try (Stream<String> all = Files.lines(log)) {
             final List<String> lines =

@@ -32,7 +32,10 @@ public final class HeadlineBenchmark {
     /** The default placement policy of each system. */
     private static final List<String> POLICIES = List.of("hdfs-default", "ozone-rack-aware");
 
-    /** The target throughput of a prefetching keeper, as a multiple of each peer's. */
+    /**
+     * Stowage's target throughput when clients reserve placements in advance, as a multiple of each other system's
+     * throughput.
+     */
     private static final Map<String, Integer> PREFETCHING_TARGETS = Map.of("hdfs", 50, "ozone", 3);
 
     private static final int CLIENTS = 8;
@@ -169,7 +172,10 @@ public final class HeadlineBenchmark {
         return row;
     }
 
-    /** Returns the prefetching row. It reuses the peers' figures for one extent per request. */
+    /**
+     * Returns the table row that compares Stowage's throughput with prefetched placements to that of the other systems,
+     * at one extent per request.
+     */
     static Row prefetching(final DurableReport report) {
         final Row row = new Row(
                 "extents a second, one a call with prefetching, " + CLIENTS + " clients", 0, new LinkedHashMap<>());

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The baseline for appends: copies commands sequentially into a preallocated, memory-mapped file. */
 final class MappedCopy implements AppendTarget {
-    /** As large as a block of the journal. */
+    /** The size of each mapped region of the file, equal to the journal's block size. */
     private static final long WINDOW_BYTES = 64L << 20;
 
     private final FileChannel channel;

@@ -7,7 +7,7 @@ import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import org.agrona.DirectBuffer;
 
-/** Appends with Chronicle Queue's standard API: one excerpt per command, without a checksum. */
+/** Appends with Chronicle Queue's standard API: one queue entry (excerpt) per command, without a checksum. */
 final class PlainChronicle implements AppendTarget {
     private final ChronicleQueue queue;
     private final ExcerptAppender appender;
@@ -26,7 +26,7 @@ final class PlainChronicle implements AppendTarget {
 
     @Override
     public void endBatch() {
-        // Every command is an excerpt of its own.
+        // Each command was already written as its own queue entry.
     }
 
     @Override

@@ -48,7 +48,10 @@ final class Events {
     private final List<Period> periods = new ArrayList<>();
     private long begunNs;
 
-    /** The time from one event to the next. */
+    /**
+     * The measurement interval from one triggered event to the next, with the evidence that the event happened and the
+     * number of elections in it.
+     */
     record Period(String name, String evidence, long elections, long fromNs, long toNs) {}
 
     Events(

@@ -22,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.IoUtil;
 
 /**
- * Measures allocation latency with and without prefetching. Two keepers allocate concurrently at the same rate, so both
- * see the same {@link Events}.
+ * Measures allocation latency with and without placements reserved in advance (prefetching). Two {@code ExtentKeeper}
+ * clients allocate concurrently at the same rate, so both see the same {@link Events}.
  */
 public final class LatencyBenchmark {
     private static final int PREFETCHING_EM = BenchFleet.FILLING_EM + 1;

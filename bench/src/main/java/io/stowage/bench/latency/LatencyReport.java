@@ -41,7 +41,7 @@ public record LatencyReport(
             int allocations, int waited, long p50Ns, long p90Ns, long p99Ns, long p999Ns, long p9999Ns, long maxNs) {}
 
     /**
-     * The latencies of both keepers and the baseline in one period.
+     * The allocation latencies in one period, with prefetched placements and with a server round trip per allocation.
      *
      * @param baseline the delays of a thread that keeps the same schedule and does nothing.
      */

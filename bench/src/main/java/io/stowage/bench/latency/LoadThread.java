@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
 
 /** Runs a {@link Schedule} on its own thread. It sleeps between allocations, because spinning would take a core from the members. */
 final class LoadThread implements AutoCloseable {
-    /** The seconds of demand that a keeper's stock covers. */
+    /** The number of seconds' worth of allocations for which a client reserves placements in advance. */
     private static final int STOCK_SECONDS = 20;
 
     /** The maximum number of allocations between polls when the thread is behind schedule. */
@@ -24,7 +24,7 @@ final class LoadThread implements AutoCloseable {
     private static final long REPLY_POLL_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long IDLE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Small extents, so that the pool does not fill up. */
+    /** The kind of extent to allocate: three thick replicas of only 1 MiB, so that the pool does not fill up. */
     private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, 1 << 20, Grants.REPLICAS);
 
     private final CompletableFuture<Schedule> result = new CompletableFuture<>();
@@ -38,7 +38,9 @@ final class LoadThread implements AutoCloseable {
                 task -> Thread.ofPlatform().daemon().name(name).start(task));
     }
 
-    /** Starts a thread that connects a keeper and allocates through it. */
+    /**
+     * Starts a thread that connects an {@code ExtentKeeper}, and allocates {@code rate} extents per second through it.
+     */
     static LoadThread ofKeeper(
             final SessionContext session, final WatchedTable table, final int rate, final boolean prefetches) {
         final ExtentKeeper.Context context = new ExtentKeeper.Context(session, table, table)

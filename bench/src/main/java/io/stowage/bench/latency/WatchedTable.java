@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A keeper's table, whose counts other threads may read. It starts with extents that overfill one chunk of each rack, which gives
- * balance and the rebuild their work.
+ * An in-memory extent table whose progress counters other threads may read. It starts with extents concentrated on one
+ * chunk of each rack, so that rebalancing and a rebuild have data to move.
  */
 final class WatchedTable extends MemoryTable {
-    /** About a tenth of the smallest chunk. */
+    /** The mean number of initial segments on each preloaded chunk, about a tenth of the smallest chunk's capacity. */
     private static final int SEGMENTS_PER_CHUNK = 400;
 
     private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, Coding.EXTENT_BYTES, Grants.REPLICAS);
@@ -40,7 +40,10 @@ final class WatchedTable extends MemoryTable {
     private final AtomicLong copied = new AtomicLong();
     private final AtomicLong unlisted = new AtomicLong();
 
-    /** Creates the table for chunk ids in the shape's order. The first chunk is the watched one. */
+    /**
+     * Creates the table with its initial extents, from chunk ids in the shape's order. Segments on the first chunk are
+     * counted, to track its rebuild.
+     */
     WatchedTable(final FleetShape shape, final int[] chunks) {
         watchedChunk = chunks[0];
         unlisted.set(chunks.length);

@@ -9,7 +9,7 @@ interface Allocator extends AutoCloseable {
      */
     Turn measure(Demand demand, long sliceNs);
 
-    /** Returns whether there were enough log records and syncs for every reply in the turn to be durable. */
+    /** Returns whether a measurement interval had enough log records and syncs for every reply to be durable. */
     default boolean isDurable(final Turn turn, final Demand demand) {
         return turn.isDurable(demand);
     }

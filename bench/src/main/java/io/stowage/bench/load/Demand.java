@@ -7,7 +7,7 @@ package io.stowage.bench.load;
  * @param extents the extents per request.
  */
 public record Demand(int clients, int extents) {
-    /** Returns whether each request is for one extent, like a keeper call. */
+    /** Returns whether each request is for one extent. */
     public boolean isSingle() {
         return extents == 1;
     }

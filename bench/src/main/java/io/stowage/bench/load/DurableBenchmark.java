@@ -26,15 +26,20 @@ import org.jspecify.annotations.Nullable;
  * in turns. A failing peer is skipped with a note; a Stowage failure ends the run.
  */
 public final class DurableBenchmark implements AutoCloseable {
-    /** The system name for Stowage used through a prefetching keeper. */
+    /** The name in reports for Stowage with clients that reserve placements in advance. */
     public static final String PREFETCHING = "stowage-prefetching";
 
     private static final String OURS = "stowage";
 
-    /** Ozone's SCM does not count as durable, because another service records its blocks. */
+    /**
+     * The other systems to measure. Ozone's SCM does not count as durable, because another service records its blocks.
+     */
     private static final List<Peer> PEERS = List.of(new Peer("hdfs-namenode", true), new Peer("ozone-scm", false));
 
-    /** The factor by which the warm-up turns of peers and keepers are longer. They have far more code to compile. */
+    /**
+     * The factor by which warm-up intervals are lengthened for the other systems and for Stowage's prefetching clients,
+     * which have far more code to JIT-compile.
+     */
     private static final int PEER_WARM_UP = 2;
 
     private static final long MAX_SLICE_NS = TimeUnit.MILLISECONDS.toNanos(800);
@@ -61,7 +66,10 @@ public final class DurableBenchmark implements AutoCloseable {
             IdleStrategyKind idle,
             @Nullable Path directory) {}
 
-    /** A service, as {@code bench/peers} names it. */
+    /**
+     * Another system's allocation service: its name in {@code bench/peers}, and whether it logs each block before
+     * replying.
+     */
     private record Peer(String name, boolean isDurable) {}
 
     private DurableBenchmark(final Options options, final Path directory, final PrintStream progress) {

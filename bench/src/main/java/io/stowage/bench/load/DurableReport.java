@@ -48,7 +48,7 @@ public record DurableReport(
         }
     }
 
-    /** The conditions, named as in {@link LoadReport.Setup}. */
+    /** The conditions of the run. See {@link LoadReport.Setup} for the components. */
     public record Setup(
             String idleStrategy,
             int chunks,

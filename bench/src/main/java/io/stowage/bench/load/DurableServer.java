@@ -70,7 +70,8 @@ final class DurableServer implements AutoCloseable {
     }
 
     /**
-     * Times a turn, and counts the journal's records and syncs during it.
+     * Times {@code work}, and counts the journal records and syncs that it caused. The counters lag, so this waits up
+     * to a minute for them to satisfy {@code isDurable}.
      *
      * @param work returns the number of extents that it placed.
      */
@@ -95,9 +96,9 @@ final class DurableServer implements AutoCloseable {
     }
 
     /**
-     * Fails if the server has stopped, or the turn is long overdue.
+     * Throws if the server has stopped, or the measurement interval has overrun by more than a minute.
      *
-     * @param overNs time since the turn should have ended; negative before.
+     * @param overNs the time since the interval should have ended; negative before that.
      */
     void requireInTime(final long overNs) {
         server.requireRunning();

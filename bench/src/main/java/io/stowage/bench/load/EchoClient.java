@@ -11,7 +11,10 @@ import io.stowage.codecs.wire.Protocol;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentInvoker;
 
-/** The echo's client, which uses Aeron like {@link io.stowage.client.StowageClient} but has no session protocol. */
+/**
+ * A client of the baseline echo server. It uses Aeron like {@link io.stowage.client.StowageClient}, but has no session
+ * protocol.
+ */
 final class EchoClient implements Link {
     private static final int FRAGMENT_LIMIT = 16;
 
@@ -22,7 +25,7 @@ final class EchoClient implements Link {
     private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this::onFragment);
     private FrameHandler handler = (frame, offset, length) -> true;
 
-    /** Takes ownership of an Aeron client in invoker mode. */
+    /** Connects to the echo server, and takes ownership of the Aeron client, which must be in invoker mode. */
     EchoClient(final Aeron aeron) {
         this.aeron = aeron;
         invoker = aeron.conductorAgentInvoker();

@@ -24,10 +24,10 @@ final class EchoServer implements AutoCloseable {
     static final int REQUEST_STREAM_ID = Protocol.INGRESS_STREAM_ID;
     static final int REPLY_STREAM_ID = Protocol.INGRESS_STREAM_ID + 1;
 
-    /** The same fragment limit as the server's. */
+    /** The maximum number of Aeron fragments read per poll, as in the real server. */
     private static final int FRAGMENT_LIMIT = 256;
 
-    /** The interval at which the server also invokes its driver and Aeron client. */
+    /** The interval between invocations of the media driver and the Aeron client conductor, as in the real server. */
     private static final long CONDUCTOR_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(10);
 
     private static final int BUFFER_LENGTH = 4_096;

@@ -17,15 +17,16 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that allocate one extent a call through a keeper with prefetching, each on its own thread like the peers' clients. A turn ends only when
- * the stocks are full again, so the time of every refill is measured.
+ * Generates load from clients that allocate one extent per call out of placements reserved in advance. Each has its own
+ * thread, like the other systems' clients. A measurement ends only when the used placements have been replenished, so
+ * that this time is included.
  */
 final class KeeperAllocator implements Allocator {
     static final int STOCK = 4_096;
 
     /**
-     * The maximum allocations between polls. It is also the smallest refill, so a stock that lacks fewer extents counts
-     * as full.
+     * The maximum allocations between polls. It is also the smallest refill of prefetched placements, so a supply that
+     * is short by less than this counts as full.
      */
     private static final int CALLS_PER_POLL = 64;
 
@@ -52,7 +53,10 @@ final class KeeperAllocator implements Allocator {
                 turn -> isDurable(turn, demand));
     }
 
-    /** Checks durability on the basis that one refill requests at most a whole stock. */
+    /**
+     * Returns whether there were enough log records and syncs for all allocations to be durable, given that one logged
+     * request prefetches at most {@link #STOCK} extents.
+     */
     @Override
     public boolean isDurable(final Turn turn, final Demand demand) {
         return turn.isDurable(new Demand(demand.clients(), STOCK));
@@ -70,13 +74,13 @@ final class KeeperAllocator implements Allocator {
         return counts.stream().mapToLong(CompletableFuture::resultNow).sum();
     }
 
-    /** The server closes the keepers. */
+    /** Stops the client threads. Their {@code ExtentKeeper}s are closed with the server. */
     @Override
     public void close() {
         threads.close();
     }
 
-    /** A keeper with at most one allocation outstanding. */
+    /** One benchmark client, with its own {@code ExtentKeeper} and at most one allocation outstanding. */
     private final class Client {
         private final ExtentKeeper keeper = server.connectKeeper(STOCK);
         private final IdleStrategy idle = server.newIdleStrategy();
@@ -84,8 +88,8 @@ final class KeeperAllocator implements Allocator {
         private long nextId;
 
         /**
-         * Allocates until the end time, and returns the count. It allocates at least a whole stock, because a keeper
-         * sizes its stock by demand.
+         * Allocates extents until the end time, waits for the prefetched placements to be replenished, and returns the
+         * number allocated. That is at least {@code STOCK}, because the amount prefetched follows demand.
          */
         private long allocateUntil(final long endNs) {
             final long firstId = nextId;

@@ -29,7 +29,7 @@ public final class LoadBenchmark implements AutoCloseable {
 
     private static final int SETTLING_COMMANDS = 1_000;
     private static final int BUSY_THREADS = 2;
-    /** After each round, stalls are counted for the length of a turn divided by this number. */
+    /** The length of a measurement interval divided by the time spent counting thread stalls after each round. */
     private static final int STALL_SHARE = 4;
 
     private static final double ROUND_TRIP_P50_TARGET = 1.5;
@@ -141,7 +141,10 @@ public final class LoadBenchmark implements AutoCloseable {
         stallsNs += durationNs;
     }
 
-    /** Measures one turn. The first commands are not measured, because the caches are cold. */
+    /**
+     * Switches the host thread to {@code dutyCycle}, and measures one interval of load. The first commands are not
+     * measured, because the caches are cold.
+     */
     private Sample turn(final HostThread.Duty dutyCycle, final Traffic traffic, final Loop loop) {
         host.switchTo(dutyCycle);
         for (int i = 0; i < SETTLING_COMMANDS; i++) {
@@ -198,7 +201,7 @@ public final class LoadBenchmark implements AutoCloseable {
         }
     }
 
-    /** Stops the host thread first, so that nothing is invoked while it is being closed. Idempotent. */
+    /** Closes the clients and servers, after stopping the thread that invokes them. Idempotent. */
     @Override
     public void close() {
         host.close();

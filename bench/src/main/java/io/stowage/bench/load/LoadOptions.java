@@ -45,7 +45,7 @@ public record LoadOptions(
         return (int) Math.max(MIN_ROUNDS, seconds / SLICES_PER_ROUND);
     }
 
-    /** Returns the duration of one turn. */
+    /** Returns how long each system runs each workload in one round. */
     public long sliceNs() {
         return TimeUnit.SECONDS.toNanos(seconds) / (rounds() * SLICES_PER_ROUND);
     }

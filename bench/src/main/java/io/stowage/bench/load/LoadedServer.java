@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** An in-process standalone server with a journal, and a factory for the benchmark's sessions with it. */
 final class LoadedServer implements AutoCloseable {
-    /** A long timeout, because clients and server are not polled while another system is measured. */
+    /**
+     * The connect, session and driver timeout. It is long, because clients and server are not polled while another
+     * system is measured.
+     */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(120);
 
     private static final double FILL_SHARE = 0.5;

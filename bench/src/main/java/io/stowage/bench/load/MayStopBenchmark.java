@@ -29,8 +29,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Times stop checks with a server, a keeper and an operator over Aeron IPC. Checks alternate between one zone, which
- * may stop, and three zones. One thread polls the keeper and repeats the operator's request.
+ * Times stop checks, which ask whether nodes can stop without making data unreadable. A server, an {@code ExtentKeeper}
+ * and an operator communicate over Aeron IPC. Checks alternate between one zone, which may stop, and three zones. One
+ * thread polls the keeper and repeats the operator's request.
  */
 public final class MayStopBenchmark {
     private static final int KEEPER = 3;
@@ -50,7 +51,9 @@ public final class MayStopBenchmark {
         this.operator = operator;
     }
 
-    /** Measures each size of the table with a server of its own. */
+    /**
+     * Times {@code checks} stop checks for each number of extents in {@code sizes}, with a new server for each size.
+     */
     public static MayStopReport run(
             final int chunks, final List<Integer> sizes, final int checks, final PrintStream progress) {
         final FleetShape shape = new FleetShape(chunks);

@@ -5,7 +5,7 @@ import io.stowage.bench.output.Report;
 import io.stowage.bench.output.ReportText;
 import java.util.List;
 
-/** Stop check times for each size of the keeper's table. */
+/** The times taken to answer whether nodes can stop safely, for each size of the extent table. */
 public record MayStopReport(List<Row> rows, int chunks, int checks, Machine machine) implements Report {
     private static final double TARGET_MS = 5_000;
     private static final double TARGET_POLL_RATIO = 2;

@@ -17,7 +17,10 @@ final class MeasuredSystem implements AutoCloseable {
     private final Allocator allocator;
     private final Map<Demand, List<Turn>> turns = new HashMap<>();
 
-    /** If {@code isDurable} is set, every turn is checked for enough log records and syncs. */
+    /**
+     * Wraps a system's allocator. If {@code isDurable} is set, every measurement is checked for enough log records and
+     * syncs.
+     */
     MeasuredSystem(final String name, final boolean isDurable, final Allocator allocator) {
         this.name = name;
         this.isDurable = isDurable;

@@ -65,7 +65,10 @@ public class MemoryTable implements ExtentTable, Disks {
         return new Extent(id, kinds.get(page[row] - 1), 0, List.of(segments));
     }
 
-    /** Fails the benchmark if two segments share a chunk: each chunk of a fleet has its own node. */
+    /**
+     * Stores an extent. Throws if two of its segments share a chunk, which in a benchmark cluster means that they share
+     * a node.
+     */
     @Override
     public void save(final Extent extent) {
         final int id = Math.toIntExact(extent.id());

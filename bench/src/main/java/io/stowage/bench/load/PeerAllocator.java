@@ -9,7 +9,10 @@ import java.util.List;
 final class PeerAllocator implements Allocator {
     private static final long START_SECONDS = 300;
 
-    /** The timeout of one turn, shorter than that of Stowage's idle sessions. */
+    /**
+     * The time allowed for the child process to answer one measurement request, shorter than the timeout of Stowage's
+     * idle sessions.
+     */
     private static final long TURN_SECONDS = 45;
 
     private final PeerProcess process;

@@ -17,8 +17,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a server's space table through extent managers that connect, report a thick and a thin row on every chunk, and
- * disconnect.
+ * Fills a server's space accounting table through extent managers that connect, report thick and thin usage on every
+ * chunk, and disconnect.
  */
 public final class ReportingManagers {
     private static final int[] CLASSES = {
@@ -30,7 +30,10 @@ public final class ReportingManagers {
 
     private ReportingManagers() {}
 
-    /** Connects one extent manager, sends its report, and returns the number of accepted rows. */
+    /**
+     * Connects one extent manager, reports its usage of the given chunks, and returns the number of report entries
+     * accepted.
+     */
     public static long report(final SessionContext session, final int[] chunks, final IdleStrategy idle) {
         final ExtentLedger ledger = new ExtentLedger(CLASSES.length * chunks.length);
         for (final int chunk : chunks) {

@@ -48,7 +48,7 @@ final class RoundTripAllocator implements Allocator {
         return requests;
     }
 
-    /** The server closes the sessions. */
+    /** Does nothing, because the sessions are closed with the server. */
     @Override
     public void close() {}
 }

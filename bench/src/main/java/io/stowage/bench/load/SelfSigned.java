@@ -16,7 +16,7 @@ import java.util.List;
 final class SelfSigned {
     private static final String ALIAS = "bench";
 
-    /** Not a secret; keytool requires a password. */
+    /** The password of the temporary key store. It is not a secret, but keytool requires one. */
     private static final String PASSWORD = "throw-away";
 
     private static final String OPTIONS = "-J-XX:TieredStopAtLevel=1 -genkeypair -keyalg EC -groupname secp256r1"

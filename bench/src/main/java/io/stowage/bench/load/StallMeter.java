@@ -5,14 +5,20 @@ package io.stowage.bench.load;
  * a hundred, the 99th percentile reflects them instead of the server or the echo.
  */
 final class StallMeter implements HostThread.Duty {
-    /** Longer than a clock read, and shorter than a round trip. */
+    /**
+     * The gap between clock reads above which a stall is counted. It is longer than a clock read, and shorter than a
+     * round trip.
+     */
     private static final long THRESHOLD_NS = 1_000;
 
     private long lastNs;
     private long found;
     private volatile long count;
 
-    /** Reads the clock once. Always reports work, so that the thread never idles. */
+    /**
+     * Reads the clock, and counts a stall if the previous read was over a microsecond ago. Always returns 1, so that
+     * the thread never idles.
+     */
     @Override
     public int work() {
         final long nowNs = System.nanoTime();

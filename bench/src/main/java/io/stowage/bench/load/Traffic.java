@@ -28,7 +28,9 @@ public final class Traffic {
         void onReply(long correlationId, boolean isReservation);
     }
 
-    /** Above this many open grants, only frees are sent. Grants accumulate during a stall. */
+    /**
+     * The number of unfreed reservations at which only free requests are sent. Reservations accumulate during a stall.
+     */
     private static final int MANY_GRANTS = 1 << 10;
 
     private static final int MAX_GRANTS = 1 << 13;
@@ -62,7 +64,10 @@ public final class Traffic {
     private long grantedExtents;
     private @Nullable UnsafeBuffer reservedFrame;
     private @Nullable UnsafeBuffer freedFrame;
-    /** Saved for the polling thread to throw, because Aeron passes a handler's exceptions only to its error handler. */
+    /**
+     * The error message for a refused command, or null. It is thrown after the poll, because Aeron passes a handler's
+     * exceptions only to its error handler.
+     */
     private @Nullable String refusal;
 
     /** Creates traffic for the fleet's measured extent manager, with one extent per command. */

@@ -29,10 +29,15 @@ import org.agrona.CloseHelper;
 public final class TransportBenchmark implements AutoCloseable {
     private static final List<Integer> EXTENTS = List.of(1, 64);
 
-    /** Per request size: round trips and a pipeline on each of three transports, plus round trips of the echo. */
+    /**
+     * The number of measurement intervals in a round. Each request size has seven: round trips and pipelining on three
+     * transports, and round trips to the TLS echo.
+     */
     private static final long SLICES_PER_ROUND = 7L * EXTENTS.size();
 
-    /** Turns are short, so that all transports in a round see similar noise. */
+    /**
+     * The target length of one measurement interval. It is short, so that all transports in a round see similar noise.
+     */
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int MIN_ROUNDS = 3;

@@ -37,7 +37,7 @@ public record TransportReport(List<Ratio> ratios, List<Figures> figures, Setup s
             long p99Ns,
             @Nullable Double extentsPerSecond) {}
 
-    /** The conditions, named as in {@link LoadReport.Setup}. */
+    /** The conditions of the run. See {@link LoadReport.Setup} for the components. */
     public record Setup(
             String idleStrategy,
             int chunks,

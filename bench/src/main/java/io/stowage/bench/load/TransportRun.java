@@ -19,7 +19,7 @@ final class TransportRun {
     private final List<Sample> roundTrips = new ArrayList<>();
     private final List<Double> extentsPerSecond = new ArrayList<>();
 
-    /** If {@code pipeline} is null, only round trips are measured. */
+    /** Creates the measurement for one transport. If {@code pipeline} is null, only round trips are measured. */
     TransportRun(final String name, final int extents, final Traffic traffic, final @Nullable Loop pipeline) {
         this.name = name;
         this.extents = extents;

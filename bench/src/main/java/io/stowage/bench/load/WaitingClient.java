@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * drive many. Unlike {@link Traffic}, it frees nothing, because that would use half of the syncs.
  */
 final class WaitingClient {
-    /** Small, so that the cluster does not fill up. The peers' blocks have the same size. */
+    /**
+     * The size of the requested extents, equal to the other systems' block size. It is small, so that the cluster does
+     * not fill up.
+     */
     static final long EXTENT_BYTES = 1 << 20;
 
     private static final int MAX_EXTENTS = 1 << 10;

@@ -1,10 +1,10 @@
 /**
  * Benchmarks of a whole standalone server. The basic one reserves and frees over Aeron IPC with the journal on, and
- * compares that with an echo of the same bytes.
+ * compares that with an echo of the same bytes. Its two threads call these classes:
  *
  * <pre>
- *  client thread: Loop -&gt; Traffic -&gt; Link: StowageClient | EchoClient
- *  host thread:   HostThread -&gt; StandaloneServer | EchoServer, alternately
+ *  client thread: Loop -&gt; Traffic -&gt; Link (StowageClient or EchoClient)
+ *  host thread:   HostThread -&gt; StandaloneServer or EchoServer, alternately
  * </pre>
  *
  * <p>{@link io.stowage.bench.load.TransportBenchmark} compares Aeron IPC, Aeron UDP and TLS.

@@ -36,7 +36,7 @@ public class ChunkBenchmark implements ReplySink {
     private static final double FILL_SHARE = 0.5;
     private static final long SEED = 5707;
 
-    /** The fleet size. */
+    /** The number of chunks in the cluster. */
     @Param({"100", "1000", "10000"})
     public int chunks;
 
@@ -52,7 +52,6 @@ public class ChunkBenchmark implements ReplySink {
     private int turn;
     private long answer;
 
-    /** Called by JMH. */
     public ChunkBenchmark() {}
 
     /** Builds the fleet and shuffles the chunks. */
@@ -80,7 +79,10 @@ public class ChunkBenchmark implements ReplySink {
         local().close();
     }
 
-    /** Sends the next chunk's keepalive, and stores its new fence. */
+    /**
+     * Sends the next chunk's keepalive. Returns the log position (fence) from the reply, and saves it for that chunk's
+     * next keepalive.
+     */
     @Benchmark
     public long keepAlive() {
         final LocalEngine engine = local();

@@ -24,7 +24,6 @@ public final class CpuShareProfiler implements InternalProfiler {
     private long cpuNs;
     private long wallNs;
 
-    /** Called by JMH. */
     public CpuShareProfiler() {}
 
     @Override

@@ -27,19 +27,17 @@ public class ReserveBenchmark {
     private static final int WINDOW = 1_024;
     private static final int BATCH = 100;
 
-    /** Called by JMH. */
     public ReserveBenchmark() {}
 
-    /** One engine per thread. */
+    /** JMH state that gives each benchmark thread its own engine. */
     @State(Scope.Thread)
     public static class EngineState {
-        /** The fleet size. */
+        /** The number of chunks in the cluster. */
         @Param({"100", "1000", "10000"})
         public int chunks;
 
         private @Nullable ReserveRig rig;
 
-        /** Called by JMH. */
         public EngineState() {}
 
         /** Builds the fleet. */
@@ -62,10 +60,12 @@ public class ReserveBenchmark {
     /** State for bursts of reservations, which are freed between invocations without being timed. */
     @State(Scope.Thread)
     public static class Burst extends EngineState {
-        /** Called by JMH. */
         public Burst() {}
 
-        /** Frees all extents but one, which keeps the space version open, as in production. */
+        /**
+         * Frees all reserved extents but one, so that the extent manager always has an outstanding reservation, as in
+         * production.
+         */
         @TearDown(Level.Invocation)
         public void giveBack() {
             final ReserveRig rig = rig();
@@ -75,10 +75,9 @@ public class ReserveBenchmark {
         }
     }
 
-    /** State with a sliding window of open grants. */
+    /** JMH state that keeps about 1,024 reservations outstanding. */
     @State(Scope.Thread)
     public static class Window extends EngineState {
-        /** Called by JMH. */
         public Window() {}
 
         @Override

@@ -21,7 +21,7 @@ public record BalanceOutcome(
         long movedTwiceBytes,
         long undrainedBytes,
         long lessSpread) {
-    /** A run stops after this many periods. */
+    /** The maximum number of one-minute planning periods that a balance simulation runs for. */
     static final int MAX_PERIODS = 60;
 
     static BalanceOutcome of(final GroundTruth truth, final double lowerBoundBytes, final long periods) {

@@ -18,8 +18,8 @@ final class BalanceRuns {
     private final long seed;
 
     /**
-     * A quick run uses about twenty chunks and 16 extent managers, and applies the threshold rule only to the first
-     * scenario.
+     * Prepares the balance scenarios. A quick run uses about twenty chunks and 16 extent managers, and compares only
+     * the first scenario with threshold-based balancing.
      */
     BalanceRuns(final boolean isQuick, final long seed) {
         this.isQuick = isQuick;

@@ -6,7 +6,7 @@ import java.util.Set;
 record BalanceScenario(String name, Shape shape, int extentManagers, Pace pace, Set<Trait> traits) {
     /** Variations on the basic scenario. */
     enum Trait {
-        /** Reports and deltas arrive one period late. */
+        /** Full and incremental space reports arrive one planning period (a minute) late. */
         LATE,
         /** One chunk in fifty is repeatedly unresponsive for 20 to 40 s. */
         FLAPPING,
@@ -18,7 +18,7 @@ record BalanceScenario(String name, Shape shape, int extentManagers, Pace pace, 
         WRITES,
         /** Extent managers report moves only in their full reports. */
         NO_DELTAS,
-        /** Balance does not start. */
+        /** Automatic rebalancing does not start, so only drains move data. */
         NO_BALANCE
     }
 

@@ -26,10 +26,16 @@ final class Extent {
         BalancedChunk chunk;
         boolean hasMoved;
 
-        /** The latest plan in which the segment was picked, so that it is tried only once per plan. */
+        /**
+         * The number of the latest balance plan in which the segment was picked for a move, or -1. It is tried only
+         * once per plan.
+         */
         long pickedInPlan = -1;
 
-        /** The space version under which the segment arrived on its chunk. Only later reports include it. */
+        /**
+         * The version of the owner's latest space report when the segment's space was reserved. Only reports with
+         * higher versions include the segment.
+         */
         long version;
 
         Segment(final Extent extent, final BalancedChunk chunk) {

@@ -24,7 +24,7 @@ final class ModelLedger {
     private boolean isLate;
     private boolean hasChanges = true;
 
-    /** Sends the first report. */
+    /** Creates the ledger, and sends the extent manager's first space report. */
     ModelLedger(final ModelCluster cluster, final int owner, final Sender sender) {
         this.cluster = cluster;
         this.owner = owner;
@@ -53,7 +53,10 @@ final class ModelLedger {
         hasChanges = true;
     }
 
-    /** Records a finished copy that was granted under the space version {@code grantedUnder}. */
+    /**
+     * Moves a copied segment to its destination, and reports the usage change unless the scenario disables deltas.
+     * {@code grantedUnder} is the space report version that was current when the copy was granted.
+     */
     void ended(final Segment segment, final BalancedChunk destination, final long grantedUnder) {
         final BalancedChunk source = segment.chunk;
         final long current = version;

@@ -23,7 +23,10 @@ import java.util.List;
  * remembers them only within one plan, so the engine must prevent repeated moves.
  */
 final class ModelManager {
-    /** The number of segments without a slot after which the manager waits, as the SDK does. */
+    /**
+     * The number of segments that may fail to start a copy in one pass before the manager stops trying and waits, as
+     * the SDK does.
+     */
     private static final int LOOK_AHEAD = 5;
 
     private final ModelCluster cluster;
@@ -39,7 +42,7 @@ final class ModelManager {
     private long plan;
     private int copies;
 
-    /** Connects and reports. */
+    /** Connects the extent manager to the engine, and sends its first space report and heartbeat. */
     ModelManager(final ModelCluster cluster, final int index) {
         this.cluster = cluster;
         this.index = index;

@@ -43,7 +43,7 @@ final class PlanningCost implements AutoCloseable {
     /** The segments per extent manager and TiB of capacity, which fills the chunks halfway. */
     private static final int SEGMENTS = 32;
 
-    /** The baseline's stride in longs: one cache line per row. */
+    /** The number of longs per entry of the array that the baseline scans, so that each entry fills one cache line. */
     private static final int ROW_LONGS = 8;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -237,7 +237,7 @@ final class PlanningCost implements AutoCloseable {
         return (threads.getCurrentThreadCpuTime() - startNs) / count;
     }
 
-    /** Requests moves for each extent manager until it gets no slot. */
+    /** Requests moves for each extent manager until the limit on concurrent copies causes a refusal. */
     private void takeAllSlots() {
         for (int i = 0; i < MANAGERS; i++) {
             int asked = 0;
@@ -269,7 +269,10 @@ final class PlanningCost implements AutoCloseable {
         return local.repositioned().items().next();
     }
 
-    /** Returns the baseline: the CPU nanoseconds to read one cache line per space row sequentially. */
+    /**
+     * Returns the baseline: the CPU nanoseconds to read sequentially one cache line per pair of chunk and extent
+     * manager.
+     */
     private long baseline() {
         final long startNs = threads.getCurrentThreadCpuTime();
         long sum = 0;

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 public record RebalanceReport(
         Targets targets, List<Balance> balance, List<Ranges> ranges, List<Cost> cost, HashCost hash) implements Report {
     /**
-     * The engine's targets. In addition, nothing may move twice or while idle, no extent may lose spread, and planning
-     * must not allocate.
+     * The target limits for bytes moved, final evenness, periods needed, estimate accuracy and planning time. In
+     * addition, nothing may move twice or while idle, no extent may end up in fewer failure domains, and planning must
+     * not allocate.
      */
     public record Targets(double moved, double fullest, double emptiest, int periods, double inside, double periodMs) {
         static final Targets OURS = new Targets(1.02, 1.01, 0.98, 3, 0.95, 10);
@@ -61,7 +62,10 @@ public record RebalanceReport(
             double minutes,
             long lessSpread) {}
 
-    /** The estimates' bounds divided by the actual remaining time, as medians of the runs' medians. */
+    /**
+     * The width of the remaining-time estimates: their lower and upper bounds divided by the actual remaining time, as
+     * medians of the runs' medians.
+     */
     public record Width(double soonest, double latest) {}
 
     /**

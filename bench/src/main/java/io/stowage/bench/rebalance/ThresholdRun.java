@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model of threshold-based balancing, as in HDFS and Ozone. Copies take no time and need no slots. An extent's
- * segments stay in different racks.
+ * A model of threshold-based balancing, as in HDFS and Ozone. Copies take no time and have no concurrency limit. An
+ * extent's segments stay in different racks.
  */
 final class ThresholdRun {
     static final String TITLE = "threshold of 10 points";

@@ -39,7 +39,10 @@ final class LowerBound {
         return most;
     }
 
-    /** Returns whether the sources have enough slots to read every extent within this time. */
+    /**
+     * Returns whether the surviving chunks can serve all rebuild reads within {@code time} copy durations, given their
+     * limits on concurrent copies.
+     */
     private static boolean isEnough(final Loss loss, final double time) {
         final Scenario scenario = loss.scenario();
         final int extents = loss.extents().size();

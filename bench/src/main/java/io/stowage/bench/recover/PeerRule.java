@@ -1,6 +1,9 @@
 package io.stowage.bench.recover;
 
-/** Simplified models of how other systems schedule repairs. They use the scenario's slot limits. */
+/**
+ * Simplified models of how other systems schedule repairs. They use the scenario's limit on concurrent copies per
+ * chunk.
+ */
 enum PeerRule {
     /** Scans the queue periodically, and picks a random source below its limit and a random destination. */
     HDFS,

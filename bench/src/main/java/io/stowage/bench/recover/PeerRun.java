@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Simulates a rebuild with another system's rule. A copy holds its source's slot while it waits for one at the
- * destination.
+ * Simulates a rebuild with another system's scheduling rule. Each chunk has a fixed number of slots for concurrent
+ * copies. A copy holds its source's slot while it waits for one at the destination.
  *
  * <p>Reads and writes either share a chunk's slots, or get half each.
  */
@@ -48,7 +48,10 @@ final class PeerRun {
         queue = loss.extents();
     }
 
-    /** Runs with shared and with split slots, and returns the faster result. */
+    /**
+     * Simulates the rebuild twice, with each chunk's concurrency limit shared by reads and writes and then split
+     * between them, and returns the faster result.
+     */
     static Outcome of(final Loss loss, final PeerRule rule, final long seed) {
         final Outcome shared = new PeerRun(loss, rule, false, seed).rebuild();
         final Outcome split = new PeerRun(loss, rule, true, seed).rebuild();
@@ -124,7 +127,10 @@ final class PeerRun {
         }
     }
 
-    /** Returns the slot limit that applies to reads or to writes. */
+    /**
+     * Returns a chunk's limit on concurrent reads or writes: half of its copy limit if that is split between them,
+     * otherwise all of it.
+     */
     private int slots() {
         return isSplit ? scenario.slots() / 2 : scenario.slots();
     }

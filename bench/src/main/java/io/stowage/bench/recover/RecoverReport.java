@@ -40,7 +40,7 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
             int mostSlots,
             int slots) {}
 
-    /** Returns whether Stowage exceeded a chunk's slot limit, which fails the run. */
+    /** Returns whether Stowage exceeded a chunk's limit on concurrent copies, which fails the run. */
     public boolean isBroken() {
         return results.stream().anyMatch(each -> each.mostSlots > each.slots);
     }

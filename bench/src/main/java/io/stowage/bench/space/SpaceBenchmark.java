@@ -24,7 +24,6 @@ import org.openjdk.jmh.annotations.TearDown;
 public class SpaceBenchmark {
     private static final int BURST = 1_024;
 
-    /** Called by JMH. */
     public SpaceBenchmark() {}
 
     /** A small and a large cluster in one JVM. Iterations alternate between them, so noise affects both equally. */
@@ -41,7 +40,6 @@ public class SpaceBenchmark {
         private final List<SpaceFixture> fixtures = new ArrayList<>();
         private int turn = -1;
 
-        /** Called by JMH. */
         public Cluster() {}
 
         /** Builds both clusters. */
@@ -74,7 +72,6 @@ public class SpaceBenchmark {
     public static class Burst extends Cluster {
         private final int[] pairs = new int[BURST];
 
-        /** Called by JMH. */
         public Burst() {}
 
         final int next(final int i) {
@@ -90,7 +87,6 @@ public class SpaceBenchmark {
     /** State for timing thick reservations, which are freed between invocations. */
     @State(Scope.Thread)
     public static class ThickReserved extends Burst {
-        /** Called by JMH. */
         public ThickReserved() {}
 
         /** Frees the burst's reservations. */
@@ -105,7 +101,6 @@ public class SpaceBenchmark {
     /** State for timing thin reservations, which are freed between invocations. */
     @State(Scope.Thread)
     public static class ThinReserved extends Burst {
-        /** Called by JMH. */
         public ThinReserved() {}
 
         /** Frees the burst's reservations. */
@@ -120,7 +115,6 @@ public class SpaceBenchmark {
     /** State for timing frees of reservations that are made between invocations. */
     @State(Scope.Thread)
     public static class GivenBack extends Burst {
-        /** Called by JMH. */
         public GivenBack() {}
 
         /** Makes the reservations for the next burst. */
@@ -135,7 +129,6 @@ public class SpaceBenchmark {
     /** State for timing conversions to thin, which are undone between invocations. */
     @State(Scope.Thread)
     public static class Thinned extends Burst {
-        /** Called by JMH. */
         public Thinned() {}
 
         /** Makes the burst's segments thick again. */
@@ -147,10 +140,9 @@ public class SpaceBenchmark {
         }
     }
 
-    /** State for timing reposition reservations, which are freed between invocations. */
+    /** State for timing reservations of move destinations, which are freed between invocations. */
     @State(Scope.Thread)
     public static class RxReserved extends Burst {
-        /** Called by JMH. */
         public RxReserved() {}
 
         /** Frees the burst's reservations. */
@@ -162,10 +154,9 @@ public class SpaceBenchmark {
         }
     }
 
-    /** State for timing frees of reposition reservations that are made between invocations. */
+    /** State for timing the release of move destinations, which are reserved between invocations. */
     @State(Scope.Thread)
     public static class RxGivenBack extends Burst {
-        /** Called by JMH. */
         public RxGivenBack() {}
 
         /** Makes the reservations for the next burst. */
@@ -183,7 +174,9 @@ public class SpaceBenchmark {
         return cluster.fixture().view();
     }
 
-    /** Sends a keepalive with the latest fence and changing measurements for both tiers. */
+    /**
+     * Sends a chunk's keepalive with changed usage for both tiers, and returns the log position (fence) from the reply.
+     */
     @Benchmark
     public long keepAlive(final Cluster cluster) {
         return cluster.fixture().keepAlive();
@@ -216,7 +209,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Sends a delta with one row. */
+    /** Sends an incremental usage update for one chunk. */
     @Benchmark
     public void delta(final Cluster cluster) {
         cluster.fixture().delta();
@@ -231,7 +224,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Reserves one reposition destination per operation. */
+    /** Reserves the destination of one segment move per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserveRx(final RxReserved burst) {
@@ -240,7 +233,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Frees one reposition destination per operation. */
+    /** Frees the reserved destination of one segment move per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void freeRx(final RxGivenBack burst) {

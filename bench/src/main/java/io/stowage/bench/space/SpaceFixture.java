@@ -22,8 +22,8 @@ import io.stowage.engine.state.SpaceClass;
 import java.util.Random;
 
 /**
- * An engine in which 64 extent managers each have a thick and a thin row on every chunk, and one more has rows on only
- * 64 chunks. Its operations send commands or queries without allocating, and throw on any refusal.
+ * An engine in which 64 extent managers have each reported thick and thin usage on every chunk, and one more on only 64
+ * chunks. Its operations send commands or queries without allocating, and throw on any refusal.
  */
 final class SpaceFixture implements AutoCloseable {
     static final int EMS = 64;
@@ -130,7 +130,10 @@ final class SpaceFixture implements AutoCloseable {
         return fences[index];
     }
 
-    /** Reserves one segment on the pair's chunk. It is the preferred chunk, so placement makes no random choice. */
+    /**
+     * Reserves one segment for the extent manager and chunk that {@code pair} encodes. The request prefers that chunk,
+     * so placement makes no random choice.
+     */
     void reserve(final int pair, final int spaceClass) {
         final int chunk = chunkId(pair);
         final ReserveForAllocationWriter request = local.allocation(em(pair), version(pair));
@@ -151,7 +154,7 @@ final class SpaceFixture implements AutoCloseable {
         submit(free.encodedLength());
     }
 
-    /** Reserves the pair's chunk as the destination of a reposition. */
+    /** Reserves the destination of a segment move, for the extent manager and chunk that {@code pair} encodes. */
     void reposition(final int pair) {
         final int other = senders[(pair / EMS + 1) % senders.length].id();
         final ReserveForRepositionWriter request = local.reposition(em(pair), version(pair), RepositionKind.MIGRATE);
@@ -197,7 +200,7 @@ final class SpaceFixture implements AutoCloseable {
         return touch == Touch.SAME ? Touch.SAME_CHUNKS : chunkCount;
     }
 
-    /** Sends a full report in which every row has changed. */
+    /** Sends one extent manager's full space report, in which every entry differs from its previous report. */
     void report() {
         if (touchesTheSame) {
             report(EMS, touched);

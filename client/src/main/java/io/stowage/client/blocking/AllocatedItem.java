@@ -71,7 +71,8 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
     }
 
     /**
-     * Decodes all items of a reservation reply. This allocates objects, so avoid it on latency-critical paths.
+     * Decodes the result of each item in a reservation reply. This allocates objects, so avoid it on latency-critical
+     * paths.
      *
      * @param reply the reply passed to an extent manager's listener; its buffer is not modified.
      * @return the items, in the order of the request.

@@ -112,7 +112,7 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Registers a chunk under its previous id, after the server's state was started afresh.
+     * Registers a chunk under its previous id, after the server's state was lost and the server restarted empty.
      *
      * @param previousId the id by which extent managers know the chunk, or 0 for a new chunk.
      * @param ip the data IP address of its node.
@@ -245,7 +245,8 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Connects an extent manager on its behalf, if the server permits that.
+     * Registers an extent manager from this operator session, as if it had connected itself, if the server permits
+     * that.
      *
      * @param em the extent manager id.
      * @param incarnation the extent manager's incarnation.

@@ -168,7 +168,7 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Returns the prefetched placements of the extent managers, as of their last reports.
+     * Returns the space that extent managers have reserved in advance for future extents, as of their last reports.
      *
      * @return one entry for each extent manager that has any, ordered by id.
      */
@@ -179,8 +179,8 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Lists the extent managers that have not sent a space report since the server's state was started afresh. Nothing
-     * is placed until each has reported or been removed.
+     * Lists the extent managers that have not sent a space report since the server's state was lost and the server
+     * restarted empty. Nothing is placed until each has reported or been removed.
      *
      * @return their ids.
      */
@@ -204,7 +204,8 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Returns the tier usage and data movement modes of all storage pools.
+     * Returns the tier usage of all storage pools, and the modes that control how their data moves within and between
+     * tiers.
      *
      * @return one row for each pool, ordered by id; empty from a server before version 0.4.
      */
@@ -213,9 +214,9 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * The space of all storage pools that extents can use.
+     * Returns how much of each storage pool's space extents can use.
      *
-     * @return in the order of their ids; none from a server before version 0.5.
+     * @return the rows, ordered by pool id; empty from a server before version 0.5.
      */
     public List<UsableSizeRow> usableSizes() {
         return listing(UsableSizeRow::of, this::poolsPage);
@@ -368,8 +369,8 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Returns a view whose {@link #headroom} and {@link #usableRoom} show the free space of the disks even after the licence has expired. By default, they
-     * then show that nothing fits.
+     * Returns a copy of this object whose {@link #headroom} and {@link #usableRoom} show the free space of the disks
+     * even after the licence has expired. By default, they then show that nothing fits.
      *
      * @return the same queries, over the same channel.
      */
@@ -509,7 +510,9 @@ public sealed class BlockingQueries permits BlockingOperator {
                         s.heldEmCapabilities());
     }
 
-    /** {@return the number of slots held by running copies, by chunk id} */
+    /**
+     * {@return the number of slots (permits that limit concurrent segment copies) held by running copies, by chunk id}
+     */
     public Map<Integer, Integer> slots() {
         final Map<Integer, Integer> byChunk = new TreeMap<>();
         readChunks(row -> {

@@ -6,8 +6,8 @@ import io.stowage.codecs.Feasibility;
 import io.stowage.codecs.Tier;
 
 /**
- * The additional free space that a drain would need to preserve spread in one tier of a pool, and whether the drain can
- * finish.
+ * The additional free space that a drain would need to keep extents spread over as many zones and racks as now, in one
+ * tier of a pool, and whether the drain can finish.
  *
  * @param missingBytes the estimated shortfall in the zones or racks of the drained chunks; 0 if there is none, too few
  *     zones or racks remain, the drain is not feasible, or the feature level is below 4.

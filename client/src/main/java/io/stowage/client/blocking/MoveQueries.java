@@ -71,8 +71,8 @@ public final class MoveQueries {
     }
 
     /**
-     * Returns how much more free space a drain would need to preserve spread. Useful if {@link DrainRow#lessSpread} is
-     * set.
+     * Returns how much more free space a drain would need to keep extents spread over as many zones and racks as now.
+     * Useful if {@link DrainRow#lessSpread} is set.
      *
      * @param chunks the chunk ids; empty for the chunks that are REMOVING.
      * @return one row for each pool and tier of the set.
@@ -82,10 +82,11 @@ public final class MoveQueries {
     }
 
     /**
-     * How full a chunk can be at most after a drain.
+     * Returns an upper bound on how full the fullest remaining chunk will be after a set of chunks is drained.
      *
-     * @param chunks as for {@link #drain}.
-     * @return one for each pool and tier of the set in which that is known; none from a server before version 0.5.
+     * @param chunks the chunk ids; empty for the chunks that are REMOVING.
+     * @return one row for each pool and tier of the set for which the bound is known; empty from a server before
+     *     version 0.5.
      */
     public List<DrainFillRow> drainFill(final Collection<Integer> chunks) {
         return drain(chunks, DrainFillRow::of);

@@ -7,8 +7,8 @@ import io.stowage.codecs.PoolsReplyDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The usage of a pool's tiers, and its data movement modes. Sizes exclude chunks that are LOST or being removed. Below
- * feature level 4, the modes are cluster-wide.
+ * The usage of a pool's tiers, and the modes that control how its data moves within and between them. Sizes exclude
+ * chunks that are LOST or being removed. Below feature level 4, the modes are cluster-wide.
  *
  * @param pool the pool id.
  * @param capacityBytes the size of its CAPACITY tier.

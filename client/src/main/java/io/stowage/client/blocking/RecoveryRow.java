@@ -11,8 +11,8 @@ package io.stowage.client.blocking;
  * @param waitingForSlot the number of missing segments that are waiting for a copy slot.
  * @param waitingForSpace the number of missing segments that lack free space, a suitable failure domain or a source.
  * @param slotsNeeded the total number of slots needed to rebuild all missing segments.
- * @param sinks the number of sinks that it may be running.
- * @param elevates the number of elevates that it may be running.
+ * @param sinks the number of moves down to the CAPACITY tier that it may be running.
+ * @param elevates the number of moves up to the PERFORMANCE tier that it may be running.
  */
 public record RecoveryRow(
         int em,

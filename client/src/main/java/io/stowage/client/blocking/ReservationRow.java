@@ -1,7 +1,8 @@
 package io.stowage.client.blocking;
 
 /**
- * The outstanding reservations of an extent manager under one space version.
+ * The outstanding reservations of an extent manager under one space version, the counter that determines which space
+ * report will cover them.
  *
  * @param version the space version.
  * @param sinceMs the time of the first reservation, in milliseconds of the log's clock.

@@ -45,7 +45,8 @@ public final class SafetyQueries {
     }
 
     /**
-     * Returns whether each extent manager's spread report is current.
+     * Returns whether each extent manager's spread report (its count of how many failures its extents survive) is
+     * current.
      *
      * @return one row for each extent manager; empty from a server before version 0.4.
      */

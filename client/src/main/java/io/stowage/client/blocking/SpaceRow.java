@@ -60,7 +60,10 @@ public record SpaceRow(
         long thinPendingPrioritized,
         long thinRxPrioritized,
         long thinNominalPrioritized) {
-    /** {@return nominal bytes that extent managers hold in stock for future extents: the remaining term of {@link #allocated}} */
+    /**
+     * {@return the nominal bytes that extent managers have reserved in advance for future extents: {@link #allocated}
+     * minus its thick and thin parts}
+     */
     public long prefetched() {
         return allocated
                 - thick

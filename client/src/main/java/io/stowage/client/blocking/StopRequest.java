@@ -32,7 +32,8 @@ public record StopRequest(long owner, StopMode mode, long durationMs, String hol
     }
 
     /**
-     * Creates a request that ends an owner's check, releases its lock and ends its nodes' maintenance.
+     * Creates a request that ends an owner's check of whether nodes may stop, releases its stop lock and ends its
+     * nodes' maintenance.
      *
      * @param owner the token used in the earlier requests.
      * @return the request.

@@ -4,8 +4,8 @@ import io.stowage.codecs.PoolsReplyDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The size of each tier of a pool that its extents can use, whether allocated or not. The pool's tiering modes depend
- * on the allocated share of this size. Below feature level 5 it is the tier's whole size.
+ * The size of each tier of a pool that its extents can use, whether allocated or not. Whether data moves between the
+ * tiers depends on the allocated share of this size. Below feature level 5 it is the tier's whole size.
  *
  * @param pool the pool id.
  * @param capacityBytes the usable size of the CAPACITY tier.

@@ -24,7 +24,8 @@ public interface ChunkListener {
     /**
      * Called when the server has acknowledged a keepalive.
      *
-     * @param fence the acknowledgement's fence, a log position.
+     * @param fence the acknowledgement's fence, a log position that later keepalives send back to show how recent their
+     *     measurement is.
      * @param health the chunk's health as the server sees it.
      * @param adminState whether the chunk is in service, being drained, or removed.
      * @param isolation why the chunk is excluded from placement although it is alive, or {@code NONE}.
@@ -84,8 +85,8 @@ public interface ChunkListener {
     default void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {}
 
     /**
-     * Called when the cluster has a new leader. The session continues with it automatically. Earlier fences are
-     * discarded, and the next acknowledgement supplies a new one.
+     * Called when the cluster has a new leader. The session continues with it automatically. Earlier fences (log
+     * positions that date the space measurements) are discarded, and the next acknowledgement supplies a new one.
      *
      * @param memberId the id of the new leader.
      */

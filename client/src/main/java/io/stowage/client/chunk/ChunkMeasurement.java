@@ -12,7 +12,10 @@ import java.util.Arrays;
  * keeps counting them separately.
  */
 public final class ChunkMeasurement {
-    /** The fence value if none has been received, or if earlier fences are no longer valid. */
+    /**
+     * The value of a fence (the log position that dates a measurement) if the server has sent none, or if earlier ones
+     * are no longer valid.
+     */
     public static final long NO_FENCE = -1;
 
     private static final int TIERS = 2;
@@ -208,7 +211,8 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Returns the latest fence that had been received when the measurement began.
+     * Returns the latest log position that the server had sent when this measurement began. It shows the server how
+     * recent the measurement is.
      *
      * @return a log position, or {@link #NO_FENCE}.
      */
@@ -216,7 +220,9 @@ public final class ChunkMeasurement {
         return fence;
     }
 
-    /** Resets all values and records the fence for a new measurement. */
+    /**
+     * Resets all values for a new measurement, and records its fence: the latest log position received from the server.
+     */
     void begin(final long newestFence, final int epoch) {
         fence = newestFence;
         fenceEpoch = epoch;

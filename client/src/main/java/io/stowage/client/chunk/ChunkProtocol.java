@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * The chunk's side of the protocol, as a state machine: it registers the node and the chunk, then sends keepalives with
  * space measurements.
  *
- * <p>Each keepalive carries the latest fence that was received <em>before</em> its measurement began. With a
- * {@link ChunkProbe}, {@link #poll} takes the measurement itself. A slow measurement runs elsewhere, between
- * {@link #startMeasurement} and {@link #completeMeasurement}. Meanwhile keepalives repeat the previous measurement with
- * its original fence, so that the chunk stays alive and no newer segment counts as measured.
+ * <p>Each keepalive carries the latest fence (a log position from the server) that was received <em>before</em> its
+ * measurement began. With a {@link ChunkProbe}, {@link #poll} takes the measurement itself. A slow measurement runs
+ * elsewhere, between {@link #startMeasurement} and {@link #completeMeasurement}. Meanwhile keepalives repeat the
+ * previous measurement with its original fence, so that the chunk stays alive and no newer segment counts as measured.
  *
  * <p>A session is authenticated for one sender id. A new chunk registers in a session without an id, after which
  * {@link #state()} is {@link ChunkState#REOPEN} and the identity holds the assigned id. The caller must then open a new
@@ -142,7 +142,10 @@ public final class ChunkProtocol {
         insistsOnId = true;
     }
 
-    /** Handles the loss or closing of the session, and discards its fences. */
+    /**
+     * Handles the loss or closing of the session, and discards the fences (log positions that date measurements)
+     * received in it.
+     */
     public void onDisconnected() {
         sink = null;
         forgetFences();
@@ -230,8 +233,8 @@ public final class ChunkProtocol {
     }
 
     /**
-     * Clears a measurement and stamps it with the latest fence. Call it before measuring, so that the server does not
-     * count segments that become live later as measured.
+     * Clears a measurement and stamps it with the latest fence (a log position from the server). Call it before
+     * measuring, so that the server does not count segments that become live later as measured.
      *
      * @param measurement the measurement that the caller will fill in.
      */
@@ -303,7 +306,8 @@ public final class ChunkProtocol {
     }
 
     /**
-     * Returns the latest fence received from the server.
+     * Returns the latest fence received from the server, with which the next measurement is stamped to show how recent
+     * it is.
      *
      * @return a log position, or {@link ChunkMeasurement#NO_FENCE}.
      */
@@ -524,9 +528,9 @@ public final class ChunkProtocol {
     }
 
     /**
-     * Discards all received fences. A restarted server may have lost the end of its log and rewritten it, so that an
-     * old fence would denote a later moment than it did. Without a fence, the server merely waits for one more
-     * keepalive.
+     * Discards all received fences (log positions that date measurements). A restarted server may have lost the end of
+     * its log and rewritten it, so that an old fence would denote a later moment than it did. Without a fence, the
+     * server merely waits for one more keepalive.
      */
     private void forgetFences() {
         newestFence = ChunkMeasurement.NO_FENCE;

@@ -34,7 +34,8 @@ final class Allocations {
     private static final long AMBIGUOUS_REFUSAL_RETRY_NS = TimeUnit.SECONDS.toNanos(30);
 
     /**
-     * How long an allocation waits for a grant before it accepts a prefetched placement in either tier of its policy.
+     * How long an allocation waits for the server's reply before it accepts a prefetched placement in either tier of
+     * its policy.
      */
     private static final long OVERDUE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -65,7 +66,8 @@ final class Allocations {
         }
 
         /**
-         * Returns the policy's kind for the tier that is not being requested, or null if the policy has only one kind.
+         * Returns the policy's extent kind for the tier that is not being requested, or null if the policy has only one
+         * kind.
          */
         @Nullable
         ExtentKind otherKind() {
@@ -96,7 +98,7 @@ final class Allocations {
     private @Nullable StowageException stopCause;
     private long nowNs;
 
-    /** When the server last granted or refused an item. */
+    /** When the server last replied to an allocation request with a grant or a per-item refusal; null if never. */
     private @Nullable Long repliedAtNs;
 
     /** When the loss of a reply was last detected; null if never. */
@@ -215,8 +217,8 @@ final class Allocations {
     }
 
     /**
-     * Serves overdue allocations from stock, including those with a request in flight, whose late grant is then
-     * released. Returns the work done.
+     * Uses prefetched placements for allocations that have waited too long for the server, including those with a
+     * request in flight, whose late grant is then released. Returns the work done.
      */
     private int serveOverdue() {
         int work = 0;

@@ -28,7 +28,7 @@ final class Attachments {
     private final KeeperComponents components;
     private final Long2ObjectHashMap<Attachment> byExtent = new Long2ObjectHashMap<>();
 
-    /** The nominal bytes of local replicas, by chunk and space class. */
+    /** The nominal bytes of local replicas (those on the node that uses their volume), by chunk and space class. */
     private final Long2LongCounterMap localBytes = new Long2LongCounterMap(0);
 
     private long attached;
@@ -39,8 +39,8 @@ final class Attachments {
     }
 
     /**
-     * Updates an extent's attachment after a possible change of the extent or its policy. {@code extent} is null if it
-     * was deleted.
+     * Updates the record of the node that uses an extent, and the totals of local replicas, after a possible change of
+     * the extent or its policy. {@code extent} is null if it was deleted.
      */
     void review(final long id, final @Nullable Extent extent, final ExtentPolicy policy, final long nowNs) {
         final int node = policy.attachedNode();
@@ -92,12 +92,12 @@ final class Attachments {
         return localBytes.get(Hashing.compoundKey(chunk, spaceClass));
     }
 
-    /** Returns the number of replicated extents whose policy names a node. */
+    /** Returns the number of replicated extents whose policy names the node that uses their volume. */
     long attached() {
         return attached;
     }
 
-    /** Returns the number of extents with a replica on their attached node. */
+    /** Returns the number of extents with a replica on the node that uses their volume. */
     long local() {
         return local;
     }

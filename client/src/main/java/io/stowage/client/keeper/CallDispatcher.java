@@ -80,7 +80,10 @@ final class CallDispatcher {
                 }));
     }
 
-    /** Runs the application's code in the keeper's poll rather than the protocol's, because it may call the keeper. */
+    /**
+     * Queues a call to the application's code for the keeper's next poll. It must not run inside the protocol's poll,
+     * because it may call the keeper.
+     */
     void defer(final Runnable call) {
         completions.add(call);
     }

@@ -22,7 +22,10 @@ final class CallFailures {
     /** Failures are forgotten if the call is not retried for this long. */
     private static final long EXPIRY_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The expiry for failed copies, which balancing and spread repair retry far less often. */
+    /**
+     * How long failures of a segment copy are remembered without a retry. It is longer than for other calls, because
+     * balancing and spread repair retry far less often.
+     */
     private static final long COPY_EXPIRY_NS = TimeUnit.MINUTES.toNanos(5);
 
     private static final long HUNG_NS = TimeUnit.MINUTES.toNanos(5);
@@ -79,15 +82,17 @@ final class CallFailures {
         if (series.size() < MAX_SERIES || series.containsKey(one.last)) {
             series.merge(one.last, one, Series::then);
         }
-        // A call may never be repeated for one extent or chunk, and yet fail for all.
+        // Also count failures by kind: a call may fail for every extent or chunk without being repeated for any one.
         series.merge(kind, one, Series::then);
     }
 
     /**
-     * The call that has hung or failed longest, or {@link Call#NONE}.
+     * Returns the application call to report as a health problem: the oldest hung one, else the one that has failed
+     * repeatedly for longest, else {@link Call#NONE}.
      *
-     * @param isCovered whether another finding covers the failures of a call; they are forgotten. Those of a whole kind are only
-     *     left out, because the other finding may end while the calls still fail.
+     * @param isCovered tests whether another health finding already explains a call's failures, which are then
+     *     forgotten. Failures counted for a whole kind of call are only skipped, because the other finding may end
+     *     first.
      */
     Call worst(final Predicate<Call> isCovered) {
         series.entrySet()

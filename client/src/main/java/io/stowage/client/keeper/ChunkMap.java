@@ -32,7 +32,10 @@ final class ChunkMap implements ChunkListing.Listener {
     private final Int2IntCounterMap chunksByZone = new Int2IntCounterMap(0);
     private final Set<Integer> changed = new LinkedHashSet<>();
 
-    /** By chunk, a bit for each tier in which it has capacity; none while a stop check covers its node. */
+    /**
+     * By chunk, a bit for each tier in which it has capacity; none while its node is part of a stop check (a request to
+     * take nodes down).
+     */
     private final Int2IntHashMap tiers = new Int2IntHashMap(-1);
 
     /** By chunk, a bit for each tier in which it currently accepts new segments. */
@@ -51,16 +54,16 @@ final class ChunkMap implements ChunkListing.Listener {
     }
 
     /**
-     * Sets the listener for lease hints. They are derived from the chunk states, as on the server, so hints sent while
-     * there was no session are not missed.
+     * Sets the listener for hints on whether a chunk may own leases (serve the I/O of extents). They are derived from
+     * the chunk states, as on the server, so hints sent while there was no session are not missed.
      */
     void setLeaseHintListener(final LeaseHintListener listener) {
         leaseHints = listener;
     }
 
     /**
-     * Returns whether a chunk may own leases by the server's rule: it must be healthy, in use and not isolated. Returns
-     * true for an unknown chunk.
+     * Returns whether a chunk may own leases (serve the I/O of extents) by the server's rule: it must be healthy, in
+     * use and not isolated. Returns true for an unknown chunk.
      */
     boolean mayOwnLeases(final int id) {
         final Chunk chunk = chunks.get(id);
@@ -71,14 +74,17 @@ final class ChunkMap implements ChunkListing.Listener {
     }
 
     /**
-     * Sets the listener that runs when a listing or event shows that a chunk is no longer {@link #isOpen open}. It runs
-     * before the protocol acts on the change.
+     * Sets the listener that runs when a listing or event shows that a chunk no longer
+     * {@link #isOpen accepts new segments} in some tier. It runs before the protocol acts on the change.
      */
     void setCloseListener(final Runnable listener) {
         closeListener = listener;
     }
 
-    /** Returns whether a chunk accepts new segments in a tier, and no stop check covers its node. */
+    /**
+     * Returns whether a chunk accepts new segments in a tier, and its node is not part of a stop check (a request to
+     * take nodes down).
+     */
     boolean isOpen(final int id, final Tier tier) {
         return (openTiers.get(id) & (1 << tier.value())) != 0;
     }

@@ -3,8 +3,8 @@ package io.stowage.client.keeper;
 import java.util.List;
 
 /**
- * A request to give an extent another kind: to sink, elevate, pin or unpin it, or to make it thin. Space is already
- * reserved for it. May be read from any thread.
+ * A request to give an extent another kind: to move it to the other tier, to pin it to the PERFORMANCE tier or unpin
+ * it, or to make it thin-provisioned. Space is already reserved for it. May be read from any thread.
  */
 public final class Conversion {
     private final Extent extent;
@@ -26,7 +26,7 @@ public final class Conversion {
         return extent;
     }
 
-    /** {@return the new kind} */
+    /** {@return the kind (space class, size and redundancy scheme) that the extent is converted to} */
     public ExtentKind target() {
         return target;
     }

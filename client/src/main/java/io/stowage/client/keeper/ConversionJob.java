@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one extent in {@link Conversions}. */
+/**
+ * The progress and reserved resources of one extent's conversion to another tier or space class; see
+ * {@link Conversions}.
+ */
 final class ConversionJob {
     enum State {
         WAITING,
@@ -28,7 +31,9 @@ final class ConversionJob {
 
     int preferredZone;
 
-    /** When this job began to find the elevation quota at zero; null if it has not. */
+    /**
+     * Since when this job has been waiting with no quota at all for moves to the PERFORMANCE tier; null if it is not.
+     */
     @Nullable
     Long noQuotaSinceNs;
 
@@ -44,8 +49,8 @@ final class ConversionJob {
     }
 
     /**
-     * Returns the readable chunks in order of preference, starting with the one that holds the slot. Reads from it may
-     * fail, so the order rotates by one with each failure.
+     * Returns the readable chunks in order of preference, starting with the one that this job's concurrency slot is
+     * charged to. Reads from it may fail, so the order rotates by one with each failure.
      */
     List<Integer> sources(final List<Integer> readable, final int failures) {
         final List<Integer> ids = new ArrayList<>(readable);

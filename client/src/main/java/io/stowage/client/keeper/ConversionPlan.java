@@ -11,11 +11,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conversion that an extent's policy calls for. It holds only for the layout that it was made for.
+ * A planned change of an extent's tier or space class, with its reason. It is valid only for the layout that it was
+ * made for.
  *
- * @param from     the extent's present kind.
+ * @param from the extent's present kind.
  * @param segments its present segments.
- * @param pool     the pool of their chunks, in which the extent stays.
+ * @param pool the pool of their chunks, in which the extent stays.
  */
 record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> segments, ExtentKind target, int pool) {
     /** The reason for a conversion, most urgent first. */
@@ -24,7 +25,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         REBUILD,
         /** A segment on a draining chunk has no destination in the extent's tier. */
         DRAIN,
-        /** The policy does not allow the present kind. */
+        /** The extent's policy does not allow its present tier or space class. */
         POLICY,
         /** The extent is idle or hot, or its tier is full. */
         USAGE
@@ -39,21 +40,24 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
                 .flatMap(cause -> Arrays.stream(Step.values()).map(step -> new Lane(cause, step)))
                 .toList();
 
-        /** Sinks caused by idleness or a full tier. The least recently used extent goes first. */
+        /**
+         * The queue of moves down to the CAPACITY tier that are caused by idleness or a full PERFORMANCE tier. The
+         * least recently used extent goes first.
+         */
         static final Lane IDLE_SINKS = new Lane(Cause.USAGE, Step.SINK);
     }
 
     enum Step {
         SINK(CommandKind.SINK, Purpose.SINK),
         ELEVATE(CommandKind.ELEVATE, Purpose.ELEVATE),
-        /** Elevates into the prioritized share. */
+        /** Moves the extent up to the PERFORMANCE tier and pins it there, as PRIORITIZED data. */
         PIN(null, Purpose.ELEVATE),
-        /** Changes the priority in place. */
+        /** Pins or unpins the extent by changing the priority of its space class; no segment moves. */
         RECLASSIFY(null, Purpose.RECLASSIFY),
-        /** Makes the segments thin in place. */
+        /** Makes the segments thin-provisioned without moving them. */
         THIN(null, null);
 
-        /** The quota from which this step takes a slot; null if it needs none. */
+        /** The concurrency quota that this step counts against; null if there is none. */
         final @Nullable CommandKind quota;
 
         /** The purpose of this step's space reservation; null if it reserves nothing. */
@@ -66,7 +70,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
     }
 
     /**
-     * Returns the conversion that an extent needs, or null if it needs none.
+     * Returns the change of tier or space class that an extent needs, or null if it needs none.
      *
      * @param isDue whether the extent should change its tier, if the policy allows both.
      * @param blocked the repair for which the extent's tier has no destination, or null.

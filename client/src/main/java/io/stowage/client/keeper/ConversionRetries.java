@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a failed or refused conversion is retried, and counts the refused ones. A refusal of space delays all
- * conversions with the same lane, target kind and pool, so a full tier costs only a few requests however many extents
- * wait.
+ * conversions with the same cause, step, target kind and pool, so a full tier costs only a few requests however many
+ * extents wait.
  */
 final class ConversionRetries {
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -45,7 +45,7 @@ final class ConversionRetries {
     /** The key for refusals of a conversion in place, which concern only one extent. */
     private record InPlace(long extent) {}
 
-    /** Identifies the counter that includes a refused extent. */
+    /** The counter in which an extent with a refused conversion is counted: a map of counters and the key in it. */
     private record Refused(Int2IntCounterMap counters, int key) {}
 
     private static final Backoff NONE = new Backoff(0, 0, PolicyObstacle.NONE, 0);
@@ -134,7 +134,10 @@ final class ConversionRetries {
         return last.tries == 0;
     }
 
-    /** Records a grant. Returns true if it ends a series of refusals that also delayed other extents. */
+    /**
+     * Records that the server granted space for a conversion. Returns true if it ends a series of refusals that also
+     * delayed other extents.
+     */
     boolean onGranted(final long extent, final ConversionPlan plan) {
         uncount(extent);
         return remove(demand(extent, plan)) && !plan.isInPlace();
@@ -148,7 +151,10 @@ final class ConversionRetries {
         uncount(extent);
     }
 
-    /** Returns the number of extents that an obstacle blocks, excluding those counted as refused sinks or pins. */
+    /**
+     * Returns the number of extents whose conversion is blocked for the given reason, excluding those that
+     * {@link #refusedSinks} or {@link #refusedPins} counts.
+     */
     int blockedBy(final PolicyObstacle obstacle) {
         return othersByObstacle.get(obstacle.value());
     }
@@ -205,7 +211,10 @@ final class ConversionRetries {
         }
     }
 
-    /** Returns the counter for a refused conversion, or null for an elevation that the policy does not require. */
+    /**
+     * Returns the counter for a refused conversion, or null for a move to the PERFORMANCE tier that the policy does not
+     * require.
+     */
     private @Nullable Refused classify(final ConversionPlan plan, final PolicyObstacle obstacle) {
         final boolean isSink = plan.step() == ConversionPlan.Step.SINK;
         if (plan.pins() || (isSink && obstacle == PolicyObstacle.REFUSED)) {

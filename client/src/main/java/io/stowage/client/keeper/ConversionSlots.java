@@ -9,10 +9,13 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the quota slots of sinks and elevates, and reports to the server how many conversions wait for one. */
+/**
+ * Acquires and releases slots, the server's permits for concurrent moves between tiers, and reports to the server how
+ * many conversions wait for one.
+ */
 final class ConversionSlots {
     /**
-     * A slot of the sink or elevation quota.
+     * A permit to run one move down to the CAPACITY tier (a sink) or up to the PERFORMANCE tier (an elevation).
      *
      * @param chunk the chunk whose quota is used; 0 for an elevation, whose quota is cluster-wide.
      */
@@ -28,8 +31,8 @@ final class ConversionSlots {
     }
 
     /**
-     * Acquires a slot; for a sink, on the least busy of the given chunks that has one. Returns null if none is free,
-     * and counts the conversion as waiting in the next {@link #report}.
+     * Acquires a permit for one move between tiers; for a move down, on the least busy of the given chunks that has
+     * one. Returns null if none is free, and counts the conversion as waiting in the next {@link #report}.
      */
     @Nullable
     Slot tryAcquire(final ExtentProtocol protocol, final CommandKind kind, final List<Integer> chunks) {
@@ -61,8 +64,8 @@ final class ConversionSlots {
     }
 
     /**
-     * Reports how many conversions wait for each quota. Called after a round in which each of them has tried once to
-     * get a slot.
+     * Reports to the server how many moves between tiers are waiting for a slot (a concurrency permit) of each quota.
+     * Called after a round in which each of them has tried once to get a slot.
      */
     void report(final ExtentProtocol protocol) {
         reported.keySet().stream()

@@ -28,15 +28,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes {@link ConversionPlan}s. The extent and its policy are looked up again before each step.
+ * Converts extents to another tier or space class by executing {@link ConversionPlan}s. The extent and its policy are
+ * looked up again before each step.
  *
  * <pre>
- *  WAITING --slot--&gt; REQUESTED --space--&gt; RESERVED --convert--&gt; RUNNING --one save--&gt; the old segments are orphans
- *     any step that fails --&gt; the slot and the space are released, and the new segments are orphans
+ *  WAITING    takes a concurrency slot and requests space, if the step needs them
+ *  REQUESTED  waits for the server to grant the space
+ *  RESERVED   calls the application to convert the data
+ *  RUNNING    waits for the result, saves the new layout and queues replaced segments for deletion
  * </pre>
  *
- * The ledger counts both layouts from the reservation until the save. Nothing else is stored, so after a crash the
- * table has one layout, and the disk comparisons find the other.
+ * If a step fails, the slot and the space are released, and any new segments are queued for deletion. The ledger counts
+ * both layouts from the reservation until the save. Nothing else is stored, so after a crash the table has one layout,
+ * and the disk comparisons find the other.
  */
 final class Conversions {
     /**
@@ -52,7 +56,10 @@ final class Conversions {
         @Nullable
         ConversionPlan plan(Extent extent);
 
-        /** Returns whether a conversion may reduce the spread and need not wait for rebuilds. */
+        /**
+         * Returns whether a conversion is urgent, so that it may reduce the extent's spread over failure domains and
+         * need not wait for rebuilds.
+         */
         boolean isUrgent(ConversionPlan plan);
 
         /** Called when the server grants space for a conversion in a pool after a series of refusals. */
@@ -133,7 +140,10 @@ final class Conversions {
         }
     }
 
-    /** Cancels the running conversions that hold a quota slot. Called when the slots are no longer valid. */
+    /**
+     * Cancels the running conversions that hold a slot (the server's permit for a move between tiers). Called when the
+     * slots are no longer valid.
+     */
     void cancelAll() {
         for (final ConversionJob job : jobs.values()) {
             if (job.conversion != null && job.slot != null) {
@@ -233,9 +243,9 @@ final class Conversions {
     }
 
     /**
-     * Handles a job that got no slot, and returns true if that ends the job. A full PERFORMANCE tier has no elevation
-     * quota, so no request is sent that the server could refuse. If the policy requires that tier, a long wait
-     * therefore counts as a refusal.
+     * Handles a job that got no slot (concurrency permit), and returns true if that ends the job. A full PERFORMANCE
+     * tier has no elevation quota, so no request is sent that the server could refuse. If the policy requires that
+     * tier, a long wait therefore counts as a refusal.
      */
     private boolean awaitSlot(final ExtentProtocol protocol, final ConversionJob job) {
         if (job.plan.cause() != Cause.POLICY || job.plan.step() != Step.ELEVATE || slots.isElevating()) {
@@ -275,8 +285,8 @@ final class Conversions {
     }
 
     /**
-     * Handles the reply to a reservation. A usable grant is accepted at once, because deferring it would keep its space
-     * version open for the whole conversion.
+     * Handles the reply to a reservation. A usable grant is accepted at once, because deferring it would hold up space
+     * reports for the whole conversion.
      */
     ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
@@ -439,7 +449,8 @@ final class Conversions {
 
     private void onStored(final ExtentProtocol protocol, final ConversionJob job, final boolean isReported) {
         if (!isReported) {
-            // No delta can release the old space, and a full tier cannot wait for the regular report.
+            // No report covers the old segments yet, so only a full report can release their space. A full tier cannot
+            // wait for the periodic one.
             components.reports().request();
         }
         end(protocol, job, true);

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Schedules the comparison of each disk with the extent table: at startup, when a chunk changes or its I/O fails, and
- * periodically. A comparison lists the chunk's segments and reads no data.
+ * Schedules and runs the comparison of each disk with the extent table: at startup, when a chunk changes or its I/O
+ * fails, and periodically. A comparison lists the chunk's segments and reads no data.
  */
 final class DiskComparisons {
     private static final int MAX_CONCURRENT = 4;
@@ -25,8 +25,8 @@ final class DiskComparisons {
     private static final long AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(3);
 
     /**
-     * The shorter interval for a disk with lost or unknown segments, so that the finding clears soon after an operator
-     * fixes the cause.
+     * The shorter interval between comparisons with the extent table for a disk with lost or unknown segments, so that
+     * the finding clears soon after an operator fixes the cause.
      */
     private static final long AFTER_FINDING_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -36,7 +36,10 @@ final class DiskComparisons {
     private final DeadlineQueue<Integer> due = new DeadlineQueue<>();
     private final Map<Integer, DiskComparison> running = new LinkedHashMap<>();
 
-    /** Chunks that have neither changed nor become suspect since their last comparison began. */
+    /**
+     * Chunks that have neither changed nor had a suspected I/O failure since their last comparison with the extent
+     * table began.
+     */
     private final Set<Integer> unchangedSinceStart = new HashSet<>();
 
     private final Set<Integer> verified = new HashSet<>();
@@ -49,7 +52,9 @@ final class DiskComparisons {
         intervalNs = components.settings().compareIntervalNs;
     }
 
-    /** Marks a chunk as unverified and schedules its comparison for the given time. */
+    /**
+     * Marks a chunk as unverified and schedules the comparison of its disk with the extent table for the given time.
+     */
     void onChanged(final int chunk, final long atNs) {
         unchangedSinceStart.remove(chunk);
         verified.remove(chunk);

@@ -133,8 +133,8 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Starts prefetching placements for a policy before its first allocation, for example when a volume is attached.
-     * Does nothing unless {@link Context#prefetch} has enabled prefetching.
+     * Starts reserving chunks and space in advance for a policy's extents, before the first allocation, for example
+     * when a volume is attached. Does nothing unless {@link Context#prefetch} has enabled prefetching.
      *
      * @param policy the policy of the future extents.
      * @throws IllegalArgumentException if the policy names no kind.
@@ -144,9 +144,9 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Keeps enough prefetched placements to allocate throughout a server outage, however long the policy stays unused.
-     * The {@link Context#prefetch limits} and the server's allowance still apply; {@link #stocks()} shows whether they
-     * suffice. Replaces an earlier request for an equal policy.
+     * Keeps enough prefetched placements (chunks and space reserved in advance) to allocate throughout a server outage,
+     * however long the policy stays unused. The {@link Context#prefetch limits} and the server's allowance still apply;
+     * {@link #stocks()} shows whether they suffice. Replaces an earlier request for an equal policy.
      *
      * @param policy the policy of the future extents.
      * @param extentsPerSecond the peak allocation rate of all volumes with this policy; 0 withdraws the request.
@@ -166,8 +166,8 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Records a read, a write or a lease renewal. Accesses decide which extents sink and which are elevated. They are
-     * kept in memory: after a restart, every extent counts as just used.
+     * Records a read, a write or a lease renewal. Accesses decide which extents move down to the CAPACITY tier and
+     * which move up to PERFORMANCE. They are kept in memory: after a restart, every extent counts as just used.
      *
      * @param id the extent id.
      */
@@ -185,7 +185,7 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Asks the server which of an extent's current chunks should own its lease.
+     * Asks the server which of an extent's current chunks should own its lease, that is, serve its I/O.
      *
      * @param id the extent id.
      * @return a future that {@link #poll()} completes with the chunks, best first; with none for an unknown extent. It
@@ -273,17 +273,25 @@ public final class ExtentKeeper implements AutoCloseable {
         return keeper.status();
     }
 
-    /** {@return the total size of the stocks of prefetched placements, and their hit and miss counts} */
+    /**
+     * {@return the number and size of the placements reserved in advance, and how many allocations did or did not find
+     * one}
+     */
     public PrefetchStatus prefetchStatus() {
         return keeper.prefetchStatus();
     }
 
-    /** {@return the size and target of each stock of prefetched placements} */
+    /**
+     * {@return the current and target number of placements reserved in advance, for each extent kind, node and zone}
+     */
     public List<StockStatus> stocks() {
         return keeper.stocks();
     }
 
-    /** {@return counts of conversions and local replicas} */
+    /**
+     * {@return counts of extents that change tier or space class, and of those with a replica on the node that uses
+     * them}
+     */
     public PolicyStatus policyStatus() {
         return keeper.policyStatus();
     }
@@ -312,7 +320,7 @@ public final class ExtentKeeper implements AutoCloseable {
         while (client.isReady() && client.protocol().isReporting() && System.nanoTime() - endNs < 0) {
             idleStrategy.idle(client.poll());
             if (keeper.prefetchStatus().extents() > 0) {
-                // A refill was in flight.
+                // A request for more prefetched placements was in flight, so release those too.
                 keeper.releaseStock();
                 client.protocol().reportSpace();
             }
@@ -426,7 +434,7 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Sets an optional listener for the server's lease owner hints.
+         * Sets an optional listener for hints on which chunks should own leases (serve the I/O of extents).
          *
          * @param listener called when a chunk should give up its leases, or may own leases again.
          * @return this context.
@@ -474,7 +482,8 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Sets how long an extent must be idle to sink. In the mode FAST, extents sink however recently they were used.
+         * Sets how long an extent must be idle before it moves down to the CAPACITY tier. The server sets a pool's mode
+         * to SLOW, NORMAL or FAST as its PERFORMANCE tier fills; in FAST, extents move however recently they were used.
          *
          * @param slowNs the idle time in the mode SLOW, in nanoseconds; 60 minutes by default.
          * @param normalNs the idle time in the mode NORMAL, which must not be longer; 30 minutes by default.
@@ -492,7 +501,8 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Sets the window for elevation. An extent is elevated after an access in each of three successive windows.
+         * Sets the time window for detecting hot extents. An extent may move up to the PERFORMANCE tier after an access
+         * in each of three successive windows.
          *
          * @param windowNs the length in nanoseconds; ten minutes by default.
          * @return this context.
@@ -503,8 +513,8 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Sets how long a volume must stay attached to a node before its replicas follow. A restart of the keeper begins
-         * this time again.
+         * Sets how long a volume must stay attached to a node before a replica of each of its extents is moved there. A
+         * restart of the keeper begins this time again.
          *
          * @param delayNs the delay in nanoseconds; ten minutes by default.
          * @return this context.

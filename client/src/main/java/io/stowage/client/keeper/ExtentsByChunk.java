@@ -12,7 +12,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * over many polls while its extents change.
  */
 final class ExtentsByChunk {
-    /** The most ids that one step of a walk returns. */
+    /** The maximum number of extent ids in a page, and so in one step of an iteration. */
     static final int PAGE_SIZE = 256;
 
     private static final int MAX_PENDING = 8_192;
@@ -190,8 +190,10 @@ final class ExtentsByChunk {
         return new Walk(chunk);
     }
 
-    /** Like {@link #walk}, but each call begins at another page, so that extents which cannot move do not keep the others from being tried. It may
-     * return an extent twice. */
+    /**
+     * Iterates over a chunk's extent ids page by page, starting at a pseudo-random page and wrapping around, so that
+     * extents which cannot move do not keep the others from being tried. It may return an extent twice.
+     */
     Iterator<long[]> walkFromVaryingPage(final int chunk) {
         final List<Page> pages = pagesOf(chunk);
         final Walk rest = new Walk(chunk);

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Passes lease owner queries and hints between the server and the application. */
+/**
+ * Passes queries and hints about lease owners (the chunks that serve the I/O of extents) between the server and the
+ * application.
+ */
 final class LeaseOwners {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -28,8 +31,8 @@ final class LeaseOwners {
     }
 
     /**
-     * Requests a ranking of an extent's current chunks as lease owners. The server breaks ties by request order, so a
-     * chunk on the attached node is listed first.
+     * Requests a ranking of an extent's current chunks as lease owners, which serve its I/O. The server breaks ties by
+     * request order, so a chunk on the attached node is listed first.
      */
     CompletableFuture<List<Chunk>> find(
             final ExtentProtocol protocol, final Extent extent, final int attachedNode, final long nowNs) {

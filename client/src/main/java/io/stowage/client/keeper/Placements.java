@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
-/** A queue of placements of one width, oldest first. It holds only chunk ids, so that a large stock is quick to scan and adds no objects to the heap. */
+/**
+ * A queue of prefetched placements, oldest first. Each is the list of chunks reserved for one future extent, and all
+ * have the same length. One flat array holds the ids, so that a long queue is quick to scan and adds no objects to the
+ * heap.
+ */
 final class Placements {
     private final int width;
     private int[] chunks = {};

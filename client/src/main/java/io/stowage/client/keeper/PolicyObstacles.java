@@ -68,7 +68,10 @@ final class PolicyObstacles {
         }
     }
 
-    /** Reports the obstacle that must be removed first. */
+    /**
+     * Sets in the heartbeat the first reason, in enum order, why extent policies cannot be applied, and the number of
+     * extents affected; {@code NONE} if there is none.
+     */
     void report(final ExtentProtocol protocol) {
         for (final PolicyObstacle obstacle : PolicyObstacle.values()) {
             final int extents = switch (obstacle) {

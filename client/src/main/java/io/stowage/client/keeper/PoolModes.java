@@ -3,7 +3,10 @@ package io.stowage.client.keeper;
 import io.stowage.codecs.DrainMode;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** The tiering modes of each pool. Below feature level 4 the server has one mode for all pools. */
+/**
+ * Stores each pool's modes from the server: how aggressively data moves down to the CAPACITY tier, and whether it may
+ * move up. Below feature level 4, all pools have the same modes.
+ */
 final class PoolModes {
     record Modes(DrainMode drain, boolean mayElevate) {}
 

@@ -1,7 +1,8 @@
 package io.stowage.client.keeper;
 
 /**
- * A keeper's stock of prefetched placements. All figures are 0 if prefetching is off.
+ * Statistics of a keeper's stock of prefetched placements (chunks and space reserved for future extents). All figures
+ * are 0 if prefetching is off.
  *
  * @param extents placements in stock.
  * @param bytes the nominal size of all their segments.

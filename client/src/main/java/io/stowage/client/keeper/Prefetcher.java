@@ -21,31 +21,35 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link Stock}s of prefetched placements filled and valid, and records their space in the ledger. Without a
- * session it only hands out placements. See design decisions 0031 and 0040.
+ * Keeps the {@link Stock}s of prefetched placements (chunks and space reserved for future extents) filled and valid,
+ * and records their space in the ledger. Without a session it only hands out placements. See design decisions 0031 and
+ * 0040.
  */
 final class Prefetcher {
     private static final int MAX_STOCKS = 1_024;
     private static final int MAX_REFILLS_IN_FLIGHT = 4;
     private static final int MAX_CHECKS_IN_FLIGHT = 16;
 
-    /** Limits the size of a refill, because the engine handles no other request while it places one. */
+    /**
+     * The usual limit on the segments in one request for prefetched placements. The engine handles no other request
+     * while it places them.
+     */
     private static final int SEGMENTS_PER_REFILL = 1_536;
 
     private static final long PLAN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * The delay after a refill of mostly unusable placements. That is common in a small pool during a stop check, whose
-     * nodes the server does not avoid.
+     * The delay before prefetching again if most placements just granted were unusable. That is common in a small pool
+     * while nodes are being checked for a stop, because the server does not avoid them.
      */
     private static final long AFTER_UNUSABLE_REFILL_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long AFTER_RELEASE_NS = TimeUnit.SECONDS.toNanos(30);
 
     /**
-     * The longest delay before a change of the stocks is reported. Until then, the server counts a used placement as
-     * stock, and a refill as data.
+     * The longest delay before a change in the prefetched placements triggers a space report. Until then, the server
+     * counts a used placement as prefetched, and a newly prefetched one as data.
      */
     private static final long REPORT_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -68,20 +72,25 @@ final class Prefetcher {
     private final List<Runnable> rejected = new ArrayList<>();
 
     /**
-     * The most recently used stock. Consecutive allocations are mostly of one kind, and comparing a key costs less than
-     * hashing it.
+     * The most recently used stock of prefetched placements. Consecutive allocations are mostly of one kind, and
+     * comparing a key costs less than hashing it.
      */
     private @Nullable Stock lastFound;
 
     private boolean isConnected;
 
-    /** Whether an allocation has become overdue and the server has answered no allowance query since. */
+    /**
+     * Whether an allocation has waited too long for the server, and the server has answered no prefetch query since.
+     */
     private boolean isServerSlow;
 
-    /** False below feature level 5. */
+    /** Whether the server can check that prefetched placements are still valid; false below feature level 5. */
     private boolean serverChecksPlacements;
 
-    /** The round-robin position among the stocks, because only a few checks may be in flight at once. */
+    /**
+     * The round-robin index of the stock of prefetched placements last considered for a validity check. Only a few
+     * checks may be in flight at once.
+     */
     private int nextToCheck;
 
     private boolean isPlanDue;
@@ -89,7 +98,10 @@ final class Prefetcher {
     private long nowNs;
     private long topologyVersion = -1;
 
-    /** The space version of the last drop that no report covers yet; 0 if there is none. */
+    /**
+     * The ledger's space version when a prefetched placement was last discarded; 0 once a space report has released
+     * that space.
+     */
     private long droppedInVersion;
 
     private @Nullable Long changedAtNs;
@@ -142,7 +154,7 @@ final class Prefetcher {
     // ----------------------------------------------------------------------------------------------------
 
     /**
-     * Saves and returns a new extent with a placement from stock. Returns null if none is in stock.
+     * Saves and returns a new extent with a prefetched placement. Returns null if none is in stock.
      *
      * @throws IOException if the table fails; the placement stays in stock.
      */
@@ -167,14 +179,17 @@ final class Prefetcher {
         onDemand(kind, policy, 1, timeNs);
     }
 
-    /** Records demand for the given CAPACITY kind, after the PERFORMANCE tier has refused an allocation. */
+    /**
+     * Records demand for prefetched placements of the given CAPACITY kind, after the PERFORMANCE tier has refused an
+     * allocation.
+     */
     void onFallback(final ExtentKind kind, final ExtentPolicy policy) {
         onDemand(kind, policy, 1, nowNs);
     }
 
     /**
-     * Creates or keeps alive the stock for a policy's new extents, and returns it. Returns null if prefetching is off
-     * or there are too many stocks.
+     * Creates or keeps alive the stock of prefetched placements for a policy's new extents, and returns it. Returns
+     * null if prefetching is off or there are too many stocks.
      */
     @Nullable
     Stock warmUp(final ExtentPolicy policy, final long timeNs) {
@@ -212,8 +227,8 @@ final class Prefetcher {
     }
 
     /**
-     * Adds the shortfall of each PERFORMANCE stock to the demand of the CAPACITY stocks that its tiered policies fall
-     * back to.
+     * Adds the prefetched placements that each PERFORMANCE stock cannot obtain to the demand of the CAPACITY stocks
+     * that allocations would use instead.
      */
     private void planFallbacks(final List<Stock> all) {
         all.forEach(stock -> stock.fallbackDemand = 0);
@@ -309,8 +324,8 @@ final class Prefetcher {
     }
 
     /**
-     * Returns the stock that lacks the largest share of its target, among those that can be refilled now; null if there
-     * is none.
+     * Returns the stock of prefetched placements that lacks the largest share of its target, among those that can be
+     * refilled now; null if there is none.
      */
     private @Nullable Stock emptiest(final long extentsLeft, final long bytesLeft) {
         Stock found = null;
@@ -383,7 +398,10 @@ final class Prefetcher {
         return ReserveAction.PREFETCH;
     }
 
-    /** Handles a refill that was refused or whose reply was lost. The next space report frees whatever it reserved. */
+    /**
+     * Handles a request for prefetched placements that was refused or whose reply was lost. The next space report frees
+     * whatever it reserved.
+     */
     void onFailed(final long correlationId) {
         end(correlationId).refillFromNs = nowNs + AFTER_FAILURE_NS;
         reports.request();
@@ -442,8 +460,8 @@ final class Prefetcher {
     }
 
     /**
-     * Releases the stocks of a tier and pool if an allocation there was refused for lack of space. The server may not
-     * know of all these stocks yet.
+     * Releases the prefetched placements of a tier and pool if an allocation there was refused for lack of space. The
+     * server may not know yet that they are unused.
      *
      * @return whether space is about to be freed, so that a retry may succeed.
      */

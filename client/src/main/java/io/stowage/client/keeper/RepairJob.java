@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one extent in {@link Repairs}. */
+/** The plan, progress and retry state of one extent's repair or move; see {@link Repairs}. */
 final class RepairJob {
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(8);
@@ -24,8 +24,8 @@ final class RepairJob {
     private static final int FAILURES_TO_REPORT = 5;
 
     /**
-     * How long a repair must lack a destination before it may change tier. A space report or the release of a stock may
-     * still free space in its own tier.
+     * How long a repair must lack a destination before it may change tier. A space report or the release of prefetched
+     * placements may still free space in its own tier.
      */
     static final long BLOCKED_AFTER_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -52,11 +52,17 @@ final class RepairJob {
     /** Moves of the extent's other segments off draining chunks, queued because this job has no destination. */
     final List<Reposition> siblingMoves = new ArrayList<>();
 
-    /** If this job is a sibling move, the job without a destination that it overtakes; otherwise null. */
+    /**
+     * If this job moves a segment while the repair of another segment of the extent has no destination, that waiting
+     * job; otherwise null.
+     */
     @Nullable
     RepairJob overtaken;
 
-    /** Whether a move has overtaken this job, so that balancing need not wait for it. */
+    /**
+     * Whether another segment of the extent began to move while this job was waiting, so that balancing need not wait
+     * for it.
+     */
     boolean isOvertaken;
 
     int siblingMoveFailures;

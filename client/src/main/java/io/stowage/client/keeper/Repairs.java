@@ -23,14 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes {@link RepairPlan}s: reserves space and slots, has the application copy the segment, and saves the result.
- * The extent may change at any time, so it is looked up again before each step.
+ * The extent may change at any time, so it is looked up again before each step. A job is planned again if its plan is
+ * outdated, after its copy is saved, and, with a backoff, after a failure.
  *
- * <pre>
- *  review --plan--&gt; queued --granted, the plan still holds--&gt; copying --the copy is up to date--&gt; stored --&gt; review
- *     ^---------------+---- another plan ---------------------------+---- failed: after a pause
- * </pre>
- *
- * A move for balance, spread or locality becomes a job only when it is granted, so that no repair waits behind it in
+ * <p>A move for balance, spread or locality becomes a job only when it is granted, so that no repair waits behind it in
  * the queue. Only the move picker retries it.
  *
  * <p>A job without a destination stays queued, and moves of the extent's other segments (sibling moves) are queued as
@@ -84,7 +80,10 @@ final class Repairs implements MovableSegments {
         return !jobs.containsKey(extent.id()) && !isCopying(extent.id()) && RepairPlan.isIntact(extent, chunks);
     }
 
-    /** Sets the listener that receives the id of each extent whose repair may be {@link #blockedPlan blocked}. */
+    /**
+     * Sets the listener that receives the id of each extent whose repair may {@link #blockedPlan lack a destination} in
+     * its tier.
+     */
     void setBlockedListener(final LongConsumer listener) {
         blockedListener = listener;
     }
@@ -219,7 +218,10 @@ final class Repairs implements MovableSegments {
         }
     }
 
-    /** Removes a job's sibling moves from the queue. One whose request has been sent stays until a later review. */
+    /**
+     * Removes from the queue the moves of the extent's other segments that were added while this job had no
+     * destination. One whose request has been sent stays until a later review.
+     */
     private void withdrawSiblingMoves(final ExtentProtocol protocol, final RepairJob job) {
         job.siblingMoves.removeIf(
                 move -> jobOf(move).reposition == null || protocol.repositions().remove(move));
@@ -233,7 +235,9 @@ final class Repairs implements MovableSegments {
         granted.add(reposition);
     }
 
-    /** Cancels the running copy of a reposition that has lost its slots. */
+    /**
+     * Cancels the running copy with the given number, because the server is reclaiming its slots (concurrency permits).
+     */
     void cancel(final long number) {
         running.onSlotsLost(number);
     }

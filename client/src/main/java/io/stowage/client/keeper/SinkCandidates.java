@@ -21,7 +21,10 @@ final class SinkCandidates {
         private long usedAtNs;
         private long sortedAtNs;
 
-        /** The least aggressive mode in which the extent was due to sink, as of its last review or access. */
+        /**
+         * The least aggressive tiering mode in which the extent is idle enough to move down to the CAPACITY tier, as of
+         * its last review or access.
+         */
         private DrainMode dueFrom = DrainMode.FAST;
 
         private Candidate(final long extent, final Pool pool, final long bytes, final long usedAtNs) {
@@ -55,7 +58,10 @@ final class SinkCandidates {
         normalIdleNs = settings.normalIdleNs;
     }
 
-    /** Adds an extent as just used, or updates how idle it is. */
+    /**
+     * Adds an extent as a candidate for moving down to the CAPACITY tier, counting it as just used. For an existing
+     * candidate, updates how idle it is.
+     */
     void review(final Extent extent, final int poolId, final long nowNs) {
         final Pool pool = pools.computeIfAbsent(poolId, _ -> new Pool());
         Candidate candidate = candidates.get(extent.id());
@@ -78,7 +84,7 @@ final class SinkCandidates {
         }
     }
 
-    /** Records an access. Returns false if the extent is not a candidate. */
+    /** Records an access. Returns false if the extent is not a candidate for moving down to the CAPACITY tier. */
     boolean touch(final long extent, final long nowNs) {
         final Candidate candidate = candidates.get(extent);
         if (candidate != null) {
@@ -94,8 +100,8 @@ final class SinkCandidates {
     }
 
     /**
-     * Advances the scan of a pool by one step. Returns an extent that is due to sink, {@link #SKIPPED}, or null at the
-     * end, after which the scan restarts.
+     * Advances the scan of a pool by one step. Returns an extent that is due to move down to the CAPACITY tier,
+     * {@link #SKIPPED}, or null at the end, after which the scan restarts.
      */
     @Nullable
     Candidate next(final int poolId, final DrainMode mode, final long nowNs) {
@@ -123,8 +129,9 @@ final class SinkCandidates {
     }
 
     /**
-     * Returns the nominal bytes of a pool that are due to sink in a mode. The result is exact for
-     * {@link DrainMode#FAST}; in other modes it omits extents that have become idle since their last review.
+     * Returns the nominal bytes of a pool that are idle enough to move down to the CAPACITY tier in the given mode. The
+     * result is exact for {@link DrainMode#FAST}; in other modes it omits extents that have become idle since their
+     * last review.
      */
     long bytesDue(final int poolId, final DrainMode mode) {
         final Pool pool = pools.get(poolId);

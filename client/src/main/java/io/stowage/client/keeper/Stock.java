@@ -7,9 +7,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** The prefetched placements of one extent kind and locality, and the demand for them. */
+/**
+ * The prefetched placements (chunks and space reserved for future extents) for one extent kind, node and zone, and the
+ * demand for them.
+ */
 final class Stock {
-    /** The minimum size of a stock in use, and the usual minimum of a refill, in placements. */
+    /**
+     * The minimum number of prefetched placements that a stock in use aims for, and the usual minimum requested at
+     * once.
+     */
     static final int BATCH = 64;
 
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(10);
@@ -17,8 +23,8 @@ final class Stock {
 
     record Key(ExtentKind kind, int node, int zone) {
         /**
-         * Returns the key of the stock for a kind and policy. The attached node is ignored for an erasure code, which
-         * has no local replica.
+         * Returns the key of the stock of prefetched placements for a kind and policy. The attached node is ignored for
+         * an erasure code, which has no local replica.
          */
         static Key of(final ExtentKind kind, final ExtentPolicy policy) {
             return new Key(kind, kind.dataShards() == 0 ? policy.attachedNode() : 0, policy.preferredZone());
@@ -30,13 +36,15 @@ final class Stock {
     final Placements placements;
     final StockCheck check;
 
-    /** The keys of the CAPACITY stocks to which tiered policies fall back from this stock. */
+    /**
+     * The keys of the CAPACITY-tier stocks of prefetched placements that allocations use if this one cannot serve them.
+     */
     final Set<Key> fallbacks = new LinkedHashSet<>();
 
     /** The number of placements that this stock should hold in place of PERFORMANCE stocks that cannot be filled. */
     long fallbackDemand;
 
-    /** The extents that the application wants to have in stock at all times, by policy and in total. */
+    /** The minimum number of prefetched placements that the application has requested, by policy and in total. */
     private final Map<ExtentPolicy, Integer> minimums = new HashMap<>();
 
     private long minimum;
@@ -91,8 +99,9 @@ final class Stock {
     }
 
     /**
-     * Returns how many placements a fallback stock must hold if this stock can get only {@code obtainable}. If the
-     * application has set a minimum, one batch is added, because both stocks may be a batch below their targets.
+     * Returns how many prefetched placements the CAPACITY-tier fallback stock must hold if this stock can get only
+     * {@code obtainable}. If the application has set a minimum, one batch is added, because both stocks may be a batch
+     * below their targets.
      */
     long shortfall(final long obtainable, final long nowNs) {
         final long lacking = Math.max(0, wanted(nowNs) - obtainable);

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Queries whether the server would still grant the placements of one stock, oldest first. Each placement is checked
- * after its refill, and all are checked when the server's fingerprint of the placement conditions changes.
+ * Queries whether the server would still grant the prefetched placements of one stock, oldest first. Each placement is
+ * checked after its refill, and all are checked when the server's fingerprint of the placement conditions changes.
  */
 final class StockCheck {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -40,8 +40,9 @@ final class StockCheck {
     }
 
     /**
-     * Starts a pass over the unchecked placements, or over all if the fingerprint has changed. A running pass is not
-     * restarted, because that would starve the newer placements while the cluster keeps changing.
+     * Starts validating the unchecked prefetched placements, or all of them if the server's hash of the placement
+     * conditions has changed. A running pass is not restarted, because that would starve the newer placements while the
+     * cluster keeps changing.
      */
     void onFingerprint(final long current) {
         if (current != 0 && remaining() <= 0) {
@@ -55,8 +56,8 @@ final class StockCheck {
     }
 
     /**
-     * Abandons the current pass, after placements were renumbered or the session was lost. The next fingerprint starts
-     * a full pass.
+     * Abandons the current validation pass over the prefetched placements, after they were renumbered or the session
+     * was lost. The next fingerprint starts a full pass.
      */
     void reset() {
         fingerprint = 0;
@@ -72,7 +73,10 @@ final class StockCheck {
         return awaitedCorrelationId != NONE && nowNs - sentAtNs < TIMEOUT_NS;
     }
 
-    /** Sends the next query if one is due, and returns whether it did. */
+    /**
+     * Sends the next batch of prefetched placements to the server for validation if one is due, and returns whether it
+     * did.
+     */
     boolean send(final ExtentProtocol protocol, final long nowNs) {
         if (remaining() <= 0 || isInFlight(nowNs)) {
             return false;

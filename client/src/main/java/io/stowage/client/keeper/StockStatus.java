@@ -1,14 +1,15 @@
 package io.stowage.client.keeper;
 
 /**
- * One stock of prefetched placements.
+ * The size of one stock of prefetched placements (chunks and space reserved for future extents).
  *
  * @param kind the kind of its extents.
  * @param attachedNode the node that should have a replica, or 0.
  * @param preferredZone the preferred zone, or 0.
  * @param extents the placements in stock.
  * @param target the size up to which it is refilled, in batches of up to 64.
- * @param wanted the size that demand and requests call for. The target is lower if the keeper's limits or the server's allowance do not permit it.
+ * @param wanted the size that demand and requests call for. The target is lower if the keeper's limits or the server's
+ *     allowance do not permit it.
  */
 public record StockStatus(
         ExtentKind kind, int attachedNode, int preferredZone, long extents, long target, long wanted) {}

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Sizes the stocks: by their demand, within the server's allowance for each kind, and within the configured limits for all together. */
+/**
+ * Computes how many prefetched placements each stock should hold: by its demand, within the server's limit for each
+ * extent kind, and within the configured limits for all together.
+ */
 final class StockTargets {
     private static final long QUERY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long QUERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -33,8 +36,8 @@ final class StockTargets {
     }
 
     /**
-     * Records how many placements the server allows. Returns the kind that the query was for, or null if the reply is
-     * no longer awaited.
+     * Records how many prefetched placements the server allows. Returns the kind that the query was for, or null if the
+     * reply is no longer awaited.
      */
     @Nullable
     ExtentKind onAllowance(final long correlationId, final long extents) {
@@ -60,8 +63,8 @@ final class StockTargets {
     }
 
     /**
-     * Returns how many placements a fallback stock must hold because this stock cannot be filled; 0 while the server's
-     * allowance is unknown.
+     * Returns how many placements must be prefetched in the CAPACITY tier because the given stock cannot be filled; 0
+     * while the server's prefetch limit is unknown.
      */
     long shortfall(final Stock stock, final long nowNs) {
         final Allowance allowance = allowances.get(stock.key.kind());
@@ -72,7 +75,7 @@ final class StockTargets {
                 nowNs - stock.refillFromNs < 0 ? stock.placements.size() : Math.round(allowed(stock, nowNs)), nowNs);
     }
 
-    /** Discards all allowances, so that no stock is refilled until the server has answered a new query. */
+    /** Discards the server's prefetch limits, so that nothing more is prefetched until it has answered a new query. */
     void clearAllowances() {
         allowances.clear();
     }

@@ -41,8 +41,8 @@ final class TableAccess {
     private final DeadlineQueue<Long> retries = new DeadlineQueue<>();
 
     /**
-     * Extents that came into doubt since the last poll. The next poll schedules them, because the time is not known
-     * before the first.
+     * Extents whose write ended with an unknown outcome since the last poll. The next poll schedules their read-back,
+     * because the time is not known before the first.
      */
     private final Queue<Long> unscheduled = new ArrayDeque<>();
 
@@ -54,7 +54,9 @@ final class TableAccess {
         this.calls = calls;
     }
 
-    /** Sets the listener that receives each existing extent whose write in doubt has been resolved. */
+    /**
+     * Sets the listener that receives each existing extent once the unknown outcome of its write has been determined.
+     */
     void setResolvedListener(final Consumer<Extent> listener) {
         resolvedListener = listener;
     }
@@ -94,8 +96,8 @@ final class TableAccess {
     }
 
     /**
-     * Looks up an extent that the application wants to change, or returns null if it does not exist. A write in doubt
-     * is resolved first, without waiting for the next retry.
+     * Looks up an extent that the application wants to change, or returns null if it does not exist. An earlier write
+     * with an unknown outcome is resolved first, without waiting for the next retry.
      */
     @Nullable
     Extent extentToChange(final long id) throws IOException {
@@ -157,8 +159,8 @@ final class TableAccess {
     }
 
     /**
-     * Saves a new extent. If this returns normally, the extent is stored or in doubt, and the caller must keep its
-     * space reserved.
+     * Saves a new extent. If this returns normally, the extent is stored or the outcome is unknown (in doubt), and the
+     * caller must keep its space reserved.
      *
      * @param undo called if an extent in doubt turns out not to be stored.
      */
@@ -191,7 +193,7 @@ final class TableAccess {
 
     /**
      * Saves a changed extent, or removes it if {@code extent} is null. An unchecked exception from the table leaves the
-     * extent in doubt, and is rethrown as an {@link IOException}.
+     * outcome unknown until the extent is read back, and is rethrown as an {@link IOException}.
      */
     void write(final long id, final @Nullable Extent extent, final Outcome outcome) throws IOException {
         try {
@@ -208,7 +210,7 @@ final class TableAccess {
 
     /**
      * Saves an extent that the table has just returned, to make it durable. No segment changes, so a failure does not
-     * put the extent in doubt.
+     * leave the stored layout uncertain.
      */
     void saveAgain(final Extent extent) {
         storeAgain(extent.id(), extent);

@@ -3,8 +3,8 @@ package io.stowage.client.keeper;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Thrown when a call to the extent table fails or the extent is in doubt. The cause has already been reported; the
- * caller retries later.
+ * Thrown when a call to the extent table fails or the outcome of the extent's last write is unknown. The cause has
+ * already been reported; the caller retries later.
  */
 final class TableUnavailableException extends RuntimeException {
     static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Storage daemons that can convert extents, as an {@link ExtentPolicy} requires. A chunk may briefly hold an extent in
- * both tiers, so each call names the tier; for {@link #copy} it is the tier of the extent's kind.
+ * The application's interface to storage daemons that can convert extents to another tier or space class, as an
+ * {@link ExtentPolicy} requires. A chunk may briefly hold an extent in both tiers, so each call names the tier; for
+ * {@link #copy} it is the tier of the extent's kind.
  */
 public interface TieredDisks extends Disks {
     /**

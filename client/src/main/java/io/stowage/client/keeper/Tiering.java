@@ -15,7 +15,10 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which extents are converted, and when: by their policies, their accesses and the modes of their pools. */
+/**
+ * Decides which extents move to another tier or space class, and when: by their policies, their accesses and the
+ * server's tiering modes for their pools.
+ */
 final class Tiering implements Conversions.Planner {
     /**
      * The maximum number of extents examined for each queue and pool in one round. Rounds are a tick apart unless a
@@ -41,7 +44,9 @@ final class Tiering implements Conversions.Planner {
      */
     private final Map<Lane, DeadlineQueue<Long>> due = new LinkedHashMap<>();
 
-    /** The ids of all pools that ever had a sink candidate or a conversion. */
+    /**
+     * The ids of all pools that ever had an extent that could move down to the CAPACITY tier or needed a conversion.
+     */
     private final Set<Integer> pools = new TreeSet<>();
 
     private long sunk;
@@ -80,7 +85,10 @@ final class Tiering implements Conversions.Planner {
         return modes;
     }
 
-    /** Records an access. Returns true if the extent is hot and should be considered for elevation. */
+    /**
+     * Records an access. Returns true if the extent is hot and should be considered for a move up to the PERFORMANCE
+     * tier.
+     */
     boolean touch(final long extent, final long timeNs) {
         return !candidates.touch(extent, timeNs) && history.touch(extent, timeNs);
     }
@@ -147,8 +155,8 @@ final class Tiering implements Conversions.Planner {
     }
 
     /**
-     * Restarts the pool's scan for extents to sink, because it skipped the least recently used ones while space was
-     * refused.
+     * Restarts the pool's scan for extents to move down to the CAPACITY tier, because it skipped the least recently
+     * used ones while space was refused.
      */
     @Override
     public void onUnblocked(final int pool) {
@@ -202,8 +210,8 @@ final class Tiering implements Conversions.Planner {
     }
 
     /**
-     * Plans an extent's conversion again and submits it, or moves it to the queue of its new lane. Returns false if the
-     * extent must be offered again later.
+     * Plans an extent's conversion again and submits it, or moves it to another queue if its cause or step has changed.
+     * Returns false if the extent must be offered again later.
      */
     private boolean offer(final long id, final Lane lane) {
         try {
@@ -223,8 +231,8 @@ final class Tiering implements Conversions.Planner {
     }
 
     /**
-     * Queues an extent in its plan's lane. Idle sinks are not queued, because the scan of the sink candidates finds
-     * them.
+     * Adds an extent to the queue for its conversion's cause and step. Idle extents that should move down a tier are
+     * not queued, because a separate scan finds them.
      */
     private void enqueue(final long id, final ConversionPlan plan, final long dueNs) {
         if (!plan.lane().equals(Lane.IDLE_SINKS)) {

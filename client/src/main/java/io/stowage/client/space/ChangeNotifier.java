@@ -5,8 +5,8 @@ import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import io.stowage.codecs.MigrateStrategy;
 
 /**
- * Notifies the listener of modes, tier usage, capabilities and topology versions, but only when they differ from the
- * values last passed to it.
+ * Notifies the listener of data movement modes, tier usage, capabilities and topology versions, but only when they
+ * differ from the values last passed to it.
  */
 final class ChangeNotifier {
     private static final long NO_LOAD = EmHeartbeatReplyDecoder.performanceLoadPpmNullValue();

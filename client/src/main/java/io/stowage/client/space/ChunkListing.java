@@ -90,8 +90,8 @@ public final class ChunkListing {
     }
 
     /**
-     * Returns the safety version on the first page of the latest listing; all its rows are at least that recent.
-     * Returns 0 below feature level 4.
+     * Returns the safety version (the server's counter of changes that affect fault tolerance) on the first page of the
+     * latest listing; all its rows are at least that recent. Returns 0 below feature level 4.
      */
     long safetyVersion() {
         return safetyVersion;

@@ -6,8 +6,9 @@ import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Enforces the server's concurrency quotas for sinks (per lease owner) and elevates (cluster-wide). Heartbeats report
- * the running and waiting operations, and the server replies with how many may run.
+ * Enforces the server's concurrency quotas for moves down to the CAPACITY tier (per chunk) and up to the PERFORMANCE
+ * tier (cluster-wide). Heartbeats report the running and waiting operations, and the server replies with how many may
+ * run.
  *
  * <p>A grant is valid for one session, and is applied only if it is newer than the current one, so late or duplicate
  * grants are harmless. For the same reason, a chunk's row is never removed.
@@ -24,17 +25,23 @@ final class CommandQuotas {
     private int[] waiting = new int[16];
 
     /**
-     * The sequence number of each row's last change. The server has not acknowledged that change while this is greater
-     * than the row's entry in {@code acknowledgedSequences}.
+     * The sequence number of the last change to each quota (row). The server has not acknowledged that change while
+     * this is greater than the row's entry in {@code acknowledgedSequences}.
      */
     private long[] changeSequences = new long[16];
 
     private long[] acknowledgedSequences = new long[16];
 
-    /** The change of each row in the heartbeat that was encoded last. Equal to {@link #acknowledgedSequences} if it did not include the row. */
+    /**
+     * For each quota, the sequence number of its change in the last encoded heartbeat, or its entry in
+     * {@link #acknowledgedSequences} if that heartbeat omitted it.
+     */
     private long[] encoded = new long[16];
 
-    /** The same for the last heartbeat that was sent: one that met back pressure was only encoded. */
+    /**
+     * For each quota, the change sequence number that the reply to the last sent heartbeat will acknowledge. It differs
+     * from {@link #encoded} after back pressure.
+     */
     private long[] inFlight = new long[16];
 
     private long lastSequence;
@@ -109,7 +116,7 @@ final class CommandQuotas {
         changed(row);
     }
 
-    /** Sets the number of operations that are waiting for a slot. */
+    /** Sets the number of moves between tiers that are waiting for a slot (a concurrency permit). */
     void want(final CommandKind kind, final int chunk, final int commands) {
         final int row = row(kind, chunk);
         final int wanted = Math.clamp(commands, 0, EmHeartbeatEncoder.QuotasEncoder.waitingMaxValue());
@@ -190,8 +197,8 @@ final class CommandQuotas {
     }
 
     /**
-     * Adds the rows that have unacknowledged changes or need a larger quota to a heartbeat. Writes at most {@code maxRows}
-     * rows; the next call continues from there.
+     * Adds a row to a heartbeat for each concurrency quota that has unacknowledged changes or is too small. Writes at
+     * most {@code maxRows} rows; the next call continues from there.
      */
     void encode(final EmHeartbeatEncoder heartbeat, final int maxRows) {
         final EmHeartbeatEncoder.QuotasEncoder quotas = heartbeat.quotasCount(Math.min(maxRows, count));

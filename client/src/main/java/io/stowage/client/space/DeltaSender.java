@@ -118,8 +118,8 @@ final class DeltaSender {
     }
 
     /**
-     * Handles the result of a delta, which is {@link ResultCode#NULL_VAL} if no reply arrived. A failure forces a full
-     * report, unless a later report already covers the delta.
+     * Handles the result of a delta (a correction to the last space report), which is {@link ResultCode#NULL_VAL} if no
+     * reply arrived. A failure forces a full report, unless a later report already covers the delta.
      */
     void onEnded(
             final long version, final ResultCode result, final Reason reason, final long expected, final long found) {
@@ -131,7 +131,10 @@ final class DeltaSender {
         }
     }
 
-    /** Clears the queue and marks it as in sync, because the ledger's base is about to be sent as a full report. */
+    /**
+     * Clears the queued corrections and marks the queue as in sync, because a full space report that includes them is
+     * about to be sent.
+     */
     void onFolded() {
         queue.clear();
         inSync = true;
@@ -145,7 +148,10 @@ final class DeltaSender {
         needsReport = true;
     }
 
-    /** Forces a full report if the version of the server's current report differs from that of the ledger's base. */
+    /**
+     * Forces a full report if the version of the server's current report differs from the one that this client's
+     * corrections (deltas) are based on.
+     */
     void onServerReportVersion(final long version) {
         if (inSync && version != ledger.baseVersion()) {
             markOutOfSync();

@@ -18,8 +18,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers an extent manager with the server in each session, and chooses its first space version. That version is
- * above both the last report and every reservation left by an earlier incarnation.
+ * Registers an extent manager with the server in each session, and chooses its first space version (the counter that
+ * ties reservations to space reports). That version is above both the last report and every reservation left by an
+ * earlier incarnation.
  */
 final class EmConnector {
     private static final long NONE = 0;

@@ -20,14 +20,16 @@ public final class ExtentIndex {
     /** Ids that differ only in these lowest bits share a bucket, so that consecutive new extents do not each miss the cache. */
     private static final int NEIGHBOUR_BITS = 4;
 
-    // A bucket is its used length, followed by records: id (two ints), shape, and for each segment the ordinal of its
-    // chunk, complemented if it is stale. An attached extent ends with its node and its zone.
+    // Each bucket is an int array: its used length, then one record per extent. A record has the id (two ints), a
+    // packed shape word, and each segment's chunk ordinal (complemented if stale). If the extent has an attached node
+    // or preferred zone, their two ids follow.
     static final int FIRST = 1;
     private static final int SHAPE = 2;
     private static final int SEGMENTS = 3;
     private static final int[] EMPTY = {FIRST};
 
-    // The shape, from the lowest bit: segments (6), needed (6), tier (1), refusal mark (16), three flags.
+    // The bit fields of a record's shape word, lowest first: segment count (6 bits), segments needed to read (6), tier
+    // (1), mark of a refused move (16), three flags.
     private static final int COUNT_BITS = 6;
     private static final int COUNT_MASK = (1 << COUNT_BITS) - 1;
     private static final int TIER_SHIFT = 2 * COUNT_BITS;

@@ -36,7 +36,7 @@ public final class ExtentLedger {
     private final SpaceRows late;
     private final RowSum sum = new RowSum();
 
-    /** The nominal bytes of prefetched segments by row key, summed over all versions. */
+    /** The nominal bytes of prefetched segments by chunk and space class, summed over all versions. */
     private final Long2LongCounterMap stock = new Long2LongCounterMap(0);
 
     private final ArrayDeque<SpaceRows> spare = new ArrayDeque<>();
@@ -87,7 +87,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Opens the first space version.
+     * Starts the ledger at its first space version, the counter that determines which space report covers a
+     * reservation.
      *
      * @param version a version above all that this extent manager has ever used.
      */
@@ -107,13 +108,17 @@ public final class ExtentLedger {
         return baseVersion != NEVER_STARTED;
     }
 
-    /** {@return the current space version, which new requests use, or 0 before {@link #start}} */
+    /**
+     * {@return the current space version, which tags new reservations so that a later space report can cover them, or 0
+     * before {@link #start}}
+     */
     public long version() {
         return openCount == 0 ? NEVER_STARTED : versions[openCount - 1];
     }
 
     /**
-     * Returns the version of the base, which contains exactly the effects of all lower versions.
+     * Returns the version of the base (the totals that a space report sends), which contains exactly the effects of all
+     * lower versions.
      *
      * @return the version, or 0 before {@link #start}.
      */
@@ -122,7 +127,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Opens a new space version and makes it the current one.
+     * Advances to a new space version, so that later reservations are recorded separately from those that the next
+     * space report covers.
      *
      * @param version a version above the current one.
      */
@@ -135,7 +141,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Returns whether a version's changes are still kept separately from the base.
+     * Returns whether a version's changes are still kept separately from the base (the totals that a space report
+     * sends).
      *
      * @param version the space version.
      * @return false if the base covers the version, or if it was never opened.
@@ -145,7 +152,7 @@ public final class ExtentLedger {
     }
 
     /**
-     * Returns whether a version's changes have been merged into the base.
+     * Returns whether a version's changes have been merged into the base (the totals that a space report sends).
      *
      * @param version the space version; 0 for preloaded segments.
      * @return false for an open or future version.
@@ -273,7 +280,10 @@ public final class ExtentLedger {
         return true;
     }
 
-    /** Freezes the base until {@link #thaw}, while it is being sent as a report. */
+    /**
+     * Keeps the base totals unchanged while they are being sent as a space report. Changes are set aside until
+     * {@link #thaw}.
+     */
     void freeze() {
         frozen = true;
     }
@@ -282,7 +292,10 @@ public final class ExtentLedger {
         return frozen;
     }
 
-    /** Unfreezes the base and merges the late changes into it, after a report has succeeded or failed. */
+    /**
+     * Merges the changes that were set aside during a space report into the base totals, and allows direct changes
+     * again. Called after the report has succeeded or failed.
+     */
     void thaw() {
         frozen = false;
         if (late.used() > 0) {
@@ -292,7 +305,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Applies a signed change to one row under an open version, without checking for negative totals.
+     * Applies a signed change to the totals of one chunk and space class, under a space version that no report covers
+     * yet, without checking for negative totals.
      *
      * @param version the open space version to which the change belongs.
      * @param chunk the chunk id.
@@ -327,7 +341,7 @@ public final class ExtentLedger {
     }
 
     /**
-     * Merges the changes of all versions below the given one into the base.
+     * Merges the changes of all versions below the given one into the base (the totals that a space report sends).
      *
      * @param version the new base version; at most the current version.
      */
@@ -399,7 +413,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Visits the rows of the base: the content of report {@link #baseVersion}, with later deltas applied.
+     * Visits the totals for each chunk and space class in the space report with version {@link #baseVersion}, with
+     * later corrections (deltas) applied.
      *
      * @param consumer receives each non-zero row.
      */
@@ -416,7 +431,7 @@ public final class ExtentLedger {
         return changeCount;
     }
 
-    /** Returns the base table, from which a report reads its rows. */
+    /** Returns the table of totals by chunk and space class that a space report sends. */
     SpaceRows base() {
         return base;
     }

@@ -98,10 +98,10 @@ public interface ExtentListener {
     default void onNoDestination(final Reposition reposition) {}
 
     /**
-     * Called once for each copy that must stop because its slots are being reclaimed: either no command was answered
-     * for {@code EM_SESSION_TIMEOUT_MS}, or the server reports that the slots have expired. Abort the copy, end it with
-     * {@link ExtentProtocol#endReposition(Reposition, boolean)}, and queue it again. Its space stays reserved until it
-     * is ended.
+     * Called once for each copy that must stop because its slots (concurrency permits) are being reclaimed: either no
+     * command was answered for {@code EM_SESSION_TIMEOUT_MS}, or the server reports that the slots have expired. Abort
+     * the copy, end it with {@link ExtentProtocol#endReposition(Reposition, boolean)}, and queue it again. Its space
+     * stays reserved until it is ended.
      *
      * @param number the copy's {@link Reposition#number() number}. A copy that was already ended by its destination
      *     rather than by its number may be named too, while identical copies are still running.
@@ -109,14 +109,14 @@ public interface ExtentListener {
     default void onStopReposition(final long number) {}
 
     /**
-     * Called when all running sinks and elevates must stop, because no command was answered for
+     * Called when all running moves between tiers (sinks and elevates) must stop, because no command was answered for
      * {@code EM_SESSION_TIMEOUT_MS}. Abort them and {@link ExtentProtocol#releaseSlot release} their slots. No slot can
      * be acquired until the server replies again.
      */
     default void onStopCommands() {}
 
     /**
-     * Called when slots have become available for waiting sinks or elevates. Acquire each with
+     * Called when slots (concurrency permits) have become available for waiting moves between tiers. Acquire each with
      * {@link ExtentProtocol#tryAcquireSlot}.
      *
      * @param kind the kind of operation.
@@ -156,7 +156,8 @@ public interface ExtentListener {
      * Called with the reply to {@link ExtentProtocol#findLeaseOwners}.
      *
      * @param correlationId the id of the query.
-     * @param ranked the candidates for owning the extent's lease, best first; valid only during the call.
+     * @param ranked the candidates for owning the extent's lease (serving its I/O), best first; valid only during the
+     *     call.
      */
     default void onLeaseOwners(final long correlationId, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {}
 
@@ -170,20 +171,24 @@ public interface ExtentListener {
     default void onPrefetchAllowance(final long correlationId, final long extents) {}
 
     /**
-     * Answers {@link ExtentProtocol#queryPrefetch}. By default, it calls {@link #onPrefetchAllowance(long, long)}.
+     * Called with the reply to {@link ExtentProtocol#queryPrefetch}. By default, it calls
+     * {@link #onPrefetchAllowance(long, long)}.
      *
-     * @param correlationId of the query.
-     * @param extents the allowance.
-     * @param fingerprint when it changes, {@link ExtentProtocol#checkPlacements check} the stock of this kind again; 0 if the server cannot check it.
+     * @param correlationId the id of the query.
+     * @param extents the number of placements that may be reserved in advance.
+     * @param fingerprint a hash of the placement conditions. When it changes,
+     *     {@link ExtentProtocol#checkPlacements check} the prefetched placements of this kind again. It is 0 if the
+     *     server cannot check them.
      */
     default void onPrefetchAllowance(final long correlationId, final long extents, final long fingerprint) {
         onPrefetchAllowance(correlationId, extents);
     }
 
     /**
-     * Answers {@link ExtentProtocol#checkPlacements}.
+     * Called with the prefetched placements that the server would no longer grant, in reply to
+     * {@link ExtentProtocol#checkPlacements}.
      *
-     * @param correlationId of the query.
+     * @param correlationId the id of the query.
      * @param rejected the indexes of the placements to release; valid only during the call.
      */
     default void onPlacementsChecked(
@@ -196,8 +201,8 @@ public interface ExtentListener {
     default void onReservationsLost() {}
 
     /**
-     * Called when a chunk should stop owning leases because it is unresponsive, isolated or degraded, and again when it
-     * has recovered.
+     * Called when a chunk should stop owning leases (serving the I/O of extents) because it is unresponsive, isolated
+     * or degraded, and again when it has recovered.
      *
      * @param chunk the chunk id.
      * @param mayOwn true if it may own leases again; false if its leases should go to other chunks.
@@ -282,8 +287,8 @@ public interface ExtentListener {
             final long version, final ResultCode result, final Reason reason, final long expected, final long found) {}
 
     /**
-     * Called when a delta was refused or got no reply. The client automatically sends a full report that includes the
-     * change.
+     * Called when a delta (a correction to the last space report) was refused or got no reply. The client automatically
+     * sends a full report that includes the change.
      *
      * @param result the result code, or {@link ResultCode#NULL_VAL} after a timeout or a lost session.
      * @param reason the detailed reason.
@@ -314,8 +319,8 @@ public interface ExtentListener {
     default void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {}
 
     /**
-     * Returns whether the client should fetch the modes of all pools for {@link #onPoolModes}. That costs a query in
-     * each session and after each change.
+     * Returns whether the client should fetch each pool's modes, which control how data moves within and between tiers,
+     * for {@link #onPoolModes}. That costs a query in each session and after each change.
      *
      * @return false unless overridden.
      */

@@ -437,8 +437,9 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Declares a copy that is still running after a restart of the extent manager, so that it keeps its slots. Call it
-     * before the first session, and also {@link ExtentLedger#preload preload} its destination into the ledger.
+     * Declares a copy that is still running after a restart of the extent manager, so that it keeps its slots
+     * (concurrency permits). Call it before the first session, and also {@link ExtentLedger#preload preload} its
+     * destination into the ledger.
      *
      * @param number the copy's {@link Reposition#number()} from before the restart.
      * @param chunk the id of the destination chunk.
@@ -529,8 +530,9 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Tries to acquire a slot for one sink or elevate operation. Persist the operation before sending it to a chunk, so
-     * that it can be passed to {@link #preloadCommands} after a restart.
+     * Tries to acquire a slot (a concurrency permit) for moving data down to the CAPACITY tier (sink) or up to the
+     * PERFORMANCE tier (elevate). Persist the operation before sending it to a chunk, so that it can be passed to
+     * {@link #preloadCommands} after a restart.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}; rebuilds and moves get their slots with
      *     their reservation instead.
@@ -543,7 +545,8 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Releases a slot acquired with {@link #tryAcquireSlot}, after its operation has ended.
+     * Releases a slot (a permit for one move between tiers) acquired with {@link #tryAcquireSlot}, after its operation
+     * has ended.
      *
      * @param kind the kind with which the slot was acquired.
      * @param chunk the chunk id with which the slot was acquired.
@@ -553,7 +556,8 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Sets the number of sinks or elevates that are waiting for a slot. Call it whenever that number changes.
+     * Sets the number of moves between tiers that are waiting for a slot (a concurrency permit). Call it whenever that
+     * number changes.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
      * @param chunk the id of the lease owner.
@@ -564,8 +568,8 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Declares sinks or elevates that an earlier incarnation started and that are still running. Call it before the
-     * first session.
+     * Declares moves between tiers that were started before a restart and are still running, so that they count against
+     * the concurrency quota. Call it before the first session.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
      * @param chunk the id of the lease owner.
@@ -585,7 +589,7 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Queries which of an extent's chunks should own its lease. The result goes to
+     * Queries which of an extent's chunks should own its lease, that is, serve its I/O. The result goes to
      * {@link ExtentListener#onLeaseOwners}.
      *
      * @param chunks the ids of the chunks that hold its segments; their order breaks ties.
@@ -662,7 +666,8 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Sets the call that {@code stowage health} reports as {@code CALLS_FAILING}, from the next heartbeat on.
+     * Sets the call to the application that {@code stowage health} reports as {@code CALLS_FAILING}, from the next
+     * heartbeat on.
      *
      * @param call one that keeps failing or hangs; {@code NONE} clears the finding.
      * @param subject the id of its extent or chunk.
@@ -682,8 +687,8 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Sets a pool's backlog of extents to sink or pin, for {@code stowage status} and {@code stowage health}. It is
-     * sent with the {@link #reportSpread spread reports}.
+     * Sets a pool's backlog of extents to move down to the CAPACITY tier (sink) or to pin to the PERFORMANCE tier, for
+     * {@code stowage status} and {@code stowage health}. It is sent with the {@link #reportSpread spread reports}.
      *
      * @param pool the pool id.
      * @param sinkBytes the nominal size of all segments of the extents that are due to sink.
@@ -695,8 +700,8 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Schedules a space report to be sent as soon as possible. {@link ExtentListener#onReported} is called when the
-     * server has applied it.
+     * Schedules a space report (this extent manager's segment and byte totals for each chunk) to be sent as soon as
+     * possible. {@link ExtentListener#onReported} is called when the server has applied it.
      */
     public void reportSpace() {
         report.schedule();
@@ -748,7 +753,7 @@ public final class ExtentProtocol {
         return report.isWanted() || report.state() != ReportState.IDLE;
     }
 
-    /** {@return the ledger passed to the constructor} */
+    /** {@return the ledger of segment and byte totals for each chunk, as passed to the constructor} */
     public ExtentLedger ledger() {
         return ledger;
     }
@@ -768,7 +773,10 @@ public final class ExtentProtocol {
         return deltas.pending();
     }
 
-    /** {@return the number of replies that the application has deferred and not settled yet} */
+    /**
+     * {@return the number of reservation replies that the application has kept open to decide later, and has not passed
+     * to {@link #settle} yet}
+     */
     public int deferredReplies() {
         return requests.held();
     }

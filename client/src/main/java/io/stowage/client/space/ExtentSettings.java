@@ -195,13 +195,17 @@ public final class ExtentSettings {
         return this;
     }
 
-    /** {@return how many changes may be queued as deltas before a full report is sent instead} */
+    /**
+     * {@return how many changes may be queued as deltas (corrections to the last space report) before a full report is
+     * sent instead}
+     */
     public int maxQueuedDeltas() {
         return maxQueuedDeltas;
     }
 
     /**
-     * Sets the maximum number of unanswered delta messages. They do not count towards {@link #maxRequestsInFlight}.
+     * Sets the maximum number of unanswered delta messages (corrections to the last space report). They do not count
+     * towards {@link #maxRequestsInFlight}.
      *
      * @param count the limit, from 1 to 65,536.
      * @return these settings.
@@ -211,7 +215,7 @@ public final class ExtentSettings {
         return this;
     }
 
-    /** {@return the maximum number of unanswered delta messages} */
+    /** {@return the maximum number of unanswered delta messages (corrections to the last space report)} */
     public int maxDeltasInFlight() {
         return maxDeltasInFlight;
     }

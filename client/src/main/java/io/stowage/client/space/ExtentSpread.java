@@ -25,7 +25,7 @@ final class ExtentSpread {
 
     private final FleetView view;
 
-    /** The chunk ordinal of each copy of the loaded extent. */
+    /** The chunk ordinal (dense index) of each current, reachable segment of the loaded extent. */
     private final int[] copies = new int[MAX_WIDTH];
 
     /**
@@ -43,7 +43,9 @@ final class ExtentSpread {
     private int tier;
     private int pool;
 
-    /** A bit for each level at which two copies share a domain. */
+    /**
+     * A bit for each failure domain level (node, rack and so on) at which two of the extent's segments share a domain.
+     */
     private int sharedLevels;
 
     /** The ids of the attached node and the preferred zone; 0 if there is none. */
@@ -182,7 +184,10 @@ final class ExtentSpread {
         return largest + second > spare ? 1 : largest + second + third > spare ? 2 : MAX_LOSSES;
     }
 
-    /** Returns the bit mask of the stop checks whose nodes hold one of the extent's copies. */
+    /**
+     * Returns the bit mask of the stop checks (requests to take nodes down) whose nodes hold one of the extent's
+     * copies.
+     */
     int stopping() {
         int checks = 0;
         for (int i = 0; i < count; i++) {

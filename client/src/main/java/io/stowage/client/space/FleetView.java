@@ -23,7 +23,7 @@ final class FleetView {
     static final int ZONE = 4;
     static final int LEVELS = 5;
 
-    /** The level above the zones. */
+    /** The pool, treated as the failure domain level above the zones. */
     static final int POOL = LEVELS;
 
     static final int NO_CHUNK = -1;
@@ -119,7 +119,7 @@ final class FleetView {
         return refusalMark;
     }
 
-    /** Returns the bit mask of the stop checks that include at least one chunk. */
+    /** Returns the bit mask of the stop checks (requests to take nodes down) that include at least one chunk. */
     int checks() {
         return checks;
     }

@@ -17,7 +17,10 @@ enum Goal {
     /** The refusal reason that suspends these moves for a whole pool, rather than for one extent. */
     final Reason suspension;
 
-    /** The maximum time between the requests that test whether a suspension has ended. */
+    /**
+     * The maximum time between the requests that test whether the server still refuses all moves for this goal in a
+     * pool.
+     */
     final long longestSuspensionNs;
 
     /**

@@ -13,8 +13,9 @@ import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the moves for one {@link Goal}, spread or locality. It scans the index buckets in which the census has found
- * extents that need such a move, and keeps a bounded number of moves in the queue.
+ * Chooses the moves for one {@link Goal}, a wider spread over failure domains or a replica on the volume's node. It
+ * scans the index buckets that are known to hold extents that need such a move, and keeps a bounded number of moves in
+ * the queue.
  *
  * <p>An extent whose move fails, or is refused for all its segments, is marked and retried after a delay, so that it
  * blocks neither other extents nor balancing.
@@ -23,7 +24,9 @@ final class GoalPicker {
     /** The maximum number of moves that wait in the queue. */
     private static final int MAX_WAITING = 64;
 
-    /** The number of consecutive refusals after which the remaining marked extents wait for the next retry pass. */
+    /**
+     * The number of consecutive refusals after which the other previously refused extents wait for the next retry pass.
+     */
     private static final int MAX_REFUSALS = 256;
 
     private static final int CHECKS_PER_POLL = 256;
@@ -121,7 +124,7 @@ final class GoalPicker {
     private final LongSupplier extentBytes;
     private final Long2ObjectHashMap<Move> picks = new Long2ObjectHashMap<>();
 
-    /** The extents in the current bucket that need a move. */
+    /** The extents in the current hash bucket of the extent index that need a move. */
     private final LongArrayList candidates = new LongArrayList();
 
     /** Extents for which one segment found no destination, so that another segment is tried next. */
@@ -130,7 +133,7 @@ final class GoalPicker {
     /** The number of segments moved since the current repair began, by pool and tier. */
     private final Long2LongCounterMap moved = new Long2LongCounterMap(0);
 
-    /** The current suspensions, by pool and tier. */
+    /** The backoffs, by pool and tier, where the server currently refuses all moves for this goal. */
     private final Long2ObjectHashMap<Suspension> suspensions = new Long2ObjectHashMap<>();
 
     private @Nullable SpreadCensus census;
@@ -252,7 +255,10 @@ final class GoalPicker {
         return Hashing.compoundKey(extent.pool(), extent.tier());
     }
 
-    /** Adds the current bucket's extents that need a move to the candidates, and returns the cost of the scan. */
+    /**
+     * Scans the current hash bucket of the extent index, and adds the extents that need a move to the candidates.
+     * Returns the cost of the scan.
+     */
     private int collect(final SpreadCensus counts) {
         if (isRetrying && refusals >= MAX_REFUSALS) {
             // End this pass. The next one resumes here, so that every marked extent is retried eventually.

@@ -1,8 +1,8 @@
 package io.stowage.client.space;
 
 /**
- * Counts the extents that need a move for one goal, per bucket of the extent index, so that a picker can skip buckets
- * without any.
+ * Counts the extents that need a move for one goal (spread or locality), per bucket of the extent index, so that a
+ * picker can skip buckets without any.
  */
 final class MoveBacklog {
     private final int[] waitingByBucket = new int[ExtentIndex.BUCKETS];

@@ -51,8 +51,8 @@ public final class MovePicker {
     private static final int MAX_FAILURES = 4;
 
     /**
-     * The number of plans without any move after which a balancing run counts as ended. The server does not announce
-     * the end of a run.
+     * The number of consecutive balance plans without a move after which balancing counts as finished, so that moved
+     * segments may move again. The server does not announce the end.
      */
     private static final int IDLE_PLANS = 10;
 
@@ -73,12 +73,15 @@ public final class MovePicker {
          */
         private long @Nullable [] extents;
 
-        /** The pages of the chunk's extents, for the first round. Null until needed. */
+        /**
+         * An iterator over the pages of the chunk's extent ids, from which segments to move are chosen. Null until
+         * needed.
+         */
         private @Nullable Iterator<long[]> pages;
 
         /**
-         * The extents skipped in the first round because their replica here is local; null in the second round, which
-         * tries them.
+         * The extents skipped in the first round because their replica here is on the node that uses the volume; null
+         * in the second round, which tries them.
          */
         private @Nullable LongArrayList local = new LongArrayList();
 
@@ -168,7 +171,10 @@ public final class MovePicker {
     private final ArrayDeque<Quota> due = new ArrayDeque<>();
     private final Long2ObjectHashMap<BalanceMove> picks = new Long2ObjectHashMap<>();
 
-    /** The segments that the current balancing run has moved, at their new chunks. */
+    /**
+     * The segments moved since balancing last started, at their new chunks. They are not moved again until it has
+     * finished.
+     */
     private final Set<Segment> moved = new HashSet<>();
 
     private long plan;

@@ -6,14 +6,14 @@ import java.util.function.Consumer;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Holds repositions that are not worth retrying until one of their chunks changes state, because they have too few
- * sources or refer to something unknown to the server. They are requeued when such a change is reported, or may have
- * been missed.
+ * Holds rebuilds and moves that are not worth retrying until one of their chunks changes state, because they have too
+ * few sources or refer to something unknown to the server. They are requeued when such a change is reported, or may
+ * have been missed.
  */
 final class ParkedRepositions {
     /**
-     * The number of rounds after which a few parked repositions are retried without any event, because events can be
-     * dropped even within a session.
+     * The number of one-second retry rounds after which a few parked rebuilds or moves are retried without any event,
+     * because events can be dropped even within a session.
      */
     private static final int PERIODIC_RETRY_ROUNDS = 10;
 
@@ -47,8 +47,8 @@ final class ParkedRepositions {
     }
 
     /**
-     * Requeues the parked repositions whose chunks may have changed. It runs once per round instead of once per event,
-     * so that a returning rack costs only one pass.
+     * Requeues the parked rebuilds and moves whose chunks may have changed and, every tenth round, a few others. It
+     * runs once per round instead of once per event, so that a returning rack costs only one pass.
      */
     void wake(final Consumer<Reposition> requeue) {
         if (mayHaveMissedEvents || !changed.isEmpty()) {

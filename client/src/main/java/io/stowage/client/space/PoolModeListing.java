@@ -6,7 +6,10 @@ import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import java.util.concurrent.TimeUnit;
 
-/** Lists the modes of all pools for the listener, page by page: in each session, and whenever the server's modes version changes. */
+/**
+ * Fetches each pool's modes, which control how data moves within and between tiers, if the listener wants them. It
+ * reads them page by page in each session, and whenever the server signals a change.
+ */
 final class PoolModeListing {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long NONE = 0;
@@ -14,10 +17,16 @@ final class PoolModeListing {
     private final Queries queries;
     private final ExtentListener listener;
 
-    /** The server's modes version; 0 until it is known in this session, and below feature level 4. */
+    /**
+     * The server's change counter for the pools' data movement modes; 0 until it is known in this session, and below
+     * feature level 4.
+     */
     private long version;
 
-    /** The version when the last listing began. A change during a listing causes another. */
+    /**
+     * The server's change counter for the pools' data movement modes when the last listing began. A change during a
+     * listing causes another.
+     */
     private long listedVersion;
 
     private boolean isReading;
@@ -30,7 +39,10 @@ final class PoolModeListing {
         this.listener = listener;
     }
 
-    /** Records the server's modes version. An older server omits it, which decodes as a negative number. */
+    /**
+     * Records the server's change counter for the pools' data movement modes. An older server omits it, which decodes
+     * as a negative number.
+     */
     void onVersion(final long newVersion) {
         version = Math.max(0, newVersion);
     }

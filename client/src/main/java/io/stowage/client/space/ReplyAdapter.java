@@ -230,8 +230,8 @@ final class ReplyAdapter {
     }
 
     /**
-     * Passes a {@code SlotsFreed} event to the reposition queue for rebuilds and moves, or to the quotas for sinks and
-     * elevates.
+     * Passes the server's announcement of free slots (concurrency permits) to the queue of rebuilds and moves, or to
+     * the quotas for moves between tiers.
      */
     private void onSlotsFreed() {
         final int chunk = (int) slotsFreed.chunk();

@@ -8,13 +8,16 @@ public enum ReportState {
     /** No report is in progress. */
     IDLE,
 
-    /** The space version has been raised, and the report is waiting for all requests with lower versions to end. */
+    /**
+     * The report is waiting for the requests that it covers (those with a lower space version) to end, and for queued
+     * corrections to be sent.
+     */
     WAITING,
 
     /** The client is about to send {@code ReportSpaceBegin}. */
     BEGIN,
 
-    /** The client is sending the rows. */
+    /** The client is sending the report's rows: the totals for each chunk and space class. */
     ROWS,
 
     /** The client is about to send {@code ReportSpaceEnd}, with the row count and checksum. */

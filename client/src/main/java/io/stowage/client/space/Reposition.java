@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reposition {
     private static final int[] NO_CHUNKS = {};
 
-    /** The lifecycle state of a reposition. */
+    /** The lifecycle state of a request to rebuild or move a segment. */
     enum State {
         /** Not in a queue, or ended. */
         IDLE,
@@ -30,7 +30,7 @@ public final class Reposition {
         ASKED,
         /** Refused for lack of a slot or for another reason, and waiting for a retry. */
         REFUSED,
-        /** Granted: it holds space and slots. */
+        /** Granted by the server: the copy holds its reserved space and its slots (concurrency permits). */
         RUNNING
     }
 
@@ -38,7 +38,7 @@ public final class Reposition {
     enum Wait {
         NOTHING,
         SLOT,
-        /** Free space, a source, or anything else except a slot. */
+        /** The segment waits for free space, a source, or anything else except a slot (a concurrency permit). */
         SPACE
     }
 
@@ -138,15 +138,15 @@ public final class Reposition {
         return this;
     }
 
-    /** {@return whether this move was marked with {@link #forBalance}} */
+    /** {@return whether this move evens out chunk usage; see {@link #forBalance}} */
     public boolean isForBalance() {
         return isForBalance;
     }
 
     /**
-     * Marks this as a move that must improve its extent's spread. It has priority over locality and balance moves.
-     * Below feature level 4, the server treats it as an ordinary move. If it is refused for any reason except a lack of
-     * slots, it leaves the queue and {@link ExtentListener#onMoveRefused} is called.
+     * Marks this as a move that must improve its extent's spread over failure domains. It has priority over locality
+     * and balance moves. Below feature level 4, the server treats it as an ordinary move. If it is refused for any
+     * reason except a lack of slots, it leaves the queue and {@link ExtentListener#onMoveRefused} is called.
      *
      * @return this reposition.
      * @throws IllegalStateException if this is not a {@link #move}, or is already queued.
@@ -157,7 +157,7 @@ public final class Reposition {
         return this;
     }
 
-    /** {@return whether this move was marked with {@link #forSpread}} */
+    /** {@return whether this move must spread its extent over more failure domains; see {@link #forSpread}} */
     public boolean isForSpread() {
         return isForSpread;
     }
@@ -176,7 +176,7 @@ public final class Reposition {
         return this;
     }
 
-    /** {@return whether this move was marked with {@link #forLocality}} */
+    /** {@return whether this move must bring a replica to the node that uses its volume; see {@link #forLocality}} */
     public boolean isForLocality() {
         return isForLocality;
     }
@@ -334,7 +334,10 @@ public final class Reposition {
         return number;
     }
 
-    /** {@return the space version under which the destination was reserved, or 0 before the copy is granted} */
+    /**
+     * {@return the space version (which determines the space report that covers it) under which the destination was
+     * reserved, or 0 before the copy is granted}
+     */
     public long version() {
         return version;
     }
@@ -413,7 +416,10 @@ public final class Reposition {
         return isForBalance || isForSpread || isForLocality;
     }
 
-    /** Returns whether this is a rebuild that is blocked by nothing except, possibly, a lack of slots. */
+    /**
+     * Returns whether this is a rebuild that is blocked by nothing except, possibly, a lack of slots (concurrency
+     * permits).
+     */
     boolean canProgress() {
         return kind == RepositionKind.RECOVER
                 && sources.length > 0
@@ -425,7 +431,10 @@ public final class Reposition {
         return segmentBytes != 0 ? segmentBytes : extentBytes / Math.max(1, data);
     }
 
-    /** Returns the number of slots that a rebuild needs: one at each source, and one at the destination. */
+    /**
+     * Returns the number of slots (concurrency permits) that a rebuild needs: one at each source, and one at the
+     * destination.
+     */
     int slots() {
         return Math.max(1, data) + 1;
     }

@@ -19,9 +19,9 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * A priority queue of segments to rebuild or move, which requests destinations and slots for them from the server. A
- * segment that gets no slot is set aside, and requested again as soon as the server announces a free slot at one of its
- * sources. Blocked segments therefore do not delay those that could run.
+ * A priority queue of segments to rebuild or move, which requests destinations and slots (per-chunk concurrency
+ * permits) for them from the server. A segment that gets no slot is set aside, and requested again as soon as the
+ * server announces a free slot at one of its sources. Blocked segments therefore do not delay those that could run.
  *
  * <p>Rebuilds come first, then ordinary moves, then moves {@link Reposition#forSpread for spread},
  * {@link Reposition#forLocality for locality} and {@link Reposition#forBalance for balance}. Within each kind, the
@@ -55,7 +55,7 @@ public final class RepositionQueue {
      */
     private static final int AGE_BITS = 44;
 
-    /** The number of free slots that the server has announced for a chunk. */
+    /** The number of free slots (permits to run a copy) that the server has announced for a chunk. */
     private record Freed(int chunk, int slots) {}
 
     /**
@@ -73,21 +73,23 @@ public final class RepositionQueue {
     /** The segments that are ready to be requested, in priority order. */
     private final TreeSet<Reposition> ready = new TreeSet<>(Comparator.comparingLong(each -> each.order));
 
-    /** The segments that are waiting for a slot. */
+    /** The segments that are waiting for a slot (a permit to run a copy on a chunk). */
     private final TreeSet<Reposition> blocked = new TreeSet<>(ready.comparator());
 
-    /** The segments that are waiting for a slot, indexed by each of their source chunks. */
+    /** The segments that are waiting for a slot (a permit to run a copy), indexed by each of their source chunks. */
     private final Int2ObjectHashMap<TreeSet<Reposition>> blockedAt = new Int2ObjectHashMap<>();
 
     /** The segments that are waiting for a chunk's state to change. */
     private final ParkedRepositions parked = new ParkedRepositions();
 
-    /** The rebuilds that were refused for another reason, such as a lack of space, in order of refusal. */
+    /**
+     * The rebuilds that were refused and are retried periodically, for example for lack of space, in order of refusal.
+     */
     private final SequencedSet<Reposition> stuck = new LinkedHashSet<>();
 
     /**
-     * The moves that were refused for another reason, such as a lack of space. They are kept separately, so that a
-     * drain without free space does not use up the retries of rebuilds.
+     * The moves that were refused and are retried periodically, for example for lack of space. They are kept
+     * separately, so that a drain without free space does not use up the retries of rebuilds.
      */
     private final SequencedSet<Reposition> stuckMoves = new LinkedHashSet<>();
 
@@ -214,7 +216,10 @@ public final class RepositionQueue {
                 + inFlight.values().stream().mapToInt(each -> each.items.size()).sum();
     }
 
-    /** {@return the number of queued segments that were refused for lack of a slot and are waiting for one} */
+    /**
+     * {@return the number of queued segments that were refused for lack of a slot (a permit to run a copy on a chunk)
+     * and are waiting for one}
+     */
     public int waitingForSlots() {
         return blocked.size();
     }

@@ -48,8 +48,8 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * Starts encoding a request. Its copies take slots, which is possible because the protocol reports when each one
-     * ends.
+     * Starts encoding a request. Its copies take slots (concurrency permits), which is possible because the protocol
+     * reports when each one ends.
      */
     private void begin(final RepositionKind kind) {
         writer.wrap(buffer, 0, kind);

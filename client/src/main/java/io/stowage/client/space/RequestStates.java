@@ -17,22 +17,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of an extent manager's requests, from sending to completion. The {@link RequestTable} stores the
- * states. Only this class changes them, except that {@link DeltaSender} adds its own messages.
+ * states. Only this class changes them, except that {@link DeltaSender} adds its own messages. A HELD request waits for
+ * the application to decide about its reply; a LOST one waits to be resent to a new leader.
  *
  * <pre>
- *  From             Event                                Method           To         Listener callback
- *                   the session accepts the frame        send             IN_FLIGHT
- *  IN_FLIGHT        a reply that grants nothing          onReply          ended      onRefused or onFreed
- *  IN_FLIGHT        a grant, and ACCEPT or ABANDON       onGranted        ended      onReserved or
- *  IN_FLIGHT        a grant, and DEFER                   onGranted        HELD         onRepositionReserved,
- *  IN_FLIGHT        a grant, and RETRY                   onGranted        IN_FLIGHT    which returns the action
- *  HELD             the application decides on a part    commit, abandon  HELD
- *  HELD             it has decided on all parts          settle           ended
- *  IN_FLIGHT, LOST  leader change, for a reservation     onLeaderChange   LOST
- *  IN_FLIGHT        leader change, for other requests    onLeaderChange   ended      onUnknown
- *  LOST             resent to the new leader             repeat           IN_FLIGHT
- *  IN_FLIGHT, LOST  timeout                              endExpired       ended      onUnknown
- *  IN_FLIGHT, LOST  the session is lost                  onDisconnected   ended      onUnknown
+ *  From             Event                                 Method           To         Listener callback
+ *  (new)            the session accepts the frame         send             IN_FLIGHT
+ *  IN_FLIGHT        a reply that grants nothing           onReply          ended      onRefused or onFreed
+ *  IN_FLIGHT        a grant; the listener returns DEFER   onGranted        HELD       (1)
+ *  IN_FLIGHT        a grant; the listener returns RETRY   onGranted        IN_FLIGHT  (1)
+ *  IN_FLIGHT        a grant; any other action             onGranted        ended      (1)
+ *  HELD             the application decides on a segment  commit, abandon  HELD
+ *  HELD             it has decided on all segments        settle           ended
+ *  IN_FLIGHT, LOST  leader change, for a reservation      onLeaderChange   LOST
+ *  IN_FLIGHT        leader change, for other requests     onLeaderChange   ended      onUnknown
+ *  LOST             resent to the new leader              repeat           IN_FLIGHT
+ *  IN_FLIGHT, LOST  timeout                               endExpired       ended      onUnknown
+ *  IN_FLIGHT, LOST  the session is lost                   onDisconnected   ended      onUnknown
+ *
+ *  (1) onReserved or onRepositionReserved
  * </pre>
  *
  * The listener is called only for the application's own requests. {@link DeltaSender} and the {@link RepositionQueue}

@@ -24,8 +24,8 @@ final class RequestTable {
     private static final byte LOST = 3;
 
     /**
-     * The version of a lost request. It is above all real versions, because no report needs to wait for a former
-     * leader's reply.
+     * The placeholder space version of a request that waits to be resent to a new leader. It is above all real
+     * versions, because no report needs to wait for a former leader's reply.
      */
     private static final long NO_VERSION = Long.MAX_VALUE;
 
@@ -83,12 +83,15 @@ final class RequestTable {
         return size - deltas == maxRequests;
     }
 
-    /** Returns the number of requests in flight or held, excluding deltas. */
+    /**
+     * Returns the number of requests that await a reply or the application's decision, excluding deltas (corrections to
+     * the last space report).
+     */
     int requests() {
         return size - deltas;
     }
 
-    /** Returns the number of deltas in flight. */
+    /** Returns the number of unanswered deltas (corrections to the last space report). */
     int deltas() {
         return deltas;
     }
@@ -161,8 +164,8 @@ final class RequestTable {
     }
 
     /**
-     * Returns the slot of the oldest request that is waiting to be resent, or {@link #NONE}. Lost requests are always
-     * at the head of the list.
+     * Returns the table index of the oldest request that is waiting to be resent, or {@link #NONE}. Lost requests are
+     * always at the head of the list.
      */
     int oldestLost() {
         return flightHead != NONE && isLost(flightHead) ? flightHead : NONE;
@@ -186,7 +189,7 @@ final class RequestTable {
         return leastPositions[slot];
     }
 
-    /** Returns the slot of a request that is in flight or held, or {@link #NONE}. */
+    /** Returns the table index of a request that awaits a reply or the application's decision, or {@link #NONE}. */
     int find(final long correlationId) {
         return (int) slots.get(correlationId);
     }
@@ -251,12 +254,12 @@ final class RequestTable {
         freeHead = slot;
     }
 
-    /** Returns the slot of the oldest request in flight, or {@link #NONE}. */
+    /** Returns the table index of the oldest request in flight, or {@link #NONE}. */
     int oldestInFlight() {
         return flightHead;
     }
 
-    /** Returns the slot of the next newer request in flight, or {@link #NONE}. */
+    /** Returns the table index of the next newer request in flight, or {@link #NONE}. */
     int nextInFlight(final int slot) {
         return next[slot];
     }

@@ -1,6 +1,6 @@
 package io.stowage.client.space;
 
-/** A callback for iterating over the rows of a ledger. */
+/** A callback for iterating over a ledger's segment and byte totals, one chunk and space class at a time. */
 @FunctionalInterface
 public interface RowConsumer {
     /**

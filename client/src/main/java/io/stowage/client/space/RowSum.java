@@ -1,6 +1,9 @@
 package io.stowage.client.space;
 
-/** Sums one row over several ledger tables, and checks whether an amount can be subtracted from the sum. Reusable. */
+/**
+ * Sums the segment and byte totals of one chunk and space class over several ledger tables, and checks whether an
+ * amount can be subtracted from the sum. Reusable.
+ */
 final class RowSum {
     private long segments;
     private long bytes;

@@ -95,7 +95,7 @@ final class RunningRepositions {
 
     private final LongArrayList matching = new LongArrayList();
 
-    /** The number of running copies that hold slots on the server. */
+    /** The number of running copies that hold slots (concurrency permits) on the server. */
     private int counted;
 
     /** The lowest, and thus most recent, locally assigned number. */
@@ -104,7 +104,10 @@ final class RunningRepositions {
     /** The index of the first entry in {@code endedRanges} that the server has not acknowledged. */
     private int acknowledged;
 
-    /** The report version after which orphaned copies on the server can be ended; 0 if none are suspected. */
+    /**
+     * The version of the space report that must be applied before copies that only the server counts as running can be
+     * ended; 0 if none are suspected.
+     */
     private long settledBy;
 
     private long awaitedCorrelationId = NONE;

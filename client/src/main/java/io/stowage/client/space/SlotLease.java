@@ -4,22 +4,24 @@ import io.stowage.codecs.ConnectEmReplyDecoder;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stops an extent manager's copies before the server can reassign their slots. The slots are valid for
- * {@code EM_SESSION_TIMEOUT_MS} after the last answered command was <em>sent</em>. The server counts from when it
- * received that command and also waits for {@code COPY_DEADLINE_MS}, so the client's lease expires first.
+ * Stops an extent manager's copies before the server can reassign their slots (concurrency permits). The slots are
+ * valid for {@code EM_SESSION_TIMEOUT_MS} after the last answered command was <em>sent</em>. The server counts from
+ * when it received that command and also waits for {@code COPY_DEADLINE_MS}, so the client's lease expires first.
  *
  * <p>The local clock does not cover a restart or a suspended machine. For those cases, the server's replies identify
  * the expired copies.
  */
 final class SlotLease {
-    /** The minimum number of heartbeats per session timeout while slots are held. */
+    /** The minimum number of heartbeats per session timeout while slots (permits to run copies) are held. */
     private static final int HEARTBEATS_PER_TIMEOUT = 3;
 
     private final RunningRepositions running;
     private final CommandQuotas quotas;
     private final ExtentListener listener;
 
-    /** The duration of the lease; 0 if the server never reclaims slots. */
+    /**
+     * How long slots (permits to run copies) stay valid without a reply from the server; 0 if it never reclaims them.
+     */
     private long timeoutNs;
 
     private long renewedAtNs;
@@ -33,8 +35,8 @@ final class SlotLease {
     }
 
     /**
-     * Renews the lease after a connect or heartbeat reply, and stops the copies with numbers up to {@code expired}.
-     * Servers before version 0.3 send neither the timeout nor that number.
+     * Renews the lease on the slots (permits to run copies) after a connect or heartbeat reply, and stops the copies
+     * with numbers up to {@code expired}. Servers before version 0.3 send neither the timeout nor that number.
      */
     void onReply(final long sentNs, final long sessionTimeoutMs, final long expired) {
         final boolean hasTimeout = sessionTimeoutMs != ConnectEmReplyDecoder.sessionTimeoutMsNullValue();
@@ -46,7 +48,10 @@ final class SlotLease {
         }
     }
 
-    /** Renews the lease, because the server has answered a command that was sent at the given time. */
+    /**
+     * Renews the lease on the slots (permits to run copies), because the server has answered a command that was sent at
+     * the given time.
+     */
     void renew(final long sentNs) {
         poll(sentNs);
         if (!isValid || sentNs - renewedAtNs > 0) {
@@ -74,8 +79,8 @@ final class SlotLease {
     }
 
     /**
-     * Returns whether a heartbeat is needed now to keep the held slots, regardless of the configured heartbeat
-     * interval.
+     * Returns whether a heartbeat is needed now to keep the held slots (permits to run copies), regardless of the
+     * configured heartbeat interval.
      */
     boolean needsRenewal(final long nowNs) {
         return timeoutNs != 0
@@ -83,7 +88,9 @@ final class SlotLease {
                 && (running.count() > 0 || quotas.isAnyRunning());
     }
 
-    /** Returns the minimum time between heartbeats that are sent only to renew the lease. */
+    /**
+     * Returns the minimum time between heartbeats that are sent only to keep the slots (permits to run copies) valid.
+     */
     long renewalIntervalNs() {
         return timeoutNs / HEARTBEATS_PER_TIMEOUT;
     }

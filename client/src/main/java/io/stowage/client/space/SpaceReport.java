@@ -110,12 +110,15 @@ final class SpaceReport {
         effects++;
     }
 
-    /** Ensures that the next space version is above the given one. */
+    /** Ensures that the version of the next space report is above the given one. */
     void raiseFloor(final long newFloor) {
         floor = Math.max(floor, newFloor);
     }
 
-    /** Returns the value to which the space version should be raised next. */
+    /**
+     * Returns the version for the next space report: one above the current version, or above the value passed to
+     * {@link #raiseFloor} if that is higher.
+     */
     long nextVersion() {
         return Math.max(ledger.version(), floor) + 1;
     }
@@ -303,8 +306,8 @@ final class SpaceReport {
     }
 
     /**
-     * Unfreezes the ledger after a report failed or its outcome became unknown, and suspends deltas until the next
-     * report.
+     * Unfreezes the ledger after a report failed or its outcome became unknown, if it was frozen for sending, and then
+     * suspends corrections (deltas) until the next report.
      */
     private void thawIfFolded() {
         if (ledger.isFrozen()) {

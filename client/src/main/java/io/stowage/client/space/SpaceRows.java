@@ -46,7 +46,7 @@ final class SpaceRows {
         return (int) key & 7;
     }
 
-    /** Adds signed amounts to a row, creating it if necessary. */
+    /** Adds signed amounts to the totals of one chunk and space class, creating their row if necessary. */
     void change(final long key, final long segments, final long bytes, final long rxSegments, final long rxBytes) {
         final int offset = offsetForChange(key);
         add(offset + SEGMENTS_OFFSET, segments);
@@ -80,7 +80,7 @@ final class SpaceRows {
         }
     }
 
-    /** Returns the slot of a row, or -1 if there is none. */
+    /** Returns the hash table index of the row for a chunk and space class key, or -1 if there is none. */
     int find(final long key) {
         final int mask = capacity - 1;
         for (int slot = home(key, mask); ; slot = slot + 1 & mask) {

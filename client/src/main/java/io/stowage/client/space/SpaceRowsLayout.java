@@ -1,33 +1,18 @@
 package io.stowage.client.space;
 
 /**
- * The field offsets of one off-heap row of {@link SpaceRows}.
+ * The field offsets of one off-heap row of {@link SpaceRows}, which holds the totals of one chunk and space class. Each
+ * field is a {@code long}.
  *
  * <pre>
- *   0                   1                   2                   3
- *   0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1
- *  +---------------------------------------------------------------+
- *  |                  Key (chunk &lt;&lt; 3 | space class)               |
- *  |                          0: no row                            |
- *  +---------------------------------------------------------------+
- *  |                           Segments                            |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  |                     Nominal bytes of them                     |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  |                    Reposition destinations                    |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  |                     Nominal bytes of them                     |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  |                      Prefetched segments                      |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  |                     Nominal bytes of them                     |
- *  |                                                               |
- *  +---------------------------------------------------------------+
+ *  Offset  Field
+ *       0  key: chunk id * 8 + space class; 0 if the row is unused
+ *       8  number of stored segments
+ *      16  nominal bytes of stored segments
+ *      24  number of incoming copies
+ *      32  nominal bytes of incoming copies
+ *      40  number of segments reserved for future extents
+ *      48  nominal bytes reserved for future extents
  * </pre>
  */
 final class SpaceRowsLayout {

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Counts the extents of an index by fault tolerance, needed moves and effect on stop checks, against one
- * {@link FleetView}.
+ * Counts the extents of an index by fault tolerance, needed moves and effect on stop checks (whether nodes may be taken
+ * down), against one {@link FleetView snapshot of the chunks}.
  *
  * <p>It scans the buckets incrementally. A change in an already scanned bucket is applied to the counts immediately, so
  * they stay exact during and after the scan.
@@ -17,7 +17,10 @@ final class SpreadCensus {
 
     static final int CHECKS = 8;
 
-    /** The counts of one tier of one pool, as in {@code ReportSpread}. */
+    /**
+     * The extents in one tier of one pool, counted by fault tolerance, locality and needed moves for
+     * {@code ReportSpread}.
+     */
     static final class Row {
         final int pool;
         final int tier;
@@ -42,7 +45,10 @@ final class SpreadCensus {
         }
     }
 
-    /** The answer to one stop check, as in {@code ReportSpread}. */
+    /**
+     * The extents that would become unreadable, depend on unverified disks, or lose all redundancy if a set of nodes
+     * stopped. Sent in {@code ReportSpread}.
+     */
     static final class Answer {
         int unreadable;
         int unverified;
@@ -66,7 +72,10 @@ final class SpreadCensus {
         Arrays.setAll(answers, _ -> new Answer());
     }
 
-    /** Scans the next slice of buckets, and returns true once all have been scanned. */
+    /**
+     * Counts the extents in the next few hash buckets of the index, and returns true once all buckets have been
+     * scanned.
+     */
     boolean scan() {
         for (int work = 0; work < SLICE && scanned < ExtentIndex.BUCKETS; ) {
             final int bucket = scanned++;
@@ -161,8 +170,8 @@ final class SpreadCensus {
     }
 
     /**
-     * Returns whether a stop check still has unreadable extents but its example extent was repaired or deleted, so that
-     * a rescan must find another.
+     * Returns whether stopping a checked set of nodes would still make extents unreadable, but the extent named as an
+     * example was repaired or deleted, so that a rescan must find another.
      */
     boolean lacksExample() {
         for (final Answer answer : answers) {
@@ -200,8 +209,8 @@ final class SpreadCensus {
     }
 
     /**
-     * Evaluates an extent against this census's view. The result is reused, and valid until the next call or index
-     * change.
+     * Evaluates an extent's fault tolerance against this object's snapshot of the chunks. The result is reused, and
+     * valid until the next call or index change.
      */
     ExtentSpread evaluate(final int[] records, final int offset) {
         extent.load(records, offset);

@@ -9,12 +9,15 @@ import org.agrona.collections.IntHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a {@link SpreadCensus} of the application's extents up to date: it tracks the chunks, and rescans the index
- * whenever they change. Until a scan ends, the previous census stays in use, and remains exact for its own view of the
- * chunks.
+ * Keeps a {@link SpreadCensus} (the application's extents, counted by the failures that they survive) up to date: it
+ * tracks the chunks, and rescans the index whenever they change. Until a scan ends, the previous census stays in use,
+ * and remains exact for its own view of the chunks.
  */
 final class SpreadMonitor implements ChunkListing.Listener {
-    /** The interval at which changes to the disks' verification status are checked during a stop check. */
+    /**
+     * How often, while the server is checking whether nodes may stop, to test for changes in which disks have been
+     * verified against the extent table.
+     */
     private static final long VERIFICATION_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ExtentIndex index;
@@ -24,8 +27,8 @@ final class SpreadMonitor implements ChunkListing.Listener {
     private final ChunkFills fills = new ChunkFills();
 
     /**
-     * The safety version of this session's last complete listing; 0 if there is none, or the server is below feature
-     * level 4.
+     * The server's counter of changes that affect fault tolerance, as of this session's last complete chunk listing; 0
+     * if there is none, or the server is below feature level 4.
      */
     private long safetyVersion;
 
@@ -86,7 +89,8 @@ final class SpreadMonitor implements ChunkListing.Listener {
     }
 
     /**
-     * Discards the census, because the next session may be with a restored server whose versions are not comparable.
+     * Discards the counts of extents by fault tolerance, because the next session may be with a restored server whose
+     * versions are not comparable.
      */
     void onDisconnected() {
         safetyVersion = 0;
@@ -131,13 +135,16 @@ final class SpreadMonitor implements ChunkListing.Listener {
         return false;
     }
 
-    /** Returns the latest complete census, or null until the session's first scan has ended. */
+    /**
+     * Returns the latest complete count of the extents by fault tolerance, or null until the session's first scan has
+     * ended.
+     */
     @Nullable
     SpreadCensus census() {
         return complete;
     }
 
-    /** Returns a counter that increases whenever the census may have changed. */
+    /** Returns a counter that increases whenever the counts of extents by fault tolerance may have changed. */
     long revision() {
         return revision;
     }

@@ -13,11 +13,12 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Sends the spread census to the server as {@code ReportSpread}, with at most one report outstanding.
+ * Sends the counts of extents by fault tolerance to the server as {@code ReportSpread}, with at most one report
+ * outstanding.
  *
- * <p>A report is sent immediately if it could change the server's decisions: it has a new safety version, or a count
- * has changed to or from zero. Other changes are sent at most every 2 s, and an unchanged report is repeated every 30 s
- * so that it does not expire.
+ * <p>A report is sent immediately if it could change the server's decisions: it reflects a newer state of the chunks,
+ * or a count has changed to or from zero. Other changes are sent at most every 2 s, and an unchanged report is repeated
+ * every 30 s so that it does not expire.
  */
 final class SpreadPublisher {
     private static final long CHANGED_NS = TimeUnit.SECONDS.toNanos(2);
@@ -124,7 +125,8 @@ final class SpreadPublisher {
             }
         }
         for (final TieringBacklogs.Backlog backlog : backlogs.all()) {
-            // A refused pin needs the row even if no extent is in that tier.
+            // Extents that could not be pinned to the PERFORMANCE tier must be reported even if no extent is in that
+            // tier yet.
             if (!census.hasExtents(backlog.pool(), Tier.PERFORMANCE.value())) {
                 encode(rows.next(), new SpreadCensus.Row(backlog.pool(), Tier.PERFORMANCE.value()));
             }

@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups the parts of the extent protocol that track the chunks and report spread. They are inactive until the
- * application enables them.
+ * Groups the parts of the extent protocol that track the chunks and report how many failures the extents survive. They
+ * are inactive until the application enables them.
  */
 final class SpreadReporting {
     private final ChunkListing listing;

@@ -4,7 +4,10 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Stores each pool's backlog of extents to sink or pin, as set by the application, for the spread report. */
+/**
+ * Stores each pool's backlog of extents to move down to the CAPACITY tier or to pin to the PERFORMANCE tier, as set by
+ * the application, for the spread report.
+ */
 final class TieringBacklogs {
     record Backlog(int pool, long sinkBytes, int sinksRefused, int pinsRefused) {
         static Backlog none(final int pool) {

@@ -38,9 +38,9 @@ public final class DatagramSeal {
     private long received;
 
     /**
-     * Creates the seal for one end of a session, with a key derived from its handshake.
+     * Creates the datagram authenticator for one end of a session, with a key derived from its handshake.
      *
-     * @param secret the role's secret; empty if none is configured, in which case the seal only detects corruption.
+     * @param secret the role's secret; empty if none is configured, in which case the HMAC only detects corruption.
      * @param sender the chunk id, or 0.
      */
     public DatagramSeal(
@@ -118,7 +118,7 @@ public final class DatagramSeal {
                         DatagramDecoder.BYTE_ORDER);
     }
 
-    /** Computes the HMAC of the whole datagram except its seal field. */
+    /** Computes the HMAC of the whole datagram except the field that holds the HMAC. */
     private void compute(final byte[] datagram, final int length) {
         mac.update(datagram, 0, SEAL_OFFSET);
         mac.update(datagram, FRAME_OFFSET, length - FRAME_OFFSET);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A clock for Aeron clients that follows the media driver's time. Aeron checks liveness by the wall clock, so setting
  * that forward by a minute would time out every client at once. This clock instead returns the driver's last heartbeat
- * time plus the monotonic time since:
+ * time plus the monotonic time since, or the system time if no driver is running:
  *
  * <pre>{@code
  * new Aeron.Context().aeronDirectoryName(directory).epochClock(new DriverTime(directory))

@@ -24,7 +24,7 @@ public final class KeepAliveWriter {
     /**
      * Starts a keepalive without tiers and peers, at offset 0 of a buffer.
      *
-     * @param fence the latest fence that the chunk received before measuring; -1 for none.
+     * @param fence the latest log position that the chunk received before measuring; -1 for none.
      * @return the encoder for the command header and the other fields, which are all zero.
      */
     public KeepAliveEncoder wrap(final MutableDirectBuffer buffer, final int chunk, final long fence) {

@@ -2,7 +2,10 @@ package io.stowage.codecs.wire;
 
 /** Constants that clients and servers must agree on before the first message. */
 public final class Protocol {
-    /** Protocol version of this build: major &lt;&lt; 16 | minor &lt;&lt; 8 | patch. */
+    /**
+     * The protocol version of this build, with the major version from bit 16, the minor in bits 8 to 15, and the patch
+     * in bits 0 to 7.
+     */
     public static final int VERSION = 1 << 8;
 
     /** Stream on which a server listens for connect requests and commands. */

@@ -16,7 +16,7 @@ public final class ReportChecksum {
     private ReportChecksum() {}
 
     /**
-     * Returns one row's contribution to the checksum.
+     * Returns the contribution of one row (the totals of a chunk and space class) to a space report's checksum.
      *
      * @param spaceClass {@code tier << 2 | provision << 1 | priority}.
      */

@@ -44,7 +44,8 @@ public final class ReserveForAllocationWriter {
     }
 
     /**
-     * Sets the space version without changing the items, for example to resend the request.
+     * Sets the space version, which determines the space report that will cover the reservation, without changing the
+     * items, for example to resend the request.
      *
      * @return the command header, for the caller to fill in.
      */
@@ -53,7 +54,7 @@ public final class ReserveForAllocationWriter {
     }
 
     /**
-     * Adds an item.
+     * Adds an item, which requests space for a number of identical extents.
      *
      * @param spaceClass the {@link SpaceClasses} number.
      * @return the encoder for its other fields, which are zero; valid until the next item is added.

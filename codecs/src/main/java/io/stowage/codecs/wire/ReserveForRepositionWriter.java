@@ -41,7 +41,8 @@ public final class ReserveForRepositionWriter {
     }
 
     /**
-     * Sets the space version without changing the items, for example to resend the request.
+     * Sets the space version, which determines the space report that will cover the reservation, without changing the
+     * items, for example to resend the request.
      *
      * @return the command header, for the caller to fill in.
      */
@@ -50,8 +51,8 @@ public final class ReserveForRepositionWriter {
     }
 
     /**
-     * Makes each copy take a slot at its sources and destination, or be refused if none is free. The sender must then
-     * report when each copy ends.
+     * Makes each copy take a slot (a concurrency permit) at its sources and destination, or be refused if none is free.
+     * The sender must then report when each copy ends.
      */
     public void takeSlots() {
         block.takesSlots(BooleanType.TRUE);

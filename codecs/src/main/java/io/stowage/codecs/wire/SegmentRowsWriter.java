@@ -44,7 +44,7 @@ public final class SegmentRowsWriter {
     }
 
     /**
-     * Adds a row.
+     * Adds a row with the number and total size of the segments that were removed or made thin on one chunk.
      *
      * @param spaceClass the {@link SpaceClasses} number; for segments that became thin, their previous thick class.
      */

@@ -46,7 +46,8 @@ public final class SpaceRowsWriter {
     }
 
     /**
-     * Adds a row.
+     * Adds a row with the totals (in a delta, the changes) of stored segments and incoming copies for one chunk and
+     * space class.
      *
      * @param spaceClass the {@link SpaceClasses} number.
      * @return the row's contribution to the checksum of a report.
@@ -72,7 +73,10 @@ public final class SpaceRowsWriter {
         return ReportChecksum.ofRow(chunk, spaceClass, segments, bytes, rxSegments, rxBytes);
     }
 
-    /** Sets how many bytes of the last row are local replicas. Only for the rows of a report. */
+    /**
+     * Sets how many bytes of the last row are replicas on the node that uses their volume. Only for the rows of a
+     * report.
+     */
     public void localBytes(final long bytes) {
         if (rowLength == RowsEncoder.sbeBlockLength()) {
             throw new IllegalStateException("a delta has no local bytes");
@@ -85,8 +89,8 @@ public final class SpaceRowsWriter {
     }
 
     /**
-     * Sets the prefetched segments of the last row, which must belong to a report. The caller must add
-     * {@link ReportChecksum#ofPrefetched} to the checksum.
+     * Sets the number and size of the segments reserved for future extents in the last row, which must belong to a
+     * report. The caller must add {@link ReportChecksum#ofPrefetched} to the checksum.
      */
     public void prefetched(final long segments, final long bytes) {
         if (rowLength == RowsEncoder.sbeBlockLength()) {

@@ -10,7 +10,10 @@ final class BadLine extends RuntimeException {
     private static final int MAX_MESSAGE_CHARS = 400;
     private static final int MAX_VALUE_CHARS = 120;
 
-    /** Replies have a higher limit, because a row of the space view is longer than any error message. */
+    /**
+     * The most characters of a reply to quote. It is higher than for messages, because one row of the space listing is
+     * longer than any error message.
+     */
     private static final int MAX_REPLY_CHARS = 1_000;
 
     private final String text;

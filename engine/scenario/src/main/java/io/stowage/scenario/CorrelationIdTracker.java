@@ -32,7 +32,7 @@ final class CorrelationIdTracker {
         return text;
     }
 
-    /** Formats the line of a host entry, which has no correlation ID. */
+    /** Formats the scenario line of a log entry that the server wrote itself, which has no correlation ID. */
     String format(final ObjectNode line) {
         lastText = line.toString();
         return lastText;

@@ -154,13 +154,16 @@ final class Exchange {
                 .putReserved((short) 0, (short) 0, (short) 0);
     }
 
-    /** Appends the encoded frame as a host entry that has no reply. */
+    /**
+     * Appends the encoded frame to the log as the server's own entry. The engine does not answer it, so a synthetic OK
+     * reply is returned.
+     */
     ObjectNode append(final ScenarioHost host, final int length) {
         host.append(buffer, length);
         return syntheticReply(host);
     }
 
-    /** Appends the encoded frame as a host entry and reads the reply. */
+    /** Appends the encoded frame to the log as the server's own entry, and returns the engine's reply. */
     ObjectNode send(final ScenarioHost host, final int length) {
         return reader.read(host.exchange(0, buffer, length));
     }

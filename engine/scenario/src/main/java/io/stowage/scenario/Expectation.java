@@ -73,7 +73,8 @@ final class Expectation {
     }
 
     /**
-     * Requires all expected terms to be zero. The space view has no row for a tier that is neither offered nor in use.
+     * Throws {@link BadLine} unless all expected space figures are zero. Used for a tier that is neither offered nor in
+     * use, which the space listing omits.
      */
     private void requireAllZero(final int chunk, final String tier) {
         for (final Map.Entry<String, JsonNode> field : expected.properties()) {

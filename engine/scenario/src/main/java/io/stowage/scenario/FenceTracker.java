@@ -14,7 +14,8 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Replays a log to track the fence in each chunk's latest keepalive reply, which a scenario writes as {@code "last"}.
+ * Replays a log to track each chunk's fence: the log position in its latest keepalive reply, which its next keepalive
+ * echoes. A scenario writes that value as {@code "last"}.
  */
 final class FenceTracker implements ReplySink, AutoCloseable {
     private final Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
@@ -22,7 +23,7 @@ final class FenceTracker implements ReplySink, AutoCloseable {
     private long chunk;
     private boolean isBroken;
 
-    /** Returns the fence in the chunk's latest keepalive reply, or {@code NO_FENCE}. */
+    /** Returns the log position that the chunk's latest keepalive reply gave it to echo, or {@code NO_FENCE}. */
     long fence(final long id) {
         return fences.getOrDefault(id, ScenarioState.NO_FENCE);
     }

@@ -33,7 +33,10 @@ final class FrameCapture implements ScenarioHost {
         return clusterHigh == high && clusterLow == low;
     }
 
-    /** Returns whether a line encodes to exactly this frame, ignoring the correlation ID. */
+    /**
+     * Returns whether a line encodes to exactly this frame, ignoring the correlation ID. For a ClusterStart frame, the
+     * line only has to be valid.
+     */
     boolean encodesTo(final String line, final DirectBuffer frame) {
         captured = new byte[0];
         try {

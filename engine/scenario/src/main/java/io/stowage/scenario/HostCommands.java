@@ -67,7 +67,10 @@ final class HostCommands {
         return Exchange.syntheticReply(host);
     }
 
-    /** Appends a ChunksHeard entry, converting the line's list of chunk rows to a bit set. */
+    /**
+     * Appends a ChunksHeard entry, which lists the chunks that sent unlogged keepalives. Converts the line's chunk
+     * table indexes to a bit set.
+     */
     private static ObjectNode chunksHeard(final Fields fields, final Exchange exchange) {
         final ScenarioHost host = exchange.host("'chunksHeard'");
         fields.required("rows");

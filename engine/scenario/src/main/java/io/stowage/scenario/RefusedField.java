@@ -46,7 +46,10 @@ final class RefusedField {
         this.found = found;
     }
 
-    /** Adds {@code field} to a reply that is not OK, and names it in the message. */
+    /**
+     * Adds to a refusal the path of the request field that caused it, as {@code field} and in the message. Does nothing
+     * if no field can be identified.
+     */
     static void name(final JsonNode request, final ObjectNode reply, final long found) {
         final JsonNode items = reply.path("items");
         int item = 0;

@@ -52,7 +52,10 @@ final class ReplyReader {
         return reply.setAll(fields);
     }
 
-    /** Returns the {@code found} value of the last reply, which the JSON includes only if there is a reason. */
+    /**
+     * Returns the offending value ({@code found}) of the last reply, which the JSON includes only if the reply has a
+     * reason code.
+     */
     long lastFound() {
         return lastFound;
     }

@@ -28,7 +28,7 @@ final class ReplySchemas {
         this.components = components;
     }
 
-    /** Defines the reply to a command or query, and returns its name. */
+    /** Registers the JSON Schema of the reply to a command or query, and returns its component name. */
     String replyTo(final SchemaMessage request) {
         final SchemaMessage reply = replyOf(request);
         final ObjectNode schema = JsonSchemas.object(reply.body().description());
@@ -45,7 +45,7 @@ final class ReplySchemas {
         return reply.name();
     }
 
-    /** Defines an event, and returns its name. */
+    /** Registers the JSON Schema of an event, and returns its component name. */
     String event(final SchemaMessage event) {
         final ObjectNode schema = JsonSchemas.object(event.body().description());
         final ObjectNode kind = type("string");

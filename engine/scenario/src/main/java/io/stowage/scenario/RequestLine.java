@@ -127,7 +127,7 @@ public final class RequestLine {
         return checked(() -> fields.uint32(Exchange.SENDER, fields.uint32(name, 0)));
     }
 
-    /** Returns the request's space version, or 0 if it has none. */
+    /** Returns the request's space version (the extent manager's report counter), or 0 if it has none. */
     public long version() {
         return checked(() -> fields.signed("version", 0));
     }

@@ -61,7 +61,7 @@ record ScenarioCommand(String name, Set<String> fields, Step step) {
         return new ScenarioCommand(name, Set.copyOf(fields), step);
     }
 
-    /** Returns a copy that runs a different step. */
+    /** Returns a copy of this command that runs {@code other} instead of its own action. */
     ScenarioCommand with(final Step other) {
         return new ScenarioCommand(name, fields, other);
     }

@@ -24,7 +24,7 @@ public interface ScenarioHost extends ScenarioTarget {
     DirectBuffer exchange(long sessionId, MutableDirectBuffer frame, int length);
 
     /**
-     * Appends a host entry that has no reply.
+     * Appends a log entry on behalf of the server itself, without returning a reply.
      *
      * @param frame the frame, from offset 0.
      */

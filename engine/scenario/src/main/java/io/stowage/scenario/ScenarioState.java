@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Remembers fences, incarnations and the last extent manager from earlier scenario lines, so that later lines may omit
- * them.
+ * Remembers values from earlier scenario lines, so that later lines may omit them: the log position that each chunk
+ * echoes (its fence), restart counters (incarnations), and the last extent manager.
  */
 final class ScenarioState {
     static final long NO_FENCE = -1;
@@ -25,17 +25,17 @@ final class ScenarioState {
         lastEm = em;
     }
 
-    /** Returns the fence in the chunk's latest keepalive reply, or {@code NO_FENCE}. */
+    /** Returns the log position that the chunk's latest keepalive reply gave it to echo, or {@code NO_FENCE}. */
     long fence(final int chunk) {
         return fences.getOrDefault(chunk, NO_FENCE);
     }
 
-    /** Returns the incarnation of the chunk's latest accepted keepalive, or 1 if there is none. */
+    /** Returns the incarnation (restart counter) in the chunk's latest accepted keepalive, or 1 if there is none. */
     long chunkIncarnation(final int chunk) {
         return chunkIncarnations.getOrDefault(chunk, 1L);
     }
 
-    /** Returns the incarnation with which the extent manager last connected, or 1 if it has not. */
+    /** Returns the incarnation (restart counter) with which the extent manager last connected, or 1 if it has not. */
     long emIncarnation(final int em) {
         return emIncarnations.getOrDefault(em, 1L);
     }

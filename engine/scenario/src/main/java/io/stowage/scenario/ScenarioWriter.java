@@ -185,8 +185,8 @@ public final class ScenarioWriter {
     }
 
     /**
-     * Replaces a numeric fence with "none" or "last" where possible, so that the scenario still works if lines are
-     * deleted by hand.
+     * Replaces a keepalive's numeric fence (the log position that it echoes) with "none" or "last" where possible, so
+     * that the scenario still works if lines are deleted by hand.
      */
     private static void useSymbolicFence(final ObjectNode line, final FenceTracker fences) {
         final long fence = line.get("fence").longValue();

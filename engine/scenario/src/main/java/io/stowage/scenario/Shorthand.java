@@ -23,7 +23,10 @@ final class Shorthand {
     static final String EC_PARITY = "ecParity";
     static final String REPLICAS = "replicas";
 
-    /** The field with the extent widths of a report: a bit set in the schema, a list in JSON. */
+    /**
+     * The name of the report field that lists the widths (segments per extent) in use: a bit set in the schema, a list
+     * in JSON.
+     */
     static final String WIDTHS = "widths";
 
     private static final String TIER = "tier";

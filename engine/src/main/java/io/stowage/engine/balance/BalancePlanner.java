@@ -65,7 +65,10 @@ public final class BalancePlanner {
         isRemoving = tables.chunks::isRemoving;
     }
 
-    /** Continues the current plan, or starts one if it is due. Called on each tick from feature level 3 on. */
+    /**
+     * Computes the next part of the rebalancing plan, or starts a new plan if one is due. Called on each tick from
+     * feature level 3 on.
+     */
     public void onTick(final CommandContext command) {
         final long nowMs = command.timestampMs();
         final long activeMs = nowMs - cluster.pausedMs();
@@ -115,8 +118,8 @@ public final class BalancePlanner {
     }
 
     /**
-     * Returns the first slice (a pool and tier) at or after {@code first} that has capacity or an active run, or
-     * {@code NONE}.
+     * Returns the index of the first pool and tier at or after {@code first} that has capacity or is being rebalanced,
+     * or {@code NONE}.
      */
     private int sliceFrom(final int first) {
         for (int slice = first; slice < pools.highWater() * SpaceClass.TIERS; slice++) {
@@ -186,8 +189,8 @@ public final class BalancePlanner {
     }
 
     /**
-     * Expires the older generation of unconfirmed outgoing bytes, and the recent one if {@code recentToo}. They must
-     * expire because failed moves are not reported.
+     * Stops counting old unconfirmed moves off the pool's chunks, and marks the recent ones as old, or drops them as
+     * well if {@code recentToo}. They must expire because failed moves are not reported.
      */
     private void expireUnconfirmed(final int pool, final int tier, final boolean recentToo) {
         final TopologyOrder order = index.order();

@@ -86,8 +86,9 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns whether the loads are reliable enough to end a run. A newly arrived thin segment counts twice until it is
-     * measured, so its chunk may look fuller than it is. The wait is limited, because new segments may keep arriving.
+     * Returns whether the chunks' used-space figures are reliable enough to end rebalancing. A newly arrived thin
+     * segment counts twice until it is measured, so its chunk may look fuller than it is. The wait is limited, because
+     * new segments may keep arriving.
      */
     boolean areLoadsReliable(final int pool, final int tier, final Imbalance imbalance) {
         return cluster.level() < FeatureLevel.V0_4
@@ -103,8 +104,8 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns {@link BalanceState#RUNNING} if moves that repair spread are allowed now, or else the reason. Such moves
-     * ignore the balance window.
+     * Returns {@link BalanceState#RUNNING} if moves that spread extents over more failure domains are allowed now, or
+     * else the reason. Such moves ignore the balance time window.
      */
     public BalanceState spreadRepair(final long nowMs) {
         if (steering.is(Field.IS_PAUSED)) {
@@ -118,7 +119,8 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns {@link BalanceState#RUNNING} if locality moves are allowed now in the pool's tier, or else the reason.
+     * Returns {@link BalanceState#RUNNING} if replicas in the pool's tier may now move to the node where their volume
+     * is attached, or else the reason.
      */
     public BalanceState locality(final int pool, final int tier, final long nowMs) {
         final BalanceState forSpread = spreadRepair(nowMs);
@@ -150,13 +152,14 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns the duration of the current run, excluding time paused or outside the window, or 0 if there is no run.
+     * Returns how long the pool's tier has been rebalancing, excluding time paused or outside the time window, or 0 if
+     * it is not rebalancing.
      */
     public long runningMs(final int pool, final int tier) {
         return sinceMs(pool, tier, Run.SINCE);
     }
 
-    /** Returns the time since the current run last made progress, measured like {@link #runningMs}. */
+    /** Returns the time since rebalancing of the pool's tier last made progress, measured like {@link #runningMs}. */
     public long idleMs(final int pool, final int tier) {
         return sinceMs(pool, tier, Run.MOVED_AT);
     }
@@ -168,16 +171,16 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns the idle time after which a run counts as stalled. It is long enough for failed moves to expire and be
-     * retried.
+     * Returns the time without progress after which rebalancing counts as stalled. It is long enough for failed moves
+     * to expire and be retried.
      */
     private long stallTimeoutMs() {
         return Math.max(IDLE_PERIODS * config.value(Setting.BALANCE_PERIOD_MS), 2 * confirmationMs());
     }
 
     /**
-     * Returns the extra time that a run may need regardless of copy speed: unfinished work waits for the next plan, and
-     * a move whose grant was lost must expire first.
+     * Returns the extra time that rebalancing may need regardless of copy speed: unfinished work waits for the next
+     * plan, and a move whose grant was lost must expire first.
      */
     public long tailMs() {
         return 2 * confirmationMs() + config.value(Setting.BALANCE_PERIOD_MS);

@@ -13,20 +13,24 @@ import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 
 /**
- * Brings a balance run to an end when placement constraints make its targets unreachable (feature level 4 and later).
- * Targets are computed from totals, which show neither preferred zones nor the amount of data of each width.
+ * Brings rebalancing to an end when placement constraints make the chunks' target loads unreachable (feature level 4
+ * and later). Targets are computed from totals, which show neither preferred zones nor the amount of data of each
+ * extent width.
  *
  * <pre>
- *  towards the targets --only refusals--&gt; any move to an emptier chunk --only refusals--&gt; settled: the loads are the targets
- *          ^-------------------------- other chunks or roles, uneven again, or a day later ---+
+ *  phase      behaviour                            ends when
+ *  normal     data moves towards the targets       all moves are refused
+ *  searching  data moves to any emptier chunk      all moves are refused
+ *  settled    the current loads are the targets    chunks or roles change, loads become uneven, or a day passes
  * </pre>
  *
- * Every move of the search lowers the sum of the squared fill ratios, so the search terminates.
+ * The phases repeat in this order. Every move of the search lowers the sum of the squared fill ratios, so the search
+ * terminates.
  */
 final class BalanceSearch {
     /**
-     * Plans with refusals and no progress after which a run is stuck. A single one may be due to a late heartbeat or an
-     * unlucky sample of segments.
+     * The number of plans with refused moves and no progress after which rebalancing counts as stuck. A single one may
+     * be due to a late heartbeat or an unlucky sample of segments.
      */
     private static final int FRUITLESS_PLANS = 2;
 
@@ -60,7 +64,8 @@ final class BalanceSearch {
     }
 
     /**
-     * Starts, settles or resets the search, based on the moves granted and refused since the last plan.
+     * Starts, ends or resets the fallback search, which moves data to any emptier chunk, based on the moves granted and
+     * refused since the last plan.
      *
      * @param allAcceptMoves whether every extent manager with data accepts moves.
      * @return whether the targets must be recomputed.
@@ -107,8 +112,8 @@ final class BalanceSearch {
     }
 
     /**
-     * Returns whether a search, or a run over thin data, has finished with the healthy chunks in this state and should
-     * settle.
+     * Returns whether the current loads should be accepted as the targets, because {@code state} shows that the
+     * fallback search, or rebalancing of thin data, has finished with the healthy chunks.
      */
     boolean endsIn(final BalanceState state) {
         final TargetCorrections corrections = targets.corrections();
@@ -148,8 +153,8 @@ final class BalanceSearch {
     }
 
     /**
-     * Marks the chunk as a source or a destination for the rest of the run, unless it is already marked. Called for
-     * plans with moves.
+     * Marks a healthy chunk as a source or a destination until rebalancing ends, unless it is already marked. Called
+     * for plans with moves.
      */
     void assignDirection(final int position) {
         final int chunk = targets.chunk(position);
@@ -162,7 +167,10 @@ final class BalanceSearch {
         }
     }
 
-    /** Called after a plan with moves is written. During a search, a plan without any source counts as a refusal. */
+    /**
+     * Records a refusal if a plan written during the fallback search moves data off no chunk, so that the search can
+     * end.
+     */
     void onPlanWritten(final boolean hasAnySource) {
         if (targets.corrections().isSearching() && !hasAnySource) {
             set(Feedback.HAS_REFUSAL, 1);

@@ -17,23 +17,24 @@ import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
 
 /**
- * Computes the target load of each chunk in one tier of a pool. It changes no table, so balance, its preview and
- * what-if queries get the same result. It does not allocate.
+ * Computes the target load (stored bytes) of each chunk in one tier of a pool. It changes no table, so balance, its
+ * preview and what-if queries get the same result. It does not allocate.
  *
- * <p>It uses water-filling: all remaining chunks should reach the same fill ratio. However, an extent of width w over d
- * failure domains has between floor(w / d) and ceil(w / d) segments in each. That bounds each domain's share of the
- * data; the bounds are widened to include its current load. A domain that hits a bound gets its own fill ratio:
+ * <p>It uses water-filling: all remaining chunks should reach the same fill ratio. However, an extent of w segments
+ * over d failure domains has between floor(w / d) and ceil(w / d) segments in each. That bounds each domain's share of
+ * the data; the bounds are widened to include its current load. A domain that hits a bound gets its own fill ratio:
  *
  * <pre>
- *  racks of 10, 10, 10, 30;  3 replicas;  36 stored      all equal: 60 %, the large rack 18
- *  it holds one replica of each extent at most: 12       the large rack 40 %, the others 80 %
+ *  example         racks of 10, 10, 10 and 30 TB store 36 TB in total, with 3 replicas
+ *  without bounds  every rack is 60 % full, so the large rack holds 18 TB
+ *  with bounds     the large rack holds one replica of each extent, 12 TB or 40 %; the others are 80 % full
  * </pre>
  *
  * Unresponsive and isolated chunks keep their targets because they are expected to return, so a flapping chunk does not
  * shift other targets. A chunk with a degraded disk keeps its load, or sheds what {@link FailingSources} allows. With
- * several widths in use the tightest bounds apply; below feature level 4, those of the widest extents. A chunk keeps
- * its local replicas, up to {@link LocalChunks#keptPpm}. {@link TargetCorrections} adjusts for constraints that totals
- * do not show.
+ * several extent widths in use the tightest bounds apply; below feature level 4, those of the widest extents. A chunk
+ * keeps its local replicas, up to {@link LocalChunks#keptPpm}. {@link TargetCorrections} adjusts for constraints that
+ * totals do not show.
  */
 public final class BalanceTargets {
     /** Bisection steps used to find a fill ratio. They are accurate to one byte in a few GiB. */
@@ -72,7 +73,10 @@ public final class BalanceTargets {
     private int pool;
     private int tier;
 
-    /** The fill ratio above which no chunk's {@link #floor} affects its target. */
+    /**
+     * The highest fill ratio required by any chunk's minimum target ({@link #floor}). Above it, the minimums can be
+     * ignored.
+     */
     private double highestFloor;
 
     private boolean isAnyBoundBroken;
@@ -105,7 +109,10 @@ public final class BalanceTargets {
         stayingLoad = new long[chunks.capacity() + 1];
     }
 
-    /** Computes the targets for a pool's tier. {@code leaves} selects, by row, the chunks to be drained. */
+    /**
+     * Computes how many bytes each chunk of a pool's tier should hold. {@code leaves} selects, by table row, the chunks
+     * to be drained.
+     */
     public void compute(final int poolRow, final int tierCode, final IntPredicate leaves) {
         index.prepare();
         pool = poolRow;
@@ -358,12 +365,12 @@ public final class BalanceTargets {
         return before[to] - before[from];
     }
 
-    /** Returns the pool's row. */
+    /** Returns the pool's index in the pool table. */
     int pool() {
         return pool;
     }
 
-    /** Returns the extent widths in use, with bit w set for width w. */
+    /** Returns the extent widths (segments per extent) in use, with bit w set for width w. */
     long widths() {
         return widths.inUse(pool, tier);
     }
@@ -394,12 +401,12 @@ public final class BalanceTargets {
         return roles[position] == BalanceRole.SHARES || roles[position] == BalanceRole.BOUND;
     }
 
-    /** Returns the pool's first topology position. */
+    /** Returns the index of the pool's first chunk in topology order. */
     public int start() {
         return start;
     }
 
-    /** Returns the pool's end position, exclusive. */
+    /** Returns the index after the pool's last chunk in topology order. */
     public int end() {
         return end;
     }
@@ -422,7 +429,10 @@ public final class BalanceTargets {
         return inputs.load(position);
     }
 
-    /** Returns the chunk's minimum target: the bytes of local replicas that it keeps. */
+    /**
+     * Returns the chunk's minimum target: the bytes of replicas that it keeps because their volumes are attached to its
+     * node.
+     */
     long floor(final int position) {
         return floors[position];
     }

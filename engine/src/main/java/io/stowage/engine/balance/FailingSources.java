@@ -16,9 +16,9 @@ import java.util.Arrays;
 
 /**
  * Computes how much data moves off failing chunks (health score 0), from feature level 4 on: as much as the other
- * chunks can take below the high-water mark without reducing spread. The engine knows only totals, so this is an upper
- * bound, based on an extent of width w having between floor(w / d) and ceil(w / d) segments in each of d domains. Moves
- * within a node are always allowed.
+ * chunks can take below the high-water mark without reducing the spread over failure domains. The engine knows only
+ * totals, so this is an upper bound, based on an extent of w segments having between floor(w / d) and ceil(w / d) in
+ * each of d domains. Moves within a node are always allowed.
  *
  * <p>A budget limits how many chunks are emptied at once, most urgent first. A chunk that is empty, or whose segments
  * have no destination, does not use the budget. This class does not allocate.
@@ -137,8 +137,8 @@ final class FailingSources {
     }
 
     /**
-     * Sets a level's domain bounds to the loosest ones of any width in use. With no known width, there is no effective
-     * bound.
+     * Sets the minimum and maximum bytes per failure domain of a level, using the loosest bounds of any extent width in
+     * use. With no known width, there is no effective bound.
      */
     private void bound(final int level, final int domains, final long widths, final long total) {
         final boolean isApart = level == TopologyOrder.NODE && RebuildHeadroom.nodesApart(config);

@@ -207,7 +207,10 @@ public final class Imbalance {
         return areHealthyUneven;
     }
 
-    /** Returns whether a settled pool with thin data deviates enough to restart balance if the deviation persists. */
+    /**
+     * Returns whether a pool with thin data, whose loads were accepted as balanced, now deviates enough to restart
+     * balance if the deviation persists.
+     */
     boolean isTentativelyUneven() {
         return isTentativelyUneven;
     }
@@ -218,8 +221,8 @@ public final class Imbalance {
     }
 
     /**
-     * Returns whether a search may run. Refusals reflect lasting constraints only if no chunk is unavailable and no
-     * drain is running.
+     * Returns whether {@link BalanceSearch}, the fallback for unreachable targets, may run. Refused moves reflect
+     * lasting constraints only if no chunk is unavailable and no drain is running.
      */
     boolean maySearch() {
         return maySearch;

@@ -22,7 +22,8 @@ import io.stowage.engine.state.SteeringTable.Field;
 import io.stowage.engine.state.Tables;
 
 /**
- * Derives the migrate, sink and elevate modes from the usage of the tiers, and announces changes to extent managers.
+ * Derives from tier usage the modes that control how data moves within a tier (migrate), down to CAPACITY (sink) and up
+ * to PERFORMANCE (elevate), and announces changes to extent managers.
  *
  * <p>A mode tightens as soon as its threshold is reached, because a full tier refuses writes. It relaxes three
  * percentage points lower, and no sooner than {@code MODE_STAY_MS} after its last change. Below feature level 4 the
@@ -32,7 +33,7 @@ public final class Modes {
     static final long HYSTERESIS_PPM = 30_000;
     static final long MEDIUM_PPM = 600_000;
 
-    // The usage thresholds of steps 1 and up. A cluster without the tier stays at step 0.
+    // The tier usage at which each mode takes the value 1, 2 and so on. It stays 0 in a cluster without the tier.
     private static final long[] MIGRATE_PPM = {0, MEDIUM_PPM, 750_000, 900_000};
     private static final long[] DRAIN_PPM = {300_000, 600_000, 800_000};
     private static final long[] ELEVATE_PPM = {0, 700_000};
@@ -54,7 +55,10 @@ public final class Modes {
         this.replies = replies;
     }
 
-    /** Updates the modes and sends {@code ModeChanged} if any changed. Called on each tick from feature level 3 on. */
+    /**
+     * Recomputes the modes that control how data moves within and between tiers, and sends {@code ModeChanged} if any
+     * changed. Called on each tick from feature level 3 on.
+     */
     public void onTick(final CommandContext command, final PoolModes poolModes) {
         final long activeMs = command.timestampMs() - cluster.pausedMs();
         if (cluster.level() >= FeatureLevel.V0_4 ? poolModes.update(activeMs) : updateClusterModes(activeMs)) {
@@ -112,12 +116,17 @@ public final class Modes {
         return steering.get(Field.ELEVATE) == ELEVATE_ALLOWED ? BooleanType.TRUE : BooleanType.FALSE;
     }
 
-    /** Returns a counter that increases when a pool's modes change, or 0 while there are no per-pool modes. */
+    /**
+     * Returns a counter that increases when a pool's data movement modes change, or 0 while there are no per-pool
+     * modes.
+     */
     public long version() {
         return steering.get(Field.MODES_VERSION);
     }
 
-    /** Writes a pool's current modes to its reply row. */
+    /**
+     * Writes a pool's data movement modes to its reply row, or the cluster-wide ones while there are no per-pool modes.
+     */
     public void encode(final int pool, final PoolsReplyEncoder.RowsEncoder row) {
         if (version() == 0) {
             row.migrate(migrate()).drain(drain()).elevate(elevate());

@@ -49,7 +49,7 @@ public final class MoveAccounting {
         rules = new BalanceRules(tables);
     }
 
-    /** Returns the purpose of a requested move off the chunk. */
+    /** Classifies a requested move off the chunk as balance, evacuation, or the extent manager's own choice. */
     public MovePurpose purpose(final int chunk, final boolean isForBalance) {
         if (isForBalance && !chunks.isRemoving(chunk)) {
             return MovePurpose.BALANCE;
@@ -117,17 +117,17 @@ public final class MoveAccounting {
         }
     }
 
-    /** Returns whether moves that repair spread are allowed now. */
+    /** Returns whether moves that spread extents over more failure domains are allowed now. */
     public boolean allowsSpreadRepair(final long nowMs) {
         return rules.spreadRepair(nowMs) == BalanceState.RUNNING;
     }
 
-    /** Returns whether locality moves off the chunk are allowed now. */
+    /** Returns whether replicas may now move off the chunk to the node where their volume is attached. */
     public boolean allowsLocalityMoves(final int chunk, final int tier, final long nowMs) {
         return rules.locality(chunks.pool(chunk), tier, nowMs) == BalanceState.RUNNING;
     }
 
-    /** Records whether the extent manager's latest balance move is waiting for a slot. */
+    /** Records whether the extent manager's latest balance move was refused because too many copies are running. */
     public void onAnswered(final int em, final ResultCode result) {
         ems.mover(em, Mover.IS_WAITING, result == ResultCode.NO_SLOT ? 1 : 0);
     }

@@ -20,11 +20,12 @@ import io.stowage.engine.table.RowTable;
  * of all pairs, each extent manager's space rows are scanned once per plan, some on each heartbeat.
  *
  * <pre>
- *  share = floor(out x walked / holdings + offset) - given,   in whole segments
+ *  share = bytes to move * fraction of the chunk's data scanned so far + random offset - bytes already assigned
  * </pre>
  *
- * Rounding remainders carry over to the next extent manager, so the total is right even if each of a thousand is due a
- * tenth of a segment. The offset varies between plans, so a fraction of a segment is moved with the right probability.
+ * The share is rounded down to whole segments. Remainders carry over to the next extent manager, so the total is right
+ * even if each of a thousand is due a tenth of a segment. The offset varies between plans, so a fraction of a segment
+ * is moved with the right probability.
  */
 public final class MoveShares {
     private static final int ROWS_PER_HEARTBEAT = 2_048;

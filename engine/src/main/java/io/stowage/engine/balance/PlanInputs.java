@@ -120,16 +120,16 @@ final class PlanInputs {
     }
 
     /**
-     * Returns whether the chunk's load depends on the pool's thin sparseness, which is known only after all chunks are
-     * read.
+     * Returns whether the chunk's load estimate depends on the unwritten share of the pool's thin segments, which is
+     * known only after all chunks are read.
      */
     private boolean dependsOnThinWeight(final int position) {
         return unmeasured(position) != 0 || role(position) == BalanceRole.LOST;
     }
 
     /**
-     * Returns the chunk's load using the pool's thin sparseness. A lost chunk sends no measurements, so its load is
-     * estimated from the space reports.
+     * Estimates the chunk's stored bytes, using the unwritten share of the pool's thin segments. A lost chunk sends no
+     * measurements, so its estimate comes from the space reports.
      */
     private long weightedLoad(final int position) {
         final int chunk = order.chunk(position);
@@ -147,12 +147,12 @@ final class PlanInputs {
         return values[position * FIELDS + LOAD];
     }
 
-    /** See {@link ChunkLoads#unmeasured}. */
+    /** Returns the chunk's thin bytes that no measurement covers yet; see {@link ChunkLoads#unmeasured}. */
     long unmeasured(final int position) {
         return values[position * FIELDS + UNMEASURED];
     }
 
-    /** See {@link ChunkLoads#reported}. */
+    /** Returns the nominal bytes that extent managers report on the chunk; see {@link ChunkLoads#reported}. */
     long reported(final int position) {
         return values[position * FIELDS + REPORTED];
     }
@@ -166,13 +166,14 @@ final class PlanInputs {
         return values[position * FIELDS + UNDER_WAY];
     }
 
-    /** Returns the stored bytes of the chunk's local replicas. */
+    /** Returns the stored bytes of the chunk's replicas whose volumes are attached to its node. */
     long local(final int position) {
         return values[position * FIELDS + LOCAL];
     }
 
     /**
-     * Returns the chunk's role. It is never {@link BalanceRole#BOUND}, which is assigned when the targets are computed.
+     * Returns how the chunk takes part in rebalancing. It is never {@link BalanceRole#BOUND}, which is assigned when
+     * the targets are computed.
      */
     BalanceRole role(final int position) {
         return ROLES[(int) (values[position * FIELDS + STATE] >> 1)];

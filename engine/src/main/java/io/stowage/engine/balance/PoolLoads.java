@@ -79,7 +79,10 @@ public final class PoolLoads {
         return capacity[pool * SpaceClass.TIERS + tier];
     }
 
-    /** The part of the capacity that the modes follow: see {@link UsableTierSize}. Below feature level 5, all of it. */
+    /**
+     * Returns the capacity in bytes that data can actually fill, against which tier usage is measured; see
+     * {@link UsableTierSize}. Below feature level 5, returns the whole capacity.
+     */
     public long usable(final int pool, final int tier) {
         return usable[pool * SpaceClass.TIERS + tier];
     }

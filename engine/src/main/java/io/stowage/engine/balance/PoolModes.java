@@ -18,11 +18,11 @@ import io.stowage.engine.state.SteeringTable.Field;
 import io.stowage.engine.state.Tables;
 
 /**
- * Computes the {@link Modes} of each pool, from feature level 4 on. The cluster-wide modes, which older clients read,
- * are the most urgent ones of any pool.
+ * Computes each pool's {@link Modes}, which control how data moves within and between tiers, from feature level 4 on.
+ * The cluster-wide modes, which older clients read, are the most urgent ones of any pool.
  *
- * <p>Pinned data cannot sink, so the sink modes SLOW and NORMAL depend on the usage of the unpinned space. FAST
- * prevents refused writes, so it depends on the usage of the whole tier.
+ * <p>Pinned data cannot sink (move down to CAPACITY), so the sink modes SLOW and NORMAL depend on the usage of the
+ * unpinned space. FAST prevents refused writes, so it depends on the usage of the whole tier.
  */
 public final class PoolModes {
     private static final int ELEVATE_STOPPED = Modes.ELEVATE_ALLOWED + 1;
@@ -43,7 +43,10 @@ public final class PoolModes {
         loads = new PoolLoads(tables, index);
     }
 
-    /** Updates the modes of all pools, and returns whether any changed. */
+    /**
+     * Recomputes each pool's modes, which control how data moves within and between tiers, and returns whether any
+     * changed. {@code nowActiveMs} is log time minus server pauses.
+     */
     boolean update(final long nowActiveMs) {
         activeMs = nowActiveMs;
         isChanged = false;
@@ -133,7 +136,10 @@ public final class PoolModes {
         }
     }
 
-    /** Returns how many more extents can be elevated, assuming the largest width in use on the PERFORMANCE tier. */
+    /**
+     * Returns how many more extents may move up to the pool's PERFORMANCE tier, assuming that each has the most
+     * segments in use there.
+     */
     private long fittingElevates(final int pool) {
         final long freeBytes = belowElevateLoad(loads.usable(pool, PERFORMANCE), loads.allocated(pool, PERFORMANCE));
         final long extentBytes = config.value(Setting.EXTENT_BYTES) * Math.max(1, widths.widest(pool, PERFORMANCE));

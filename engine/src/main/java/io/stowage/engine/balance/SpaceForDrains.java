@@ -74,7 +74,11 @@ final class SpaceForDrains {
         return shareBytes > 0 && isFull(position) ? shareBytes : 0;
     }
 
-    /** A chunk with space for just one segment may have too little to take one from a full chunk, so from level 5 on it frees space too. */
+    /**
+     * Returns whether an eligible chunk holds data and has too little free space for the drain's stuck segment. From
+     * feature level 5 on it needs space for two, because space for one may be too little to take a segment from a full
+     * chunk.
+     */
     private boolean isFull(final int position) {
         final int segments = cluster.level() >= FeatureLevel.V0_5 ? MIN_SEGMENTS : 1;
         final int chunk = targets.chunk(position);

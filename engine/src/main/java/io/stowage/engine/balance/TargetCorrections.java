@@ -95,7 +95,7 @@ final class TargetCorrections {
         return ClusterTable.random(hash + value, 0);
     }
 
-    /** Returns the target computed from totals alone. */
+    /** Returns the chunk's target load in bytes as computed from totals, before this class adjusted it. */
     long uncorrected(final int position) {
         return uncorrected[position];
     }

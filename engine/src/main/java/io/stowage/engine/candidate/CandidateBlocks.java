@@ -5,16 +5,19 @@ import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Packs the values that placement reads and updates for each candidate chunk into a quarter of a cache line.
+ * Packs the values that placement reads and updates for each candidate chunk into 16 bytes per tier, a quarter of a
+ * cache line.
  *
  * <pre>
- *  for each tier and position, 16 bytes
- *    0 weight      4 views: one bit per view of the tier      8 filled: allocated space
- *   12 slack: a lower bound on what can be allocated before the chunk leaves a view
+ *  offset  field
+ *       0  weight: capacity scaled by the health score, at least 1
+ *       4  views: one bit for each candidate set (view) of the tier that contains the chunk
+ *       8  filled: allocated space
+ *      12  slack: a lower bound on what can be allocated before the chunk leaves a view
  * </pre>
  *
- * Sizes are in MiB. The weight is the capacity scaled by the health score, and at least 1. Four positions form a block,
- * which is one cache line and one leaf of the weight tree. A <i>lane</i> is the byte offset of one position's values.
+ * Sizes are in MiB. Four positions form a block, which is one cache line and one leaf of the weight tree. A <i>lane</i>
+ * is the byte offset of one position's values.
  */
 final class CandidateBlocks {
     static final int MIB_SHIFT = 20;
@@ -88,7 +91,7 @@ final class CandidateBlocks {
 
     /**
      * Adds {@code mib} to the allocated space of each segment's chunk; the chunks must be distinct. Returns false and
-     * changes nothing if any has too little slack, because it might leave a view.
+     * changes nothing if any might become too full for one of its candidate sets.
      */
     boolean fill(final PlacedSegments segments, final int from, final int to, final int mib) {
         final int tier = SpaceClass.tier(segments.spaceClass());
@@ -107,7 +110,7 @@ final class CandidateBlocks {
         return true;
     }
 
-    /** Returns the chunk's allocated space plus {@code addedMib} MiB, divided by its weight. */
+    /** Returns the chunk's allocated space plus {@code addedMib} MiB, divided by its health-weighted capacity. */
     double filledShare(final int lane, final long addedMib) {
         return (double) (filled(lane) + addedMib) / weight(lane);
     }
@@ -122,7 +125,7 @@ final class CandidateBlocks {
         return (int) ((here - there) >>> (Long.SIZE - 1));
     }
 
-    /** Returns the bit mask of the tier's views that contain the position. */
+    /** Returns the bit mask of the tier's candidate sets (views) that contain the chunk at a position. */
     int mask(final int position, final int tier) {
         return buffer.getInt(lane(position, tier) + VIEWS) << CandidateView.first(tier);
     }
@@ -132,14 +135,14 @@ final class CandidateBlocks {
         buffer.putInt(at, buffer.getInt(at) ^ changed >>> CandidateView.first(tier));
     }
 
-    /** Returns the position's weight, or 0 if it is not in the view. */
+    /** Returns the sampling weight of the chunk at a position, or 0 if it is not in the candidate set {@code view}. */
     int weightIn(final int view, final int tier, final int position) {
         return weightIn(lane(position, tier), view - CandidateView.first(tier));
     }
 
     /**
-     * Returns the position in block {@code block} that contains a cumulative weight, which must be below the block's
-     * total in the view.
+     * Returns the position of the chunk at which the running sum of sampling weights in a block exceeds {@code weight}.
+     * Only chunks in the candidate set {@code view} count, and their total must exceed {@code weight}.
      */
     int find(final int view, final int tier, final int block, final long weight) {
         final int first = lane(block * LANES, tier);
@@ -154,8 +157,8 @@ final class CandidateBlocks {
     }
 
     /**
-     * Returns 1 with probability weight / {@code largest}, given 32 random bits, or else 0. Always returns 0 for a
-     * position outside the view.
+     * Returns 1 with probability (the chunk's weight) / {@code largest}, given 32 random bits, or else 0. Always
+     * returns 0 for a chunk outside the candidate set {@code view}.
      */
     int hit(final int view, final int tier, final int position, final long random, final int largest) {
         final long both = buffer.getLong(lane(position, tier) + WEIGHT);
@@ -164,8 +167,8 @@ final class CandidateBlocks {
     }
 
     /**
-     * Returns the lane's weight if the view bit is set, or else 0. One read fetches both fields; the weight is the low
-     * half.
+     * Returns the sampling weight of the chunk stored at offset {@code lane} if it is in the candidate set {@code bit},
+     * or else 0. One read fetches both fields; the weight is the low half.
      */
     private int weightIn(final int lane, final int bit) {
         final long both = buffer.getLong(lane + WEIGHT);

@@ -181,8 +181,8 @@ public final class CandidateIndex {
     }
 
     /**
-     * Returns the most slack that a change can consume, in MiB. On PERFORMANCE it is never negative, because freeing
-     * other data adds nothing to the prioritized share.
+     * Returns the most by which a change can bring a chunk closer to any space limit, in MiB. On PERFORMANCE it is
+     * never negative, because freeing other data adds nothing to the prioritized share.
      */
     private static long slackUsedMib(final int tier, final long delta, final long nominalDelta) {
         final long most = Math.max(delta, nominalDelta);
@@ -208,7 +208,7 @@ public final class CandidateIndex {
         invalidateAfterManyChanges(viewsChanged);
     }
 
-    /** Updates the index after a reposition has taken or released a slot on the chunk. */
+    /** Updates the index after a segment copy has taken or released one of the chunk's concurrent-copy slots. */
     public void slotsChanged(final int chunk) {
         if (!isStale) {
             slots.update(chunk, order.position(chunk));
@@ -251,7 +251,7 @@ public final class CandidateIndex {
         return views;
     }
 
-    /** {@return the free slots of each chunk; valid after {@link #prepare}} */
+    /** {@return how many more concurrent copies each chunk can run; valid after {@link #prepare}} */
     public FreeSlots slots() {
         return slots;
     }
@@ -270,12 +270,12 @@ public final class CandidateIndex {
         return prefetch;
     }
 
-    /** {@return the limit on new data from feature level 3 on} */
+    /** {@return the limit on new data that keeps space free for rebuilds, from feature level 3 on} */
     public RebuildHeadroom headroom() {
         return headroom;
     }
 
-    /** {@return the limit on new data at feature levels 1 and 2} */
+    /** {@return the limit on new data that keeps space free for rebuilds, at feature levels 1 and 2} */
     public LegacyLimit legacy() {
         return legacy;
     }
@@ -285,7 +285,7 @@ public final class CandidateIndex {
         return fill.stateChanges();
     }
 
-    /** {@return the free space of all chunks; a view must be opened before it is read} */
+    /** {@return the index of each chunk's free bytes, which must be opened for a candidate set before it is read} */
     public FreeSpaceIndex freeSpace() {
         return freeSpace;
     }

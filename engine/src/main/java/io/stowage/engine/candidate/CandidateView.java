@@ -3,25 +3,29 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.state.SpaceClass;
 
 /**
- * Numbers the <i>views</i>: the groups of chunks from which placement draws. A view contains the chunks that have space
- * for a whole extent under one <i>limit set</i> (a space class, for new data or for data that protects redundancy).
- * Each limit set has a second view of only those chunks that would stay below the high-water mark.
+ * Numbers the <i>views</i>: the sets of candidate chunks from which placement draws. A view contains the chunks that
+ * have space for a whole extent under one <i>limit set</i> (a space class, for new data or for data that restores
+ * redundancy). Each limit set has a second view of only those chunks that would stay below the high-water mark. A
+ * view's number is the sum of:
  *
  * <pre>
- *  CAPACITY      0 to  7    4 thin   2 protects   1 below the high-water mark
- *  PERFORMANCE   8 to 23    8 prioritized, above 8; the rest as in CAPACITY, where the priority changes no limit
+ *  1  if it is limited to chunks below the high-water mark
+ *  2  if the data restores redundancy
+ *  4  if the data is thin
+ *  8  if the tier is PERFORMANCE
+ *  8  more if the data is prioritized on PERFORMANCE; on CAPACITY the priority changes no limit
  * </pre>
  *
  * A mask has one bit per view. A view's number divided by two is the number of its limit set.
  */
 public final class CandidateView {
-    /** The number of views. */
+    /** The number of views: the sets of candidate chunks from which placement draws. */
     static final int COUNT = 24;
 
-    /** The number of limit sets. */
+    /** The number of limit sets: the distinct combinations of space limits that can apply to a segment. */
     static final int LIMIT_SETS = COUNT / 2;
 
-    /** The mask of the views that ignore the high-water mark. */
+    /** The bit mask of the candidate sets (views) that also include chunks above the high-water mark. */
     static final int AMPLE_BITS = 0x555555;
 
     private static final int BELOW_HIGH_WATER = 1;
@@ -32,13 +36,16 @@ public final class CandidateView {
 
     private CandidateView() {}
 
-    /** Returns the number of a limit set, from 0 to {@link #LIMIT_SETS} - 1. */
+    /**
+     * Returns the index, below {@link #LIMIT_SETS}, of the space limits that apply to a segment. {@code protects} is
+     * true if it restores redundancy.
+     */
     public static int limitSet(final int spaceClass, final boolean protects) {
         return view(spaceClass, protects, false) >> 1;
     }
 
     /**
-     * Returns the number of a view, from 0 to {@link #COUNT} - 1.
+     * Returns the index, below {@link #COUNT}, of the set of candidate chunks for a kind of segment.
      *
      * @param belowHighWater whether to include only chunks that would stay below the high-water mark.
      */
@@ -51,7 +58,10 @@ public final class CandidateView {
                 : PERFORMANCE_FIRST + ((SpaceClass.priority(spaceClass) * PRIORITIZED) | limits);
     }
 
-    /** Returns the space class of a limit set. The priority is NORMAL where it does not affect the limits. */
+    /**
+     * Returns the space class (tier, provision and priority) to which a set of space limits applies. The priority is
+     * NORMAL where it does not affect the limits.
+     */
     static int spaceClassOf(final int tier, final int limitSet) {
         final int limits = 2 * (limitSet - firstLimitSet(tier));
         return SpaceClass.of(tier, (limits & THIN) != 0 ? 1 : 0, (limits & PRIORITIZED) != 0 ? 1 : 0);
@@ -69,22 +79,22 @@ public final class CandidateView {
         return view < PERFORMANCE_FIRST ? SpaceClass.CAPACITY : SpaceClass.PERFORMANCE;
     }
 
-    /** Returns the first limit set of a tier. */
+    /** Returns the index of a tier's first set of space limits. */
     static int firstLimitSet(final int tier) {
         return tier == SpaceClass.CAPACITY ? 0 : PERFORMANCE_FIRST >> 1;
     }
 
-    /** Returns the number of limit sets of a tier. */
+    /** Returns how many distinct sets of space limits a tier has. */
     static int limitSets(final int tier) {
         return tier == SpaceClass.CAPACITY ? 4 : 8;
     }
 
-    /** Returns the first view of a tier, which is also the tier's lowest bit in a mask. */
+    /** Returns the index of a tier's first candidate set (view), which is also the tier's lowest bit in a mask. */
     static int first(final int tier) {
         return tier == SpaceClass.CAPACITY ? 0 : PERFORMANCE_FIRST;
     }
 
-    /** Returns the mask of all views of a tier. */
+    /** Returns a mask with one bit set for each candidate set (view) of a tier. */
     static int maskOf(final int tier) {
         return tier == SpaceClass.CAPACITY ? 0x00_00FF : 0xFF_FF00;
     }

@@ -13,7 +13,7 @@ public final class CandidateViews {
     private static final int MIB_SHIFT = CandidateBlocks.MIB_SHIFT;
     private static final long MIB = 1L << MIB_SHIFT;
 
-    /** The slack value that makes every change re-evaluate the chunk's views. */
+    /** Marks a chunk as near a space limit, so that every change re-evaluates which candidate sets it is in. */
     private static final int NO_SLACK = -1;
 
     private final TopologyOrder order;
@@ -39,7 +39,7 @@ public final class CandidateViews {
         guide = new GuideTable(memory, chunks);
     }
 
-    /** Empties all views. Call it after the topology order is rebuilt. */
+    /** Empties all candidate sets. Call it after the topology order is rebuilt. */
     void clear() {
         blocks.clear();
         weights.clear(CandidateBlocks.count(order.count()));
@@ -47,7 +47,7 @@ public final class CandidateViews {
         heaviest.clear();
     }
 
-    /** Adds a chunk during a rebuild, between {@link #clear} and {@link #finishBuild}. */
+    /** Adds a chunk while this index is being rebuilt, between {@link #clear} and {@link #finishBuild}. */
     void collect(final int chunk, final int tier, final int position) {
         final int weight = eligibility.weightOf(chunk, tier);
         final int bits = eligibility.viewsOf(chunk, tier);
@@ -76,7 +76,7 @@ public final class CandidateViews {
 
     /**
      * Adds each segment's size to its chunk; the chunks must be distinct. Returns false and changes nothing if a chunk
-     * might leave a view, or the size is not a whole number of MiB.
+     * might become too full for a candidate set, or the size is not a whole number of MiB.
      */
     boolean fill(final PlacedSegments segments, final int from, final int to) {
         final boolean isWhole = (segments.bytes() & (MIB - 1)) == 0;
@@ -84,8 +84,8 @@ public final class CandidateViews {
     }
 
     /**
-     * Stores how much the chunk can take before it leaves a view, or {@link #NO_SLACK} if it is not in all views of the
-     * tier.
+     * Stores how many MiB the chunk can take before it drops out of a candidate set, or {@link #NO_SLACK} if it is
+     * already missing from one of the tier's sets.
      */
     private void measureSlack(final int chunk, final int tier, final int lane, final int bits) {
         final boolean isInAll = bits == CandidateView.maskOf(tier);
@@ -93,7 +93,10 @@ public final class CandidateViews {
         blocks.slack(lane, CandidateBlocks.clampToInt(slack));
     }
 
-    /** Updates a chunk after its state, tiers or capacity have changed. Returns whether it entered or left a view. */
+    /**
+     * Updates a chunk after its state, tiers or capacity have changed. Returns whether it entered or left a candidate
+     * set.
+     */
     boolean changed(final int chunk, final int tier, final int position) {
         final int weight = eligibility.weightOf(chunk, tier);
         final int lane = blocks.lane(position, tier);
@@ -107,8 +110,8 @@ public final class CandidateViews {
     }
 
     /**
-     * Updates a chunk's allocated space after a change that consumes {@code taken} MiB of slack. Returns false if the
-     * chunk was or now is near a limit.
+     * Updates a chunk's allocated space after a change that brings it {@code taken} MiB closer to its space limits.
+     * Returns false if the chunk was or now is near a limit.
      */
     boolean filled(final int chunk, final int tier, final int position, final long taken) {
         final int lane = blocks.lane(position, tier);
@@ -124,7 +127,10 @@ public final class CandidateViews {
         return isFarFromLimits;
     }
 
-    /** Re-evaluates the chunk's views and slack. Returns whether it entered or left a view. */
+    /**
+     * Recomputes which candidate sets the chunk is in, and its margin to the nearest space limit. Returns whether it
+     * entered or left a set.
+     */
     private boolean update(final int chunk, final int tier, final int position) {
         final int all = CandidateView.maskOf(tier);
         final int lane = blocks.lane(position, tier);
@@ -173,7 +179,10 @@ public final class CandidateViews {
         return ((blocks.mask(position, CandidateView.tier(view)) >>> view) & 1) != 0;
     }
 
-    /** Returns the total weight of a view's chunks before a position, which may be the end of the topology order. */
+    /**
+     * Returns the total sampling weight of the chunks in the candidate set {@code view} before a position, which may be
+     * the end of the topology order.
+     */
     public long weightBefore(final int view, final int position) {
         long sum = weights.before(view, CandidateBlocks.of(position));
         final int block = CandidateBlocks.start(position);
@@ -212,9 +221,10 @@ public final class CandidateViews {
     }
 
     /**
-     * Returns the position of the chunk that contains a cumulative weight.
+     * Returns the position of the chunk at which the running sum of sampling weights in the candidate set {@code view}
+     * exceeds {@code weight}.
      *
-     * @param weight from 0 to the view's total weight, exclusive.
+     * @param weight from 0 to the set's total weight, exclusive.
      */
     public int find(final int view, final long weight) {
         return view == guidedView && changes == guidedAt ? guide.find(weight) : search(view, weight);
@@ -253,7 +263,7 @@ public final class CandidateViews {
         return (bytes + MIB - 1) >> MIB_SHIFT;
     }
 
-    /** Returns the chunk's allocated space plus {@code addedMib} MiB, divided by its weight. */
+    /** Returns the chunk's allocated space plus {@code addedMib} MiB, divided by its health-weighted capacity. */
     public double filledShare(final int position, final int tier, final long addedMib) {
         return blocks.filledShare(blocks.lane(position, tier), addedMib);
     }

@@ -23,7 +23,7 @@ final class ChunkEligibility {
         limits = tables.limits;
     }
 
-    /** Sets the extent size, which is the free space that a chunk needs to be in a view. */
+    /** Sets the extent size, which is the free space that a chunk needs to be in a candidate set. */
     void extentBytes(final long bytes) {
         extentBytes = bytes;
     }
@@ -33,7 +33,9 @@ final class ChunkEligibility {
         return ChunkFilter.byState(chunks, chunk) == ChunkFilter.NONE;
     }
 
-    /** Returns the mask of the tier's views that the chunk belongs in. */
+    /**
+     * Returns the bit mask of the tier's candidate sets (views) for which the chunk qualifies by state and free space.
+     */
     int viewsOf(final int chunk, final int tier) {
         if (!takesSegments(chunk, tier)) {
             return 0;
@@ -57,7 +59,10 @@ final class ChunkEligibility {
         return isEligible(chunk) && chunks.offers(chunk, tier);
     }
 
-    /** Returns the size of the largest segment that the chunk can take under a view's limits, or 0 if none. */
+    /**
+     * Returns the size of the largest segment that the chunk can take under the space limits of the candidate set
+     * {@code view}, or 0 if none.
+     */
     long freeBytesInView(final int view, final int chunk) {
         final int tier = CandidateView.tier(view);
         if (!takesSegments(chunk, tier)) {
@@ -80,7 +85,7 @@ final class ChunkEligibility {
         return CandidateBlocks.clampToInt(space.allocated(chunk, tier) >> CandidateBlocks.MIB_SHIFT);
     }
 
-    /** Returns the bytes that a chunk in all views can take before it leaves one. */
+    /** Returns the bytes that a chunk in all candidate sets can take before it becomes too full for one. */
     long maxSlack(final int chunk, final int tier) {
         return limits.slack(chunk, tier) - extentBytes;
     }

@@ -10,9 +10,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
 
 /**
- * Indexes each chunk's free share in topology order, to find the destination of a move. Each tier has four planes: all
- * eligible chunks with healthy disks or only those below their target, each with or without the need for a free move
- * slot.
+ * Indexes each chunk's free share in topology order, to find the destination of a move. Each tier has four variants of
+ * the index (planes): all eligible chunks with healthy disks or only those below their balance target, each optionally
+ * limited to chunks that can run another move.
  *
  * <p>To keep allocations fast, the index is built when a move needs it, and is not updated when a chunk fills up. A
  * value may therefore be too high, but never too low. Callers pass the maximum to {@link #refresh} and search again
@@ -50,7 +50,10 @@ public final class EmptiestChunks {
         return tier * PLANES + (isBelowTarget ? BELOW_TARGET : 0) + (hasSlot ? HAS_SLOT : 0);
     }
 
-    /** Returns the tree of values by position, building it if necessary. The candidate index must be prepared. */
+    /**
+     * Returns the tree of each chunk's free share by topology position, building it if necessary. The candidate index
+     * must be prepared.
+     */
     public MaxTree open() {
         if (!isOpen) {
             isOpen = true;
@@ -81,7 +84,10 @@ public final class EmptiestChunks {
         }
     }
 
-    /** Discards the values. Call it when the topology order, the targets or the sparseness figures change. */
+    /**
+     * Discards the index. Call it when the topology order, the balance targets or the estimates of unwritten thin space
+     * change.
+     */
     public void invalidate() {
         isOpen = false;
     }
@@ -95,7 +101,10 @@ public final class EmptiestChunks {
         }
     }
 
-    /** Recomputes a position's value, and returns true if it was too high. */
+    /**
+     * Recomputes the free share of the chunk at a position, and returns true if its value in the index variant
+     * {@code plane} was too high.
+     */
     public boolean refresh(final int plane, final int position) {
         final long before = tree.value(plane, position);
         update(order.chunk(position), plane / PLANES);

@@ -7,8 +7,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
 
 /**
- * Indexes the free reposition slots of each chunk in topology order. When nearly all slots are taken, random draws
- * miss, and placement looks up the chunk with the most free slots instead. Ineligible chunks have 0 in the index.
+ * Indexes each chunk's free slots (how many more segment copies it may run at once) in topology order. When nearly all
+ * slots are taken, random draws miss, and placement looks up the chunk with the most free slots instead. Ineligible
+ * chunks have 0 in the index.
  */
 public final class FreeSlots {
     private static final int PLANE = 0;
@@ -26,28 +27,27 @@ public final class FreeSlots {
     }
 
     /**
-     * Returns the chunk's free slots, whether or not it is eligible. Returns 0 if more are in use than the current
-     * limit allows.
+     * Returns how many more segment copies the chunk may run at once, whether or not it is eligible. Never negative.
      */
     public int of(final int chunk) {
         return Math.max(0, (int) config.value(Setting.REPOSITION_LIMIT_PER_CHUNK) - chunks.slots(chunk));
     }
 
     /**
-     * Returns the chunk's free slots for moves. Rebuilds also count against the move limit, so moves avoid chunks that
-     * are busy rebuilding.
+     * Returns how many more moves the chunk may run at once. Rebuilds also count against the move limit, so moves avoid
+     * chunks that are busy rebuilding.
      */
     public int forMoves(final int chunk) {
         return Math.max(0, moveLimit(config) - chunks.slots(chunk));
     }
 
-    /** Returns the maximum number of slots that moves may hold on one chunk. */
+    /** Returns the maximum number of concurrent segment moves on one chunk. */
     public static int moveLimit(final ConfigTable config) {
         return (int)
                 Math.min(config.value(Setting.MOVE_SLOTS_PER_CHUNK), config.value(Setting.REPOSITION_LIMIT_PER_CHUNK));
     }
 
-    /** {@return the free slots by position} */
+    /** {@return how many more concurrent copies each chunk may run, by topology position} */
     public MaxTree tree() {
         return free;
     }

@@ -3,8 +3,8 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Indexes the exact free space of every eligible chunk, per view. It serves segments larger than an extent, and counts
- * the chunks with space when a request is refused.
+ * Indexes the exact free space of every eligible chunk, for each view (a set of candidate chunks with its space
+ * limits). It serves segments larger than an extent, and counts the chunks with space when a request is refused.
  *
  * <p>Opening a view scans all chunks. The view is then kept up to date until the command ends. A command thus pays one
  * scan per view that it uses, however many items it has, and nothing if it uses none.
@@ -23,7 +23,9 @@ public final class FreeSpaceIndex {
         tree = new MaxTree(memory, CandidateView.COUNT, chunks);
     }
 
-    /** Builds the index for a {@link CandidateView}, unless it is already open. */
+    /**
+     * Indexes every chunk's free bytes under the space limits of a {@link CandidateView}, unless that is already done.
+     */
     public void open(final int view) {
         if ((open & 1 << view) == 0) {
             for (int position = 0; position < order.count(); position++) {
@@ -35,7 +37,7 @@ public final class FreeSpaceIndex {
         }
     }
 
-    /** Closes all views, which stops their updates. */
+    /** Stops updating the index. It must be opened again before it is read. */
     public void close() {
         open = 0;
     }
@@ -44,7 +46,7 @@ public final class FreeSpaceIndex {
         return open != 0;
     }
 
-    /** Updates the open views after a chunk's space has changed. */
+    /** Refreshes a chunk's free bytes in every open part of the index, after its space has changed. */
     void update(final int chunk, final int tier, final int position) {
         for (int left = open & CandidateView.maskOf(tier); left != 0; left &= left - 1) {
             final int view = Integer.numberOfTrailingZeros(left);
@@ -58,7 +60,7 @@ public final class FreeSpaceIndex {
         return changes;
     }
 
-    /** {@return the bytes that each chunk can take, for the views that are open} */
+    /** {@return the bytes that each chunk can take; valid only for the candidate sets passed to {@link #open}} */
     public MaxTree tree() {
         return tree;
     }

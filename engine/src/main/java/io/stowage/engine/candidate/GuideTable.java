@@ -8,7 +8,7 @@ import io.stowage.engine.table.TableMemory;
  * and Asau, "On generating random variates from an empirical distribution", 1974).
  *
  * <pre>
- *  members   8 bytes per position with a weight: its inclusive cumulative weight, above 17 bits of position
+ *  members   8 bytes per position with a weight: the position (low 17 bits) and its inclusive cumulative weight
  *  guides    4 bytes per equal slice of the total weight: offset of the member in which the slice begins
  * </pre>
  */
@@ -16,7 +16,10 @@ final class GuideTable {
     private static final int POSITION_BITS = 17;
     private static final int POSITION_MASK = (1 << POSITION_BITS) - 1;
 
-    /** Maximum slices per member; there are at least half as many. Few slices then span more than two members. */
+    /**
+     * The most lookup buckets per weighted position; there are at least half as many. Few buckets then span more than
+     * two positions.
+     */
     private static final int SLICES = 4;
 
     private final TableBuffer members;
@@ -43,7 +46,7 @@ final class GuideTable {
         count += -weight >>> (Integer.SIZE - 1);
     }
 
-    /** Builds the guides after all positions have been added. At least one must have a weight. */
+    /** Builds the lookup buckets after all positions have been added. At least one must have a weight. */
     void finishBuild() {
         sliceShift = Long.SIZE - Long.numberOfLeadingZeros((total - 1) / ((long) count * SLICES));
         int member = 0;

@@ -27,7 +27,7 @@ public final class HeadroomMeasure {
     /** The number of failure domain levels: chunks, plus the levels of {@link TopologyOrder}. */
     public static final int LEVELS = TopologyOrder.ZONE + 2;
 
-    /** The width assumed for a pool that has no extents yet. */
+    /** The number of segments per extent assumed for a pool that has no extents yet. */
     private static final int DEFAULT_WIDTH = 3;
 
     private final ClusterTable cluster;
@@ -114,7 +114,10 @@ public final class HeadroomMeasure {
         freeSpace = new UsableFreeSpace(order, this::freeForNewAt, chunks.capacity());
     }
 
-    /** Measures a tier of a pool. */
+    /**
+     * Estimates which losses a pool's tier could rebuild and how much new data it can take. The getters return the
+     * results.
+     */
     public void measure(final int pool, final int tier) {
         measure(pool, tier, chunk -> false);
     }
@@ -161,7 +164,10 @@ public final class HeadroomMeasure {
         }
     }
 
-    /** Returns the largest width in use that can be placed now, or 0 if there is none. */
+    /**
+     * Returns the largest extent width (segments per extent) in use that can be placed now, or 0 if there is none.
+     * Assumes a default if no width is in use.
+     */
     private int placeableWidth(final int pool, final int tier) {
         final int hosts = eligibleDomains[RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE + 1 : 0];
         if (isLegacy) {
@@ -427,7 +433,7 @@ public final class HeadroomMeasure {
         return missingBytes;
     }
 
-    /** {@return the largest extent width, or 0 if none is known} */
+    /** {@return the most segments that any extent has, or 0 if unknown} */
     public int widest() {
         return widest;
     }
@@ -443,8 +449,8 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Returns the bytes that new data can still use, given the rebuild headroom, each chunk's limit, and space stranded
-     * at the width in use. Never negative.
+     * Returns the bytes that new data can still use, allowing for the space kept for rebuilds, each chunk's limit, and
+     * free space that other nodes cannot match. Never negative.
      */
     public long newBytes() {
         return newBytes;
@@ -456,7 +462,10 @@ public final class HeadroomMeasure {
         return Math.min(freeSpace.extents(replicas), left / (replicas * config.value(Setting.EXTENT_BYTES)));
     }
 
-    /** {@return the usable and stranded free space of the last measured tier} */
+    /**
+     * {@return the last measured tier's free space, split into the usable part and the part that other nodes cannot
+     * match}
+     */
     public UsableFreeSpace freeSpace() {
         return freeSpace;
     }

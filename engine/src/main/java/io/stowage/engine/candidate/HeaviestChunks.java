@@ -19,7 +19,10 @@ final class HeaviestChunks {
         weights.clear();
     }
 
-    /** Stores a weight during a rebuild, or 0 for an ineligible chunk. Call {@link #finishBuild} after the last one. */
+    /**
+     * Stores a chunk's sampling weight while the index is being built; pass 0 for an ineligible chunk. Call
+     * {@link #finishBuild} after the last one.
+     */
     void collect(final int tier, final int position, final int weight) {
         weights.collect(tier, position, weight);
     }
@@ -42,7 +45,9 @@ final class HeaviestChunks {
         }
     }
 
-    /** Returns the pool's largest weight in MiB, or 0 if no chunk is eligible. */
+    /**
+     * Returns the largest health-weighted capacity of any eligible chunk in the pool, in MiB, or 0 if there is none.
+     */
     int largest(final int pool, final int tier) {
         return largest[pool * SpaceClass.TIERS + tier];
     }

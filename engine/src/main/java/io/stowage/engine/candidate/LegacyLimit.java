@@ -24,7 +24,10 @@ public interface LegacyLimit extends NewDataLimit {
      */
     void filled(int pool, int tier, long delta);
 
-    /** Registers the width of the extents about to be placed, so that it already applies to the first of them. */
+    /**
+     * Records how many segments the extents about to be placed have, so that the limit allows for this from the first
+     * of them on.
+     */
     void begin(int pool, int tier, int width);
 
     /** Undoes {@link #begin} if no extent was placed. */

@@ -5,11 +5,12 @@ import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * A 16-ary tree for range-maximum queries over values indexed by position. It has several independent <i>planes</i> of
- * equal shape.
+ * A 16-ary tree for range-maximum queries over values indexed by position. One instance holds several independent trees
+ * of equal shape, called <i>planes</i>.
  *
  * <pre>
- *  a plane: level 0 has the values, 64 bits each; an entry of level n is the largest of 16 entries of level n - 1
+ *  level 0   the values, 64 bits each
+ *  level n   each entry is the largest of 16 entries of level n - 1
  * </pre>
  *
  * An update propagates upwards only while it changes a maximum. Values are never negative, and default to zero.

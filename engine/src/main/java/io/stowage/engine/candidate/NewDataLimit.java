@@ -3,8 +3,8 @@ package io.stowage.engine.candidate;
 /** Limits the new data in a pool, so that enough free space remains for a rebuild. */
 public interface NewDataLimit {
     /**
-     * Returns a lower bound on {@link #left} from the candidate index alone, so pending grants need not be in the
-     * tables.
+     * Returns a cheap lower bound on the bytes that new data can still use. Unlike {@link #left}, it reads only the
+     * candidate index, so pending reservations need not be in the tables.
      */
     long lowerBound(int pool, int tier, int width);
 

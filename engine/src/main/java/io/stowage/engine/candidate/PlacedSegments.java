@@ -39,7 +39,7 @@ public final class PlacedSegments {
         return positions[i];
     }
 
-    /** {@return the pool's row} */
+    /** {@return the pool's index in the pool table} */
     public int pool() {
         return pool;
     }

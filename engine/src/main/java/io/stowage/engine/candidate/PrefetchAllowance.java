@@ -9,20 +9,20 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 
 /**
- * Computes how many prefetched placements an extent manager may hold: a share of the extents that still fit, or none
- * during a <i>recall</i>. Only queries read it, so recalls are not part of the state. A recall lost in a restart is
- * repeated at the next refusal.
+ * Computes how many placements an extent manager may reserve in advance (prefetch): a share of the extents that still
+ * fit, or none during a <i>recall</i>, when another request may need that space. Only queries read it, so recalls are
+ * not part of the state. A recall lost in a restart is repeated at the next refusal.
  */
 public final class PrefetchAllowance {
-    /** An extent manager may hold the number of extents that fit, divided by this. */
+    /** Limits one extent manager's advance reservations to the number of extents that still fit, divided by this. */
     private static final int SHARE = 8;
 
-    /** The last share of a pool's capacity, which is never prefetched. */
+    /** The share of a pool's capacity that placements reserved in advance must leave free. */
     private static final long RESERVE_PPM = 50_000;
 
     /**
-     * The duration of a recall: long enough for extent managers to query and report, for their thin placements to be
-     * measured, and for the refused request to be retried.
+     * How long advance reservations are disallowed after a request needed their space: long enough for extent managers
+     * to query and report, for their thin placements to be measured, and for the refused request to be retried.
      */
     private static final long RECALL_MS = 30_000;
 
@@ -47,7 +47,10 @@ public final class PrefetchAllowance {
         recalledUntilMs = new long[tables.pools.capacity() * SpaceClass.TIERS];
     }
 
-    /** Returns how many extents one extent manager may prefetch. Scans every chunk of the pool. */
+    /**
+     * Returns for how many future extents one extent manager may reserve space in advance. May scan every chunk of the
+     * pool.
+     */
     public long extents(
             final int pool, final int spaceClass, final long segmentBytes, final int width, final long nowMs) {
         final int tier = SpaceClass.tier(spaceClass);
@@ -64,14 +67,17 @@ public final class PrefetchAllowance {
         return Math.max(0, fitting - reserve) / SHARE;
     }
 
-    /** Sets the allowance of a pool's tier to zero for a while, because a request may need the prefetched space. */
+    /**
+     * Sets the allowance for advance reservations in a pool's tier to zero for a while, because a request may need
+     * their space.
+     */
     public void recall(final int pool, final int tier, final long nowMs) {
         recalledUntilMs[pool * SpaceClass.TIERS + tier] = nowMs + RECALL_MS;
     }
 
     /**
-     * Starts a recall if any chunk with prefetched placements has no space for the segment. Called when a rebuild or
-     * evacuation finds no destination.
+     * Temporarily disallows advance reservations if any chunk that holds some has no space for the segment. Called when
+     * a rebuild or evacuation finds no destination.
      */
     public void recallIfBlocking(final int pool, final int spaceClass, final long segmentBytes, final long nowMs) {
         final int tier = SpaceClass.tier(spaceClass);

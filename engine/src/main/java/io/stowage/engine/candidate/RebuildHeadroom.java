@@ -116,7 +116,8 @@ public final class RebuildHeadroom implements NewDataLimit {
     }
 
     /**
-     * Recomputes a chunk's uncounted bytes. Call it when its incoming copies change, or its usage changes near a limit.
+     * Recomputes the chunk's bytes that are exempt from the limit on new data: incoming copies, or data beyond its
+     * capacity. Call it when its incoming copies change, or its usage changes near a limit.
      */
     void changed(final int chunk, final int tier) {
         final int at = chunk * SpaceClass.TIERS + tier;
@@ -159,7 +160,11 @@ public final class RebuildHeadroom implements NewDataLimit {
         return limits[sum] - held(pool, tier);
     }
 
-    /** The size of a tier whose default headroom would refuse new data at the same amount, bytes. The thresholds of the modes allow for that much headroom only. */
+    /**
+     * Returns the tier size in bytes at which the default rebuild headroom would give the current limit on new data, or
+     * {@link Long#MAX_VALUE} if headroom is disabled. The usage thresholds for moving data between tiers assume the
+     * default headroom.
+     */
     long effectiveSize(final int pool, final int tier, final int width) {
         if (level == Level.NONE) {
             return Long.MAX_VALUE;
@@ -282,7 +287,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         return pool * SpaceClass.TIERS + tier;
     }
 
-    /** Checks each pool's uncounted bytes against its chunks. */
+    /** Recomputes each pool's bytes that are exempt from the limit on new data, and checks the stored sums. */
     void verify() {
         final long[] expected = new long[uncountedInPool.length];
         for (int position = 0; position < order.count(); position++) {

@@ -12,11 +12,11 @@ import io.stowage.engine.table.TableMemory;
  * is a contiguous range of <i>positions</i>.
  *
  * <pre>
- *  for each position, 8 bytes                                  and apart, 8 bytes
- *    0 row of the chunk   4 its id                               0 start of its node   4 its end
- *
- *  for each brick, rack and zone of a pool, 8 bytes            for every eighth position and each of these levels, 4 bytes
- *    0 start              4 end                                  0 offset of its domain
+ *  array            one entry per                    4-byte fields, by offset
+ *  buffer           position                         0 chunk row, 4 chunk ID
+ *  nodeBounds       position                         0 start of its node's range, 4 end
+ *  intervals        brick, rack or zone of a pool    0 start of its range, 4 end
+ *  domainPointers   eighth position, per level       0 offset of its domain in intervals
  * </pre>
  *
  * The data that every decision reads is kept small so that it stays in cache; node bounds, which only crowded
@@ -148,7 +148,8 @@ public final class TopologyOrder {
     }
 
     /**
-     * Returns a pool's positions in order of ascending chunk row, so that a scan reads the tables sequentially.
+     * Returns the topology position of the chunk at {@code index} when each pool's chunks are sorted by table row, so
+     * that a scan reads the tables sequentially.
      *
      * @param index a value between the pool's start and end positions.
      * @return a position in the same pool.
@@ -258,12 +259,12 @@ public final class TopologyOrder {
         return poolStarts.length - 1;
     }
 
-    /** Returns a pool's first position. */
+    /** Returns the index of the pool's first chunk in this order. */
     public int poolStart(final int pool) {
         return poolStarts[pool];
     }
 
-    /** Returns a pool's end position, exclusive. */
+    /** Returns the index after the pool's last chunk in this order. */
     public int poolEnd(final int pool) {
         return poolStarts[pool + 1];
     }

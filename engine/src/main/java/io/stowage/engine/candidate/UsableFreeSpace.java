@@ -84,12 +84,18 @@ public final class UsableFreeSpace {
         return strandedBytes;
     }
 
-    /** {@return the first position of the node with the most stranded space, or {@link RowTable#NONE}} */
+    /**
+     * {@return the first topology position of the node with the most free space that other nodes cannot match, or
+     * {@link RowTable#NONE}}
+     */
     public int strandedNode() {
         return strandedNode;
     }
 
-    /** {@return the stranded bytes on {@link #strandedNode}} */
+    /**
+     * {@return the free bytes on {@link #strandedNode} that are unusable because other nodes lack space for the sibling
+     * segments}
+     */
     public long strandedOnNodeBytes() {
         return strandedOnNodeBytes;
     }

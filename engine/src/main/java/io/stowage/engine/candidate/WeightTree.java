@@ -5,20 +5,18 @@ import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;
 
 /**
- * An 8-ary prefix-sum tree over block weights, with several independent planes. It finds the total weight before a
- * block, or the block that contains a cumulative weight, in a few cache lines.
+ * An 8-ary prefix-sum tree over the weights of blocks of chunks. It finds the total weight before a block, or the block
+ * that contains a cumulative weight, in a few cache lines. One instance holds several independent trees, called
+ * <i>planes</i>, each stored lowest level first.
  *
  * <pre>
- *  a plane: levels from the lowest; a node has 8 children and is a cache line
- *
- *    node of level 0     +---------+---------+----------+-- ... --+------------+   entry i: weight of the
- *                        |    0    | block 0 |  0 to 1  |         |   0 to 6   |   children before i, 64 bits
- *                        +---------+---------+----------+-- ... --+------------+
- *    node of level 1     the same over 8 nodes of level 0, and so on up to one node
+ *  node      8 entries of 64 bits, one cache line; entry i is the total weight of the children before i
+ *  level 0   each node has 8 blocks as children
+ *  level n   each node has 8 nodes of level n - 1 as children, up to a single root
  * </pre>
  *
  * Because nodes store prefix sums, a search picks a child with seven independent, branch-free comparisons. An update
- * touches at most 7 entries per level, and is needed only when a chunk changes its views or its weight.
+ * touches at most 7 entries per level, and is needed only when a chunk's candidate sets or weight change.
  */
 final class WeightTree {
     private static final int SHIFT = 3;
@@ -108,12 +106,12 @@ final class WeightTree {
         totals[plane] += delta;
     }
 
-    /** Returns the total weight of all blocks. */
+    /** Returns the total weight of all blocks in tree number {@code plane}. */
     long total(final int plane) {
         return totals[plane];
     }
 
-    /** Returns the total weight of the blocks before the given one. */
+    /** Returns the total weight of the blocks before the given one, in tree number {@code plane}. */
     long before(final int plane, final int block) {
         long sum = 0;
         int entry = block;

@@ -116,12 +116,13 @@ public final class ChunkLocations {
     }
 
     /**
-     * Revokes the daemons' claims after a backup is restored, because disks that store their IDs may have moved since.
-     * Each such chunk counts as unresponsive until its daemon registers again.
+     * Revokes the right of daemons to send keepalives for disks that store their chunk IDs, after a backup is restored,
+     * because those disks may have moved since. Each such chunk counts as unresponsive until its daemon registers
+     * again.
      */
     public void revokeAllClaims(final CommandContext command) {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
-            // A chunk that had never sent a keepalive may have been claimed since the backup.
+            // If a chunk had never sent a keepalive, a daemon may have registered for it since the backup.
             final boolean hasSentKeepAlive = chunks.incarnation(chunk) != 0;
             if (chunks.isUsed(chunk) && (chunks.claim(chunk) != Claim.ANYBODY || !hasSentKeepAlive)) {
                 chunks.claim(chunk, Claim.NOBODY);
@@ -133,8 +134,8 @@ public final class ChunkLocations {
     }
 
     /**
-     * Revokes the claims on a node's chunks after its address has changed. The daemons claimed them for the old
-     * address, and may still be running there.
+     * Forces the daemons that registered as sole owners of a node's chunks to register again, after the node's address
+     * has changed. They may still be running at the old address.
      */
     public void revokeClaims(final int node) {
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {

@@ -189,8 +189,8 @@ public final class ChunkStates {
     }
 
     /**
-     * Notifies extent managers that a chunk should give up its leases because it is ineligible, or may own leases
-     * again.
+     * Notifies extent managers that a chunk should stop serving extents' I/O as their lease owner because it is
+     * ineligible, or may do so again.
      */
     private void hintLeases(final CommandContext command, final int chunk, final boolean isEligible) {
         leaseHint

@@ -41,8 +41,8 @@ final class DiskIdentity {
         /** The disk belongs to a chunk that was removed. */
         REMOVED,
         /**
-         * A clone with the same incarnation, having started in the same millisecond. It must pick another, or the two
-         * disks' keepalives would be indistinguishable.
+         * A cloned disk whose daemon has the same incarnation (start time) as the original's. It must pick another, or
+         * the two disks' keepalives would be indistinguishable.
          */
         SAME_INCARNATION,
         /** The disk has the ID of a chunk that is responsive at another address. */
@@ -147,8 +147,8 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns whether this is a retry by the process that claimed the chunk, or its delayed request from an older
-     * session.
+     * Returns whether this registration is a retry by the daemon process that already owns the chunk, or its delayed
+     * request from an older session.
      */
     private boolean isRepeated(final CommandContext command, final int chunk) {
         return hasClaimed(command, chunk)
@@ -156,8 +156,8 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns whether the chunk may not move to another address. One that never sent a keepalive may move to a claiming
-     * daemon, because the claim fences the earlier registrant.
+     * Returns whether the chunk may not move to another address, because it counts as responsive. One that never sent a
+     * keepalive may move to a daemon that stores the ID on its disk, which locks out the earlier registrant.
      */
     private boolean isBoundToAddress(final int chunk) {
         return chunks.isPresent(chunk) && !(hasNoKeepAlive(chunk) && keepsId);

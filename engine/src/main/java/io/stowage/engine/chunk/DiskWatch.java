@@ -30,7 +30,7 @@ public final class DiskWatch {
 
     private static final int RANKS = 6;
 
-    /** The first rank of the mildest faults, which often have a common cause. */
+    /** The severity rank (0 is worst) at which the mildest disk faults begin. They often have a common cause. */
     private static final int COMMON_CAUSE_RANK = 4;
 
     private final ClusterTable cluster;
@@ -42,7 +42,10 @@ public final class DiskWatch {
     private final PeerLatencyBaseline baseline;
     private final DiskVerdict verdict;
 
-    /** Indexed by rank: first the number of chunks with a fault, then how many of them the budget still covers. */
+    /**
+     * Indexed by severity rank: first the number of chunks with a fault, then how many of them may still have their
+     * health score lowered.
+     */
     private final int[] countByRank = new int[RANKS];
 
     public DiskWatch(final Tables tables, final CandidateIndex candidates) {
@@ -78,8 +81,8 @@ public final class DiskWatch {
     }
 
     /**
-     * Computes the scores of responsive chunks. A disconnected chunk keeps its score; a lost one is reset, so that it
-     * does not use the budget.
+     * Computes the health scores of responsive chunks. A disconnected chunk keeps its score; a lost one is reset, so
+     * that it does not count against the limit on lowered scores.
      */
     private void evaluate() {
         Arrays.fill(countByRank, 0);
@@ -96,7 +99,10 @@ public final class DiskWatch {
         }
     }
 
-    /** Divides the budget among the ranks, worst first. Returns whether any score may be lowered. */
+    /**
+     * Divides the number of health scores that may be lowered among the severity ranks, worst first. From feature level
+     * 4 on, a nonzero limit restricts only the mildest faults. Returns whether any score may be lowered.
+     */
     private boolean shareBudget() {
         final long budget = DiskTable.budget(config, chunks.count());
         final int exemptRanks = budget > 0 && cluster.level() >= FeatureLevel.V0_4 ? COMMON_CAUSE_RANK : 0;

@@ -74,7 +74,9 @@ public final class IsolationCommands {
         }
     }
 
-    /** Sets or clears the sub-health isolation of a chunk. */
+    /**
+     * Manually excludes a chunk from placement as unhealthy (SUBHEALTH), or lifts both that and its network isolation.
+     */
     public void isolate(final CommandContext command) {
         isolate.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = chunks.findById((int) isolate.chunk());

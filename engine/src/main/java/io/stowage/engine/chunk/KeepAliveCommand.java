@@ -28,8 +28,8 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Handles a chunk's keepalive: stores its measurements and replies with a fence. The whole message is validated before
- * anything changes.
+ * Handles a chunk's keepalive: stores its measurements and replies with a fence, the log position that the chunk echoes
+ * to date its next measurement. The whole message is validated before anything changes.
  */
 public final class KeepAliveCommand {
     /** The packet loss at or above which a network path counts as degraded. */
@@ -68,7 +68,7 @@ public final class KeepAliveCommand {
         this.replies = replies;
     }
 
-    /** Applies a keepalive. */
+    /** Validates a chunk's keepalive, stores its measurements and replies. */
     public void keepAlive(final CommandContext command) {
         wrap(command);
         final int chunk = chunks.findById((int) keepAlive.chunk());
@@ -221,7 +221,10 @@ public final class KeepAliveCommand {
         return cluster.level() >= FeatureLevel.V0_4 && message.loadMeasured() == BooleanType.TRUE;
     }
 
-    /** Replaces the node's list of degraded paths with the one in the keepalive, if this chunk is the node's prober. */
+    /**
+     * Replaces the node's list of degraded network paths with the one in the keepalive, if this is the chunk that
+     * probes the network for its node.
+     */
     private void updatePaths(final CommandContext command, final int chunk) {
         final int node = chunks.node(chunk);
         if (paths.prober(node) != chunk) {

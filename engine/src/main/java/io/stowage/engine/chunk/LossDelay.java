@@ -59,7 +59,7 @@ public final class LossDelay {
 
     /**
      * Returns why an unresponsive chunk may not become LOST yet, or {@link SilenceHold#NONE} if its recovery delay is
-     * running.
+     * running. {@code activeMs} is log time minus server pauses.
      */
     public SilenceHold hold(final int chunk, final long activeMs) {
         final boolean hasTimedHolds = cluster.level() >= FeatureLevel.V0_2;
@@ -75,7 +75,7 @@ public final class LossDelay {
      * Returns the log time at which an unresponsive chunk becomes LOST if nothing changes, or 0 if there is no
      * deadline.
      *
-     * @param pausedMs log time minus active time.
+     * @param pausedMs the total length of server pauses, which timeouts do not count.
      */
     public long lostAtMs(final int chunk, final SilenceHold hold, final long pausedMs) {
         final long delayMs = config.value(Setting.RECOVER_DELAY_MS);

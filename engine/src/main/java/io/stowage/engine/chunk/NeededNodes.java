@@ -15,7 +15,7 @@ import io.stowage.engine.table.RowTable;
  * than refused writes, or two replicas in one rack.
  */
 final class NeededNodes {
-    /** The width assumed for a pool that has no extents yet. */
+    /** The number of segments per extent assumed for a pool that has no extents yet. */
     private static final int DEFAULT_WIDTH = 3;
 
     private static final int TIERS = 2;

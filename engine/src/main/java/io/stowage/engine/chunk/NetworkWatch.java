@@ -35,7 +35,9 @@ public final class NetworkWatch {
     private static final double BAD_SHARE = 0.5;
     private static final double GOOD_SHARE = 0.2;
 
-    /** The minimum mean weight of a node's probers for their reports to count. */
+    /**
+     * The minimum mean credibility, from 0 to 1, of the peers that probe a node, for their reports about it to count.
+     */
     private static final double CREDIBLE_SHARE = 0.25;
 
     private static final int MILLION = 1_000_000;

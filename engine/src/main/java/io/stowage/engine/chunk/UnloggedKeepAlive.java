@@ -16,8 +16,8 @@ import io.stowage.engine.table.RowTable;
 
 /**
  * Answers keepalives that would only update a chunk's last-seen time, without a log entry for each. A periodic
- * {@code ChunksHeard} entry lists their chunks instead. The reply repeats the fence of the last logged keepalive, which
- * suffices because no thin data on the chunk awaits measurement.
+ * {@code ChunksHeard} entry lists their chunks instead. The reply repeats the log position (fence) of the last logged
+ * keepalive, which suffices because no thin data on the chunk awaits measurement.
  */
 public final class UnloggedKeepAlive {
     private final ClusterTable cluster;
@@ -105,8 +105,8 @@ public final class UnloggedKeepAlive {
     }
 
     /**
-     * Returns whether there are no path reports, either stored or in this keepalive. Even a repeated report must be
-     * logged, because its time matters.
+     * Returns whether there are no reports of bad network paths, either stored or in this keepalive. Even a repeated
+     * report must be logged, because its time matters.
      */
     private boolean hasNoPathReports(final int chunk) {
         final int node = chunks.node(chunk);

@@ -58,7 +58,10 @@ public final class Capabilities {
         }
     }
 
-    /** Enables the capabilities that all clients of a role now support, if the topology is stable. */
+    /**
+     * Enables the capabilities that all clients of a role now support, if the topology is stable and no operator has
+     * blocked them.
+     */
     public void onTick(final CommandContext command) {
         if (!cluster.isTopologyStable(command.timestampMs(), config)) {
             return;

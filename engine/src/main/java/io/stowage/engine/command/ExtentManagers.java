@@ -9,7 +9,8 @@ import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Identifies the extent manager that sent a command, and refuses outdated incarnations, sessions and space versions.
+ * Identifies the extent manager that sent a command, and refuses commands from before its latest restart, session or
+ * space report.
  */
 public final class ExtentManagers {
     private final ClusterTable cluster;
@@ -103,8 +104,8 @@ public final class ExtentManagers {
     }
 
     /**
-     * Returns whether the request's space version is valid and not below the last report's. Otherwise it also sends a
-     * refusal.
+     * Returns whether the request's space version (the extent manager's report counter) is positive and not below the
+     * last report's. Otherwise it also sends a refusal.
      */
     public boolean acceptsVersion(final CommandContext command, final int em, final long version) {
         if (version < 1) {

@@ -124,7 +124,7 @@ final class CandidateScan {
         return Lack.PRIORITIZED_SHARE;
     }
 
-    /** Returns the slot usage of the responsive sources, without counting destinations. */
+    /** Returns how many copies each responsive source chunk is running, and the limit. Destinations are not counted. */
     Explanation.Slots slots(final List<Integer> sourceIds) {
         return new Explanation.Slots(
                 slotLimit(),
@@ -136,8 +136,8 @@ final class CandidateScan {
     }
 
     /**
-     * Returns the slot usage of the responsive sources, and counts the destinations with a free slot and those also
-     * reachable from a source.
+     * Returns how many copies each responsive source chunk is running. Also counts the destinations that can run
+     * another copy, and those of them that a source can reach.
      */
     Explanation.Slots slots(
             final List<Integer> sourceIds,

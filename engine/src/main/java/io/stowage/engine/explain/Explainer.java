@@ -277,8 +277,8 @@ public final class Explainer implements PlacementTrace, ReplySink {
     }
 
     /**
-     * Returns the slot usage that a refused item saw, or null if it takes no slots. A refusal changes nothing, so the
-     * current values still apply.
+     * Returns the running copies and their limit as a refused item saw them, or null if the limit does not apply to it.
+     * A refusal changes nothing, so the current values still apply.
      */
     private Explanation.@Nullable Slots slots() {
         if (!requested.takesSlots()) {

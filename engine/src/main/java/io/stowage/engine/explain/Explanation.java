@@ -47,7 +47,7 @@ public record Explanation(
     public enum Lack {
         /** Allocated space would exceed the capacity minus the chunk's reserve. */
         RESERVE,
-        /** Allocated space would exceed the thin watermark. */
+        /** Allocated space would exceed the fill level up to which a chunk accepts new thin segments. */
         THIN_WATERMARK,
         /** Nominal bytes would exceed the oversubscription limit. */
         OVERSUBSCRIPTION,
@@ -297,7 +297,7 @@ public record Explanation(
             @Nullable Slots slots) {}
 
     /**
-     * The slots and network paths available to a refused reposition.
+     * The copy slots (permits for concurrent copies) and network paths available to a refused rebuild or move.
      *
      * @param limit the number of slots per chunk.
      * @param free the number of candidates with a free slot, or {@link #NOT_ASKED} if no source had one and no
@@ -311,9 +311,9 @@ public record Explanation(
     }
 
     /**
-     * The slot usage of a source chunk.
+     * How busy a source chunk is with segment copies.
      *
-     * @param held the number of its slots held by repositions.
+     * @param held the number of copies that it is running.
      */
     public record SourceSlots(int chunk, int held) {}
 }

@@ -152,8 +152,8 @@ public final class ExtentManagerCommands {
     }
 
     /**
-     * Records an extent manager's liveness and its running and waiting work. Replies with the modes, its quotas and its
-     * share of moves.
+     * Records an extent manager's liveness and its running and waiting work. Replies with the data movement modes, its
+     * concurrency quotas and the moves that it should make.
      */
     public void heartbeat(final CommandContext command) {
         final int em = senders.identify(command);
@@ -209,7 +209,10 @@ public final class ExtentManagerCommands {
         replies.send(command, heartbeatReply.encodedLength());
     }
 
-    /** The cause is the raw value of an enum, so that one from a newer client is reported too. */
+    /**
+     * Records a fault that an extent manager reports in a heartbeat, or clears it if there is no cause. {@code cause}
+     * is a raw enum value, so that one from a newer client is reported too.
+     */
     private void noteCause(
             final CommandContext command, final int em, final TroubleKind kind, final short cause, final long figure) {
         if (cause == 0 || cause == ApplicationCall.NULL_VAL.value()) {

@@ -153,7 +153,10 @@ public final class LegacyHeadroom implements LegacyLimit, RebuildSpace.ChunkSpac
         }
     }
 
-    /** Updates only the pool's allocated total, because the stakes of chunks far from their limits do not change. */
+    /**
+     * Adds {@code delta} bytes to the pool's allocated total. The chunks concerned are far from their limits, so no
+     * per-chunk figure needs updating.
+     */
     @Override
     public void filled(final int pool, final int tier, final long delta) {
         if (level != Level.NONE) {

@@ -10,7 +10,8 @@ import io.stowage.engine.state.SpaceClass;
  * Computes how much new data fits while the loss of any one failure domain can still be rebuilt (feature level 2).
  *
  * <p>This scans all chunks, so the result is cached. It yields a lower bound later, because a space change shifts it by
- * at most three times its size. Two widths are cached, because requests for wider extents may be refused repeatedly.
+ * at most three times its size. Results for two extent widths (segments per extent) are cached, because requests for
+ * wider extents may be refused repeatedly.
  */
 final class WorstLoss {
     /**
@@ -76,7 +77,8 @@ final class WorstLoss {
     }
 
     /**
-     * Returns a lower bound on {@link #left} from the cache, or {@link Long#MIN_VALUE} if the cache is invalid.
+     * Returns a lower bound on the bytes that new data can still use, from the cache, or {@link Long#MIN_VALUE} if the
+     * cache is invalid.
      *
      * @param sum the pool's row times {@link SpaceClass#TIERS}, plus the tier.
      */
@@ -90,7 +92,7 @@ final class WorstLoss {
     }
 
     /**
-     * Returns the result of {@link #find}, from the cache if nothing has changed.
+     * Returns the bytes that new data can still use, like {@link #find}, but from the cache if nothing has changed.
      *
      * @param nodesApart whether an extent's segments must be on different nodes.
      */

@@ -198,7 +198,7 @@ public abstract class Commander {
                 : 0;
     }
 
-    /** Returns the fence in the reply to a keepalive. */
+    /** Returns the log position in the reply to a keepalive, which the chunk echoes to date its next measurement. */
     public final long fence() {
         return reply(alive).fence();
     }
@@ -300,8 +300,8 @@ public abstract class Commander {
     // ---- Chunks
 
     /**
-     * Begins a keepalive for the sender's chunk. {@code fence} is the latest one received before measuring, or -1 if
-     * there is none.
+     * Begins a keepalive for the sender's chunk. {@code fence} is the log position in the last keepalive reply before
+     * measuring, or -1 if there is none.
      */
     public final KeepAliveWriter keepAlive(final Sender sender, final long fence) {
         address(keepAlive.wrap(buffer, sender.id(), fence).header(), sender);
@@ -346,12 +346,12 @@ public abstract class Commander {
         return free;
     }
 
-    /** Opens a full report. */
+    /** Sends the first message of a full space report. */
     public final ResultCode reportBegin(final Sender sender, final long version) {
         return submit(begin(reportBegin, sender).version(version).encodedLength());
     }
 
-    /** Begins a fragment of the open report. */
+    /** Begins a message with rows of the space report in progress. */
     public final SpaceRowsWriter reportRows(final Sender sender, final long version) {
         address(spaceRows.wrap(buffer, false, version), sender);
         return spaceRows;

@@ -17,7 +17,7 @@ public final class Sender {
         this.sessionId = sessionId;
     }
 
-    /** Starts the next incarnation, with a new session. */
+    /** Simulates a client restart: increments the incarnation and switches to a new session. */
     public void restart(final long newSessionId) {
         incarnation++;
         sessionId = newSessionId;

@@ -20,10 +20,16 @@ final class AllowedRegion {
     private final TopologyOrder order;
     private final Region region;
     private PlacementRequest request = new PlacementRequest();
-    /** Whether non-critical nodes are currently excluded. */
+    /**
+     * Whether placement is currently limited to the critical nodes, which every extent must use to avoid stranding free
+     * space.
+     */
     private boolean isConfined;
 
-    /** The critical nodes to which every region is restricted, or null if that restriction is off. */
+    /**
+     * The nodes that every extent must use to avoid stranding free space, while placement is limited to them; otherwise
+     * null.
+     */
     private @Nullable CriticalNodes critical;
 
     AllowedRegion(final Tables tables, final TopologyOrder order, final Region region) {
@@ -55,9 +61,9 @@ final class AllowedRegion {
     }
 
     /**
-     * Restricts the region to the critical nodes, when there are enough for all segments, so that the preferences
-     * choose among them. Returns false if that is impossible: below feature level 4, with a preferred zone or too many
-     * nodes to exclude.
+     * Restricts placement to the critical nodes, which every extent must use to avoid stranding free space. Called when
+     * there are enough for all segments. Returns false if that is impossible: below feature level 4, with a preferred
+     * zone or too many nodes to exclude.
      */
     boolean confineTo(final CriticalNodes needed) {
         final int others = needed.others();
@@ -78,7 +84,10 @@ final class AllowedRegion {
         return true;
     }
 
-    /** Lifts the restriction to critical nodes. Returns false if there was none. */
+    /**
+     * Allows the whole pool again after {@link #confineTo} restricted placement to some nodes. Returns false if there
+     * was no such restriction.
+     */
     boolean widen() {
         final boolean isWidened = isConfined;
         if (isWidened) {
@@ -88,8 +97,8 @@ final class AllowedRegion {
     }
 
     /**
-     * Returns the {@link PlacementTrace} scope for the next segment, based on how many segments the preferred zone
-     * already has.
+     * Returns where the next segment should go (preferred zone, preferred chunk, other zones or anywhere) as a
+     * {@link PlacementTrace} scope, based on how many segments the preferred zone already has.
      */
     int scope(final Spread spread, final int preferred) {
         final int zone = request.preferredZone();
@@ -130,7 +139,10 @@ final class AllowedRegion {
         only(order.poolStart(request.pool()), order.poolEnd(request.pool()));
     }
 
-    /** Allows a position range, except for excluded chunks and any restriction to critical nodes. */
+    /**
+     * Limits placement to a range of topology positions. The request's excluded chunks, and any restriction set by
+     * {@link #confineTo}, still apply.
+     */
     void only(final int from, final int to) {
         region.reset(request.pool(), from, to);
         for (int i = 0; i < request.excludedCount(); i++) {

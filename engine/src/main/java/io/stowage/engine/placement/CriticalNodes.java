@@ -76,7 +76,7 @@ final class CriticalNodes {
     }
 
     /**
-     * Starts a request.
+     * Prepares to find the nodes that a request's extents must use to avoid stranding free space.
      *
      * @param level the {@link TopologyOrder} level whose domains no two segments may share, or {@link #CHUNKS}.
      */
@@ -91,14 +91,20 @@ final class CriticalNodes {
         at = (int) ((kind * MIXER) >>> (Long.SIZE - SLOT_BITS)) * STRIDE;
     }
 
-    /** Returns false if the cache proves that no node is critical for the next extent. Does not scan the chunks. */
+    /**
+     * Returns false if the cache proves that no node has so much of the free space that the next extent must use it.
+     * Does not scan the chunks.
+     */
     boolean mayExist() {
         return fill.churnBytes(poolTier) >= cache[at + MOVED]
                 || cache[at + KIND] != kind
                 || cache[at + STATES] != fill.stateChanges();
     }
 
-    /** Finds the critical nodes that have no segment of the extent yet, and returns their number. */
+    /**
+     * Finds the nodes that the extent must use to avoid stranding free space and that have none of its segments yet,
+     * and returns their number.
+     */
     int find(final Spread spread) {
         measure();
         final long fitting = FittingExtents.count(freeSegments, nodes, request.width());
@@ -140,7 +146,7 @@ final class CriticalNodes {
     }
 
     /**
-     * Returns the first position of a critical node.
+     * Returns the first topology position of a node that the extent must use.
      *
      * @param critical an index below {@link #count}.
      */

@@ -67,7 +67,7 @@ final class EvacuationSpread {
     }
 
     /**
-     * Reviews the chunk that the placement has chosen.
+     * Checks whether an evacuation's chosen destination needlessly reduces the spread over failure domains.
      *
      * @param isZoneShort whether the preferred zone lacks its share without this segment.
      * @return that chunk, a better one, or {@link RowTable#NONE} if the move has to wait.
@@ -181,8 +181,8 @@ final class EvacuationSpread {
     }
 
     /**
-     * Returns whether a segment can safely stay on the chunk for a while. A failing disk is unsafe even if the budget
-     * has kept its score from being lowered.
+     * Returns whether a segment can safely stay on the chunk for a while. A failing disk is unsafe even if the limit on
+     * lowered health scores has left its score unchanged.
      */
     private boolean isSafeToWaitOn(final int chunk) {
         return chunks.health(chunk) == Health.HEALTHY.value()

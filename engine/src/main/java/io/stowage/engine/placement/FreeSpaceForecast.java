@@ -23,7 +23,7 @@ final class FreeSpaceForecast {
         UNCHANGED,
         /** Unresponsive and starting chunks become healthy. */
         BACK,
-        /** All {@link UnsettledSpace} space becomes free. */
+        /** All space that may be only temporarily counted as used ({@link UnsettledSpace}) becomes free. */
         SETTLED,
         /** Both {@link #BACK} and {@link #SETTLED}: everything that waiting can achieve. */
         BACK_AND_SETTLED,
@@ -146,7 +146,10 @@ final class FreeSpaceForecast {
         };
     }
 
-    /** Returns the {@link UnsettledSpace} bytes on chunks that are eligible or expected to return. */
+    /**
+     * Returns the bytes that may be only temporarily counted as used ({@link UnsettledSpace}), on chunks that are
+     * eligible or expected to return.
+     */
     long unsettledBytes() {
         return unsettledBytes;
     }

@@ -44,13 +44,16 @@ public final class FunnelCount {
         states = new StateCounts(chunks, index);
     }
 
-    /** Sets all counts to zero, as reported for granted items. */
+    /** Zeroes the counts of chunks left after each placement filter, as reported for granted items. */
     public void clear() {
         registered = inPool = inUse = healthy = notIsolated = tier = space = spread = sharing = 0;
         isSeparable = false;
     }
 
-    /** Computes the counts for a request, taking into account the segments placed before it failed. */
+    /**
+     * Counts the chunks left after each placement filter for a refused request, taking into account the segments placed
+     * before it failed.
+     */
     public void count(final PlacementRequest request) {
         states.count(request.pool(), SpaceClass.tier(request.spaceClass()));
         registered = chunks.count();
@@ -98,7 +101,7 @@ public final class FunnelCount {
         return (tier > 0 && !isSeparable) || sharing > 0;
     }
 
-    /** Writes the counts to a reply. */
+    /** Writes the number of chunks left after each placement filter to a reply. */
     public void encode(final FunnelEncoder target) {
         target.registered(registered)
                 .inPool(inPool)

@@ -15,12 +15,11 @@ import io.stowage.engine.state.Tables;
  * Computes and compares the load of candidate chunks, which depends on the kind of segment:
  *
  * <pre>
- *  thick, rx       allocated / capacity, including the new segment
- *  thin            the same; if the pool's tier is above THIN_AMPLE_PPM, the larger of that and
- *                  nominal bytes / oversubscription limit
- *  prioritized     on PERFORMANCE: prioritized bytes / their limit first, then as above
- *  rebuild,        the fewest running commands first, then as above
- *  temporary
+ *  thick                       allocated / capacity, including the new segment
+ *  thin                        the same; if the pool's tier is fuller than THIN_AMPLE_PPM, the larger of that and
+ *                              nominal bytes / oversubscription limit
+ *  prioritized on PERFORMANCE  prioritized bytes / their limit first, then as above
+ *  rebuilt or temporary        the fewest running commands first, then as above
  * </pre>
  *
  * Sizes are in whole MiB. Plain ratios are compared exactly by cross-multiplication; all others are doubles, which IEEE

@@ -41,16 +41,16 @@ public final class LocalChunks {
     }
 
     /**
-     * Returns the usage below which balance moves no local replica off a chunk. The gap to {@code LOCALITY_LOAD_PPM}
-     * prevents fluctuating usage from moving replicas back and forth.
+     * Returns the chunk usage below which balance leaves replicas on the node where their volume is attached. The gap
+     * to {@code LOCALITY_LOAD_PPM} prevents fluctuating usage from moving replicas back and forth.
      */
     public static long keptPpm(final ConfigTable config) {
         return config.value(Setting.LOCALITY_LOAD_PPM) + config.value(Setting.BALANCE_START_PPM);
     }
 
     /**
-     * Returns the row of a request's local node, or {@link RowTable#NONE} if the ID is 0 or unknown, or the feature
-     * level is below 4.
+     * Returns the table row of the node where a request's volume is attached, or {@link RowTable#NONE} if the ID is 0
+     * or unknown, or the feature level is below 4.
      */
     public int node(final long id) {
         return id == 0 || cluster.level() < FeatureLevel.V0_4 ? RowTable.NONE : nodes.findById((int) id);

@@ -60,7 +60,10 @@ public final class MoveChoice {
     private int awaited;
     private Reason refusal = Reason.NONE;
 
-    /** Creates the chooser. {@code hasSlot} tests whether the current move can get a slot on a chunk row. */
+    /**
+     * Creates the chooser. {@code hasSlot} tests whether a chunk, given by its table row, can run one more copy for the
+     * current move.
+     */
     public MoveChoice(
             final Tables tables, final CandidateIndex index, final Placement placement, final IntPredicate hasSlot) {
         cluster = tables.cluster;
@@ -139,8 +142,9 @@ public final class MoveChoice {
     }
 
     /**
-     * Like {@link #choose}, but for spread repair. The destination must stay below the high-water mark, and either be
-     * in a preferred zone that lacks its share, or improve the spread at the highest possible level.
+     * Like {@link #choose}, but for a move that spreads an extent over more failure domains. The destination must stay
+     * below the high-water mark, and either be in a preferred zone that lacks its share, or improve the spread at the
+     * highest possible level.
      *
      * @param local the chunk on the volume's node, which is used if it qualifies, or {@link RowTable#NONE}.
      */
@@ -184,7 +188,8 @@ public final class MoveChoice {
     }
 
     /**
-     * Like {@link #choose}, but for a locality move, which must preserve the spread and the preferred zone's share.
+     * Like {@link #choose}, but moves a replica to the node where its volume is attached. The move must preserve the
+     * spread over failure domains and the preferred zone's share.
      *
      * @param local the chunk on the volume's node, which is the only possible destination, or {@link RowTable#NONE}.
      */
@@ -199,8 +204,8 @@ public final class MoveChoice {
     }
 
     /**
-     * Returns whether balance may move a local replica off a chunk: its disk is degraded, or it remains too full for a
-     * locality move to bring one back.
+     * Returns whether balance may move a replica away from the node where its volume is attached: the chunk's disk is
+     * degraded, or it remains too full for the replica to be moved back.
      */
     public boolean mayEvict(final PlacementRequest newRequest, final int from) {
         final int inTier = SpaceClass.tier(newRequest.spaceClass());
@@ -255,7 +260,10 @@ public final class MoveChoice {
         }
     }
 
-    /** {@return the row of the destination whose slot the move must wait for, or {@link RowTable#NONE}} */
+    /**
+     * {@return the table row of the destination that the move must wait for because it is busy with other copies, or
+     * {@link RowTable#NONE}}
+     */
     public int awaited() {
         return awaited;
     }
@@ -296,8 +304,8 @@ public final class MoveChoice {
     }
 
     /**
-     * Searches the current spread step for a destination. Waiting for a slot on a beneficial chunk is preferred to
-     * using another chunk.
+     * Searches the current set of equally well-spread chunks for a destination, and returns its row or {@code NONE}.
+     * Waiting for a busy chunk that serves the move's purpose is preferred to using another chunk.
      */
     private int searchStep() {
         final int free = emptiestThatTakes(request.takesSlot());

@@ -43,7 +43,10 @@ public final class Placement {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final AllowedRegion allowed;
-    /** The positions currently allowed. Each spread step derives its region from these. */
+    /**
+     * The chunks currently allowed for the segment. Each attempt to find an unused failure domain narrows a copy of
+     * this set.
+     */
     private final Region whole;
 
     private final Region region;
@@ -286,14 +289,17 @@ public final class Placement {
         return position;
     }
 
-    /** Returns whether to wait for a slot instead of trying fuller chunks, which moves do unless they protect data. */
+    /**
+     * Returns whether to wait for a suitable chunk that is busy with other copies instead of trying fuller chunks.
+     * Moves wait, unless they protect data.
+     */
     private boolean waitsForSlot() {
         return lacksSlot() && !request.protects();
     }
 
     /**
-     * Returns a position on a critical node that has no segment of the extent yet, or {@code NONE} to let the
-     * preferences decide. A preferred chunk goes first if enough segments remain.
+     * Returns the position of a chunk on a node that the extent must still use to avoid stranding free space, or
+     * {@code NONE} to let the preferences decide. A preferred chunk goes first if enough segments remain.
      */
     private int nextCritical() {
         if (!mayHaveCriticalNodes) {
@@ -337,7 +343,10 @@ public final class Placement {
                 && choice.hasSlot(chunk);
     }
 
-    /** Chooses a position within a scope and free-space group, or returns {@link RowTable#NONE}. */
+    /**
+     * Chooses a chunk within a part of the pool ({@code scope}) and a free-space class ({@code group}). Returns its
+     * topology position, or {@link RowTable#NONE}.
+     */
     private int choose(final int scope, final int group) {
         if ((exhausted & 1 << (scope * GROUPS + group)) != 0) {
             return RowTable.NONE;
@@ -384,8 +393,8 @@ public final class Placement {
     }
 
     /**
-     * Advances to the next spread step, and returns false if there is none. It reopens the view, because another group
-     * may have been used meanwhile.
+     * Relaxes the failure domain separation by one step, and returns false if it cannot be relaxed further. It
+     * reselects the candidate set {@code view}, because another may have been used meanwhile.
      */
     private boolean advanceStep(final int view) {
         whole.open(view);
@@ -398,8 +407,8 @@ public final class Placement {
     }
 
     /**
-     * Returns whether steps known to be empty may be skipped. They may not for oversize segments, where skipping would
-     * omit random draws, or while tracing, which must show every step.
+     * Returns whether search steps known to have no candidates may be skipped. They may not for segments larger than an
+     * extent, where skipping would omit random draws, or while tracing, which must show every step.
      */
     private boolean skipsSteps() {
         return !choice.isOversize() && !choice.isTraced();
@@ -418,18 +427,21 @@ public final class Placement {
         return RowTable.NONE;
     }
 
-    /** Returns whether a suitable chunk was rejected only for lack of a slot, so that waiting may help. */
+    /**
+     * Returns whether a suitable chunk was rejected only because it is at its limit of concurrent copies, so that
+     * waiting may help.
+     */
     public boolean lacksSlot() {
         return choice.busyCount() > 0;
     }
 
-    /** {@return the number of chunks found that were suitable but had no free slot} */
+    /** {@return the number of suitable chunks found that were at their limit of concurrent copies} */
     public int busyCount() {
         return choice.busyCount();
     }
 
     /**
-     * Returns the row of a suitable chunk without a free slot.
+     * Returns the table row of a suitable chunk that is at its limit of concurrent copies.
      *
      * @param i an index below {@link #busyCount}.
      */
@@ -437,7 +449,7 @@ public final class Placement {
         return choice.busyChunk(i);
     }
 
-    /** {@return the chooser within a region, for explanations} */
+    /** {@return the object that picks one of the allowed chunks, for explanations} */
     public RegionChoice choice() {
         return choice;
     }

@@ -178,7 +178,10 @@ public final class PlacementCheck {
         return searchSteps(chunk, belowHighWater);
     }
 
-    /** Searches the spread steps, widest spread first, until one contains the chunk itself or an alternative to it. */
+    /**
+     * Searches for a better chunk, starting with the widest failure domain separation and relaxing it until the chunk
+     * itself or an alternative qualifies.
+     */
     private Found searchSteps(final int chunk, final boolean belowHighWater) {
         final int position = order.position(chunk);
         final boolean isInGroup = !belowHighWater || !isAboveHighWater(chunk);

@@ -65,7 +65,7 @@ public final class PlacementRequest {
         limitedClass = SpaceClass.of(SpaceClass.tier(spaceClass), 0, SpaceClass.priority(spaceClass));
     }
 
-    /** Requires a free slot on the chosen chunk. */
+    /** Requires that the chosen chunk can run one more concurrent copy. */
     public void takeSlot() {
         takesSlot = true;
     }

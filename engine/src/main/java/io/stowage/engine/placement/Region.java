@@ -177,8 +177,8 @@ final class Region {
     }
 
     /**
-     * Selects a view and computes the weight of the whole range, which copies of this region inherit. Exclusions are
-     * weighed later, and only if needed.
+     * Selects the candidate set to draw from and computes the sampling weight of the whole range, which copies of this
+     * region inherit. Exclusions are weighed later, and only if needed.
      */
     void open(final int inView) {
         if (view != inView || openedAt != views.changes()) {
@@ -192,14 +192,14 @@ final class Region {
         isWorthTrying = wholeWeight * SPARSE >= ((long) high - low) * maxWeight;
     }
 
-    /** Prepares for drawing. Call it after changing the view or the exclusions. */
+    /** Prepares for random draws. Call it after changing the candidate set or the exclusions. */
     void prepareDraws() {
         span = (long) high - low - outSpan;
         isDense = isWorthTrying && span > 0;
         hits = 0;
     }
 
-    /** Returns the weight of the non-excluded positions in the view opened last. */
+    /** Returns the total sampling weight of the non-excluded chunks in the candidate set passed to {@link #open}. */
     long weigh() {
         if (!isWeighed) {
             weight = wholeWeight;
@@ -214,10 +214,10 @@ final class Region {
     }
 
     /**
-     * Draws a position from the open view in proportion to its weight, or returns {@link RowTable#NONE} if the region
-     * has none. It uses rejection sampling if the view is dense, and a search by cumulative weight otherwise or after
-     * several misses. Both have the same distribution, so mixing them adds no bias. Only misses cause unpredictable
-     * branches.
+     * Draws a candidate chunk at random in proportion to its weight, and returns its position, or {@link RowTable#NONE}
+     * if the region has none. It uses rejection sampling if candidates are dense, and a search by cumulative weight
+     * otherwise or after several misses. Both have the same distribution, so mixing them adds no bias. Only misses
+     * cause unpredictable branches.
      */
     int draw() {
         return draw(0, cluster.random());
@@ -323,8 +323,8 @@ final class Region {
     }
 
     /**
-     * Returns the region's first position with the largest value in a tree's plane, or {@link RowTable#NONE} if all are
-     * zero.
+     * Returns the region's first position with the largest value in tree number {@code plane} of {@code values}, or
+     * {@link RowTable#NONE} if all are zero.
      */
     int positionOfMax(final MaxTree values, final int plane) {
         int best = RowTable.NONE;

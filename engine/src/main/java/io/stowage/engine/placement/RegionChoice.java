@@ -81,12 +81,15 @@ public final class RegionChoice {
         busyCount = 0;
     }
 
-    /** Returns whether the last choice found chunks with space for the segment, but none with a free slot. */
+    /**
+     * Returns whether the last choice found chunks with space for the segment, but all were at their limit of
+     * concurrent copies.
+     */
     boolean lacksSlot() {
         return lacksSlot;
     }
 
-    /** Returns how many suitable chunks without a free slot were found for the current extent. */
+    /** Returns how many suitable chunks found for the current extent were at their limit of concurrent copies. */
     int busyCount() {
         return busyCount;
     }
@@ -129,7 +132,8 @@ public final class RegionChoice {
     }
 
     /**
-     * Chooses the position of a chunk in a view, or returns {@link RowTable#NONE} if the region has no suitable one.
+     * Chooses a chunk from the candidate set {@code view}: the preferred one if suitable, or else the best of a few
+     * random ones. Returns its position, or {@link RowTable#NONE} if the region has no suitable one.
      */
     int draw(final int view, final boolean belowHighWater) {
         if (preferred != RowTable.NONE && isPreferredIn(view, belowHighWater)) {
@@ -172,8 +176,8 @@ public final class RegionChoice {
     }
 
     /**
-     * Returns whether the chunk has a free slot, or none is needed. If not, it records the chunk as one worth waiting
-     * for.
+     * Returns whether the chunk can run one more copy, or the request does not need it to. If not, it records the chunk
+     * as one worth waiting for.
      */
     boolean hasSlot(final int chunk) {
         final boolean has = !request.takesSlot() || slots.of(chunk) > 0;
@@ -218,8 +222,8 @@ public final class RegionChoice {
     }
 
     /**
-     * Picks the best of several drawn chunks with a free slot. If there is none, it looks up the chunks with the most
-     * free slots.
+     * Picks the best of several random chunks that can run one more copy. If there is none, it tries the chunks that
+     * are running the fewest copies.
      */
     private void drawWithSlot(final int view, final boolean belowHighWater) {
         if (region.weigh() == 0) {

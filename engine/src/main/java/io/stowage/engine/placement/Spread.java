@@ -239,7 +239,10 @@ final class Spread {
         return siblings;
     }
 
-    /** Sets the region to the first, best step within the allowed chunks. */
+    /**
+     * Starts the search for the next segment's location: sets the region to the allowed chunks in zones that the extent
+     * does not use yet.
+     */
     void first(final Region allowed) {
         level = TopologyOrder.ZONE;
         bound = NO_BOUND;
@@ -253,12 +256,18 @@ final class Spread {
         restrict(allowed);
     }
 
-    /** Continues with the step that placed the previous segment, excluding the domain that it now occupies. */
+    /**
+     * Continues the search at the degree of separation that placed the previous segment, excluding the failure domain
+     * that it now occupies.
+     */
     void resume() {
         excludeOccupied();
     }
 
-    /** Sets the region to the next step. Returns false if no step remains at or above {@code lowestLevel}. */
+    /**
+     * Sets the region to the chunks with the next best failure domain separation. Returns false if none remains at or
+     * above {@code lowestLevel}.
+     */
     boolean next(final Region allowed, final int lowestLevel) {
         if (count == 0) {
             return false;
@@ -281,8 +290,8 @@ final class Spread {
     }
 
     /**
-     * Returns the level at which the current step gives the segment its own domain. It is below NODE if the segment
-     * shares a node.
+     * Returns the topology level at which the chunks being searched give the segment a failure domain of its own. It is
+     * below NODE if the segment shares a node.
      */
     int level() {
         return level;

@@ -54,7 +54,8 @@ final class UnsettledSpace {
     }
 
     /**
-     * Computes the corrections for a pool's tier.
+     * Prepares the estimates of soon-to-be-freed space for a pool's tier, allowing for extent managers that have
+     * restarted or are overdue.
      *
      * @param reporter the row of an extent manager known to be responsive, which never counts as overdue, or
      *     {@link RowTable#NONE}.

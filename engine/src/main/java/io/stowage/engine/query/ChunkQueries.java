@@ -29,7 +29,7 @@ import io.stowage.engine.state.Term;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
-/** Answers queries for the list of chunks and for their space accounting terms. */
+/** Answers queries for the list of chunks and for the breakdown of their used space. */
 final class ChunkQueries {
     private final Replies replies;
     private final NodeTable nodes;

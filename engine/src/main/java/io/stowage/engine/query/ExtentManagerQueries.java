@@ -31,7 +31,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
-/** Answers queries for the list of extent managers and for their reservations by space version. */
+/**
+ * Answers queries for the list of extent managers and for their open reservations, grouped by space version (their
+ * report counter).
+ */
 final class ExtentManagerQueries {
     private final Replies replies;
     private final ExtentManagerTable ems;
@@ -183,8 +186,8 @@ final class ExtentManagerQueries {
     }
 
     /**
-     * Returns the smallest width that the extent manager's extents on a chunk may have, or 0 if unknown. Widths are
-     * tracked only per pool and tier.
+     * Returns the fewest segments that any of the extent manager's extents on a chunk may have, or 0 if unknown. This
+     * is tracked only per pool and tier.
      */
     private int narrowestOn(final int em, final int chunk) {
         long all = 0;

@@ -19,10 +19,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Ranks an extent's chunks as candidates for its lease: healthy before degraded, then not isolated before isolated,
- * then by fewest degraded paths to the others, then by fewest copies. Ties keep the query's order, so a client lists
- * its preference first. Unresponsive chunks are omitted. From feature level 4 on, draining chunks come last and sinks
- * count as copies.
+ * Ranks an extent's chunks as candidates for serving its I/O (the lease owner): healthy before degraded, then not
+ * isolated before isolated, then by fewest degraded paths to the others, then by fewest running copies. Ties keep the
+ * query's order, so a client lists its preference first. Unresponsive chunks are omitted. From feature level 4 on,
+ * draining chunks come last and moves down to the CAPACITY tier count as copies.
  */
 final class LeaseOwnerQueries {
     private static final int REMOVING = 1 << 27;
@@ -113,8 +113,8 @@ final class LeaseOwnerQueries {
     }
 
     /**
-     * Returns the chunk's running plus waiting sinks. The chunk and the extent managers both report the running ones,
-     * and either may be outdated, so the larger count is used.
+     * Returns the chunk's running plus waiting sinks (moves of data down to the CAPACITY tier). The chunk and the
+     * extent managers both report the running ones, and either may be outdated, so the larger count is used.
      */
     private int sinks(final int chunk) {
         int running = 0;

@@ -20,7 +20,11 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** How many placements an extent manager may prefetch, and which it must release. None is allowed of an extent that cannot exist; a reservation for it gets the reason. */
+/**
+ * Answers queries for how many placements an extent manager may reserve in advance (prefetch), and which of them it
+ * must release. For a kind of extent that cannot be granted, the allowance is 0; a reservation request returns the
+ * reason.
+ */
 final class PrefetchQueries {
     private static final int DEFAULT_POOL_ROW = 0;
     private static final int NO_CLASS = -1;
@@ -121,7 +125,10 @@ final class PrefetchQueries {
         return (tier | provision | priority) > 1 ? NO_CLASS : SpaceClass.of(tier, provision, priority);
     }
 
-    /** Fills in the request; false if no such extent can be granted. */
+    /**
+     * Fills in the placement request from a query's parameters. Returns false if they are invalid or the licence has
+     * expired.
+     */
     private boolean describe(
             final long poolId, final int spaceClass, final int width, final long bytes, final long nowMs) {
         final int pool = poolId == 0 ? DEFAULT_POOL_ROW : tables.pools.findById((int) poolId);

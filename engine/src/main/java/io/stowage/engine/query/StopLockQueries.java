@@ -12,7 +12,7 @@ import io.stowage.engine.state.StopCheckTable.Field;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 
-/** Answers queries for the holder of the stop lock. */
+/** Answers queries for the holder of the stop lock, which lets only one operator at a time take nodes down. */
 final class StopLockQueries {
     private final StopCheckTable checks;
     private final StopNodeTable sets;

@@ -9,11 +9,11 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Computes how long an extent manager has been unresponsive, and when its slots expire. As for chunks, Stowage's own
- * pauses do not count.
+ * Computes how long an extent manager has been unresponsive, and when its slots (permits to run copies) expire. As for
+ * chunks, Stowage's own pauses do not count.
  */
 public final class ExtentManagerLiveness {
-    /** Means that slots never expire, as below feature level 3. */
+    /** Means that an unresponsive extent manager's copy permits never expire, as below feature level 3. */
     private static final long NEVER = -1;
 
     private final ClusterTable cluster;
@@ -42,8 +42,8 @@ public final class ExtentManagerLiveness {
     }
 
     /**
-     * Returns the time until the extent manager's slots expire: 0 if it is responsive or holds none, or -1 if they
-     * never do.
+     * Returns the time until the extent manager's slots (permits to run copies) expire: 0 if it is responsive or holds
+     * none, or -1 if they never do.
      */
     public long slotExpiryInMs(final int em, final long nowMs) {
         if (!holdsSlots(em) || unresponsiveMs(em, nowMs) == 0) {
@@ -57,8 +57,8 @@ public final class ExtentManagerLiveness {
     }
 
     /**
-     * Returns how much longer the extent manager can be unresponsive before its slots expire. Negative if they are
-     * overdue.
+     * Returns how much longer the extent manager can be unresponsive before its permits to run copies expire. Negative
+     * if they are overdue.
      */
     long leftMs(final int em, final long nowMs) {
         return sessionTimeoutMs() + config.value(Setting.COPY_DEADLINE_MS) - sinceAliveMs(em, nowMs);

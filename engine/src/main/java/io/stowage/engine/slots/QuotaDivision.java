@@ -13,12 +13,15 @@ final class QuotaDivision {
     private static final int NO_ROW = RowTable.NONE;
 
     /**
-     * The minimum time for which a single slot is kept while others wait, so that it runs a few commands instead of
-     * always being in transfer.
+     * The minimum time for which an extent manager keeps its only concurrency permit while others wait, so that the
+     * permit gets used instead of always being in transfer.
      */
     private static final long QUANTUM_MS = 10_000;
 
-    /** Applies a new allowance to a quota row, and raises its bound if necessary. */
+    /**
+     * Sets how many concurrent commands a quota allows, and raises the upper bound on its running commands if
+     * necessary.
+     */
     @FunctionalInterface
     interface Changes {
         void allow(int row, int commands);
@@ -54,7 +57,10 @@ final class QuotaDivision {
         }
     }
 
-    /** Reduces the allowances to a total of {@code limit}, even if that takes a holder's last slot. */
+    /**
+     * Reduces the extent managers' concurrency allowances to a total of {@code limit}, even if that leaves some with
+     * none.
+     */
     void cutTo(final int chunk, final int kind, final int limit, final Changes changes) {
         final int first = rows.firstSharing(chunk, kind);
         count(first, limit);
@@ -99,8 +105,8 @@ final class QuotaDivision {
     }
 
     /**
-     * Returns the row that has waited longest without a slot, if one is free or its own bound still covers one.
-     * Otherwise returns {@link #NO_ROW}.
+     * Returns the quota row that has waited longest with an allowance of zero, if the shared limit permits giving it
+     * one command. Otherwise returns {@link #NO_ROW}.
      */
     private int longestStarving(final int first) {
         int longest = NO_ROW;
@@ -148,8 +154,9 @@ final class QuotaDivision {
     }
 
     /**
-     * Returns the row that should give up a slot: the largest allowance, with ties going to the longest holder. Unless
-     * over the limit, a last slot is taken only after it has been used, or it would circulate forever.
+     * Returns the quota row that should give up a concurrency permit: the one with the most, with ties going to the
+     * longest holder. Unless over the limit, a last permit is taken only after it has been used, or it would circulate
+     * forever.
      */
     private int holder(final int first, final boolean isOverLimit) {
         int holder = NO_ROW;

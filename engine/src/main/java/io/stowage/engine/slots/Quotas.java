@@ -21,8 +21,8 @@ import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Limits how many sinks (per lease owner) and elevates (per cluster) each extent manager may run at once, independently
- * of reservations.
+ * Limits how many moves between tiers each extent manager may run at once, independently of reservations: sinks (down,
+ * limited per serving chunk) and elevates (up, limited per cluster).
  *
  * <p>Messages can be lost, delayed or duplicated, and either side can restart. Each quota therefore has an
  * <em>allowance</em> and a <em>bound</em>: the most that can be running under any allowance that the extent manager may
@@ -82,7 +82,10 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Returns the chunk row that a quota applies to. Elevate quotas are cluster-wide, whatever chunk is named. */
+    /**
+     * Returns the table row of the chunk that a quota applies to. Returns {@code CLUSTER} for moves up to the
+     * PERFORMANCE tier, whose quota is cluster-wide.
+     */
     private int chunkOf(final int kind, final int id) {
         return kind == CommandKind.ELEVATE.value() ? CLUSTER : chunks.findById(id);
     }
@@ -189,8 +192,8 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /**
-     * Sets a restarted extent manager's allowances to zero. The bounds remain, because its earlier commands may still
-     * be running.
+     * Sets a restarted extent manager's concurrency allowances to zero. Its earlier commands may still be running, so
+     * they still count against the shared limits.
      */
     public void restarted(final int em) {
         for (int row = ems.firstQuota(em); row != RowTable.NONE; row = rows.next(row)) {
@@ -213,7 +216,9 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Immediately cuts the allowances to the sink and elevate limits, which may have been lowered. */
+    /**
+     * Immediately cuts the allowances for concurrent moves between tiers to their limits, which may have been lowered.
+     */
     public void enforceLimits(final CommandContext from) {
         enforceElevateLimit(from);
         final int sink = CommandKind.SINK.value();
@@ -222,7 +227,10 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Immediately cuts the elevate allowances to their limit, which depends on free space from feature level 4 on. */
+    /**
+     * Immediately cuts the allowances for concurrent moves up to the PERFORMANCE tier to their limit, which depends on
+     * free space from feature level 4 on.
+     */
     public void enforceElevateLimit(final CommandContext from) {
         command = from;
         senderEm = RowTable.NONE;
@@ -237,8 +245,8 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /**
-     * Revokes the sink quotas of a removed chunk. Their holders are notified, because a chunk with the same ID may
-     * register later.
+     * Revokes a removed chunk's quotas for moving data down to the CAPACITY tier. Their holders are notified, because a
+     * chunk with the same ID may register later.
      */
     public void chunkRemoved(final CommandContext from, final int chunk) {
         command = from;

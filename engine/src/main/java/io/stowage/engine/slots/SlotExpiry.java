@@ -38,7 +38,10 @@ public final class SlotExpiry {
         }
     }
 
-    /** Reclaims overdue slots. Called on each tick from feature level 3 on. */
+    /**
+     * Reclaims the copy permits and quotas of extent managers that have been unresponsive for too long. Called on each
+     * tick from feature level 3 on.
+     */
     public void onTick(final CommandContext command) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em) && liveness.holdsSlots(em) && liveness.leftMs(em, command.timestampMs()) < 0) {

@@ -50,7 +50,7 @@ public final class Slots {
         this.replies = replies;
     }
 
-    /** Returns the number of the extent manager's repositions that hold slots. */
+    /** Returns the number of segment copies (rebuilds and moves) that the extent manager is recorded as running. */
     public int held(final int em) {
         return running.countOf(em);
     }
@@ -70,9 +70,9 @@ public final class Slots {
     }
 
     /**
-     * Returns whether a reposition of this urgency can get a slot on the chunk. A move cannot while something more
-     * urgent waits there, unless the chunk is idle: that waiter is then blocked by another chunk, and nothing here
-     * would ever dequeue it.
+     * Returns whether the chunk can run one more copy of this urgency. A move cannot start while something more urgent
+     * waits there, unless the chunk is idle: that waiter is then blocked by another chunk, and nothing here would ever
+     * dequeue it.
      */
     public boolean isFree(final int chunk, final int urgency) {
         return free(chunk, urgency) > 0
@@ -89,13 +89,14 @@ public final class Slots {
         return urgency < MIN_REBUILD_URGENCY && cluster.level() >= FeatureLevel.V0_3;
     }
 
-    /** {@return whether the table of running repositions has a free row} */
+    /** {@return whether the table of running segment copies has space for another} */
     public boolean hasFreeRow() {
         return !running.isFull();
     }
 
     /**
-     * Takes a slot on the destination and on each source that is read, and returns the reposition's number.
+     * Records a running segment copy, counts it against the concurrency limits of its destination and sources, and
+     * returns its number.
      *
      * @param em the row of the extent manager that runs it.
      * @param destination the row of the chunk to be written.
@@ -117,7 +118,10 @@ public final class Slots {
         return number;
     }
 
-    /** Ends one reposition and frees its slots. Does nothing if it is unknown or belongs to another extent manager. */
+    /**
+     * Ends one segment copy, so that its chunks can run another. Does nothing if it is unknown or belongs to another
+     * extent manager.
+     */
     public void end(final CommandContext command, final int em, final long number) {
         final int row = running.find(number);
         if (row != RowTable.NONE && running.em(row) == em) {
@@ -128,8 +132,8 @@ public final class Slots {
     }
 
     /**
-     * Ends an extent manager's repositions numbered from {@code first} to {@code last}, inclusive, whose space version
-     * is less than {@code below}.
+     * Ends an extent manager's segment copies numbered from {@code first} to {@code last}, inclusive, that were
+     * reserved under a space version (its report counter) less than {@code below}.
      *
      * @param from the row at which to start in its list, which is sorted newest first.
      * @return the first row numbered below {@code first}, or {@link RowTable#NONE}.
@@ -147,7 +151,7 @@ public final class Slots {
         return row;
     }
 
-    /** Frees all slots of a removed or expired extent manager, and drops it from the wait queues. */
+    /** Frees all copy permits of a removed or expired extent manager, and drops it from the wait queues. */
     public void releaseAll(final CommandContext command, final int em) {
         waiters.removeExtentManager(em);
         while (ems.firstReposition(em) != RowTable.NONE) {
@@ -173,7 +177,7 @@ public final class Slots {
         }
     }
 
-    /** Queues an extent manager for notification when the chunk has a free slot. */
+    /** Queues an extent manager for notification when the chunk can run another copy. */
     public void await(final int chunk, final int em, final int urgency) {
         waiters.add(chunk, em, urgency);
     }
@@ -211,7 +215,7 @@ public final class Slots {
         waiters.clearRow(chunk);
     }
 
-    /** Checks the slot counts against the running repositions. */
+    /** Checks each chunk's count of running copies against the table of those copies. */
     public void verify() {
         final int[] held = new int[Math.max(1, chunks.highWater())];
         int found = 0;

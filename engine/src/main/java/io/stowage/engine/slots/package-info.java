@@ -1,6 +1,6 @@
 /**
- * Concurrency limits: slots for repositions, which are taken together with their space, and quotas for sinks and
- * elevates.
+ * Concurrency limits: slots for rebuilds and moves, which are taken together with their space, and quotas for moving
+ * data between tiers.
  */
 @NullMarked
 package io.stowage.engine.slots;

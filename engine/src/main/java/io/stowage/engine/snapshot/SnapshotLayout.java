@@ -7,16 +7,16 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the snapshot format, which is little-endian.
+ * Defines the snapshot format, which is little-endian. Each field is preceded by its byte offset.
  *
  * <pre>
  *  header, 64 bytes
- *   0 magic "STOWSNAP"    8 format           12 tables
- *  16 position           24 timestamp, ms    32 commands
- *  40 state hash         48 XXH3 of the bytes before   56 zeros
- *  then for each table, in the order of the engine
- *   0 length, bytes       4 zeros             8 XXH3 of the bytes
- *  16 the used bytes of the table: header and rows up to the high water mark
+ *   0 magic "STOWSNAP"    8 format number            12 number of tables
+ *  16 log position       24 timestamp, ms            32 number of entries applied
+ *  40 state hash         48 XXH3 of bytes 0 to 47    56 zeros
+ *  then for each table, in the engine's order
+ *   0 length in bytes     4 zeros                     8 XXH3 of the table's bytes
+ *  16 the table's bytes: its header and its rows up to the high-water mark
  * </pre>
  *
  * Indexes are rebuilt from the rows and are not stored. The feature level determines the set of tables and their row

@@ -56,7 +56,9 @@ public final class AllocationItem extends ReservationItem {
     private boolean leavesHeadroom;
     private boolean isReclassified;
 
-    /** Whether the item is subject to {@code ELEVATE_LOAD_PPM}. */
+    /**
+     * Whether the item moves unpinned data up to the PERFORMANCE tier, and so is subject to {@code ELEVATE_LOAD_PPM}.
+     */
     private boolean isElevated;
 
     private int localNode;

@@ -10,7 +10,10 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
-/** Checks the space limits for elevating and reclassifying extents, from feature level 4 on. */
+/**
+ * Checks the space limits for moving an extent up to the PERFORMANCE tier and for changing its space class in place,
+ * from feature level 4 on.
+ */
 final class ConversionLimits {
     private final ConfigTable config;
     private final PoolTable pools;

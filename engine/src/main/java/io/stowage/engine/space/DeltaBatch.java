@@ -5,7 +5,8 @@ import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.SpaceClass;
 
 /**
- * Collects the changes of one delta command, so that all are validated before any is applied. One instance is reused.
+ * Collects the changes of one delta (a correction to the last space report), so that all are validated before any is
+ * applied. One instance is reused.
  */
 final class DeltaBatch {
     /** Twice the maximum number of rows, because each row of a provision change yields two changes. */

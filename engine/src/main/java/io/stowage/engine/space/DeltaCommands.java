@@ -51,7 +51,7 @@ public final class DeltaCommands {
         this.batch = new DeltaBatch(chunks.capacity());
     }
 
-    /** Applies signed changes to reported rows. */
+    /** Applies signed corrections to the totals in the sender's last space report. */
     public void spaceDelta(final CommandContext command) {
         delta.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, delta.version());
@@ -95,7 +95,7 @@ public final class DeltaCommands {
         finish(command, em);
     }
 
-    /** Subtracts the segments of deleted extents from the reported rows. */
+    /** Subtracts the segments of deleted extents from the totals in the sender's last space report. */
     public void removeExtents(final CommandContext command) {
         removal.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, removal.version());

@@ -15,14 +15,15 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
- * Tracks the extent widths in use in each pool and tier: from grants until a report covers them, and then from the
- * reports. If an extent manager does not report widths, all widths ever granted to it count until it has no data there.
+ * Tracks the extent widths (segments per extent) in use in each pool and tier: from reservations until a report covers
+ * them, and then from the reports. If an extent manager does not report widths, all widths ever granted to it count
+ * until it has no data there.
  */
 public final class ExtentWidths {
-    /** The width mask of a report that does not list widths. */
+    /** The mask used for a report that does not list its extent widths (segments per extent). */
     static final long NOT_REPORTED = 0;
 
-    /** The mask of all valid widths, with bit w set for width w. */
+    /** The mask of all valid extent widths, with bit w set for extents of w segments. */
     static final long ALL = (2L << Limits.MAX_SEGMENTS_PER_EXTENT) - 2;
 
     private final ClusterTable cluster;
@@ -40,8 +41,8 @@ public final class ExtentWidths {
     }
 
     /**
-     * Records the width of granted extents. If the table is full the width is ignored, which can affect only requests
-     * for the pool's last free space.
+     * Records how many segments the granted extents have. If the table is full this is ignored, which can affect only
+     * requests for the pool's last free space.
      */
     void granted(final int em, final int slot, final int pool, final int tier, final int width) {
         final int found = widths.find(em, pool, tier);
@@ -69,8 +70,8 @@ public final class ExtentWidths {
     }
 
     /**
-     * Updates the widths after a report has been applied. {@link #markHeld} must have been called for each of its pools and
-     * tiers.
+     * Updates an extent manager's widths (segments per extent) after its report has been applied. {@link #markHeld}
+     * must have been called for each of its pools and tiers.
      */
     void reported(final int em, final long version, final long reportedWidths) {
         final long ungranted = cluster.level() >= FeatureLevel.V0_4 ? reportedWidths & ~knownAnywhere(em) : 0;
@@ -128,7 +129,7 @@ public final class ExtentWidths {
         }
     }
 
-    /** Deletes the widths of a removed extent manager. */
+    /** Deletes the recorded widths (segments per extent) of a removed extent manager. */
     void removeAll(final int em) {
         reported(em, Long.MAX_VALUE, NOT_REPORTED);
     }

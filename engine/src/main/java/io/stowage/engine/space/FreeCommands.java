@@ -16,8 +16,8 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Handles the release of unused reservations, under the space version that made them. A command releases all of its
- * segments or none.
+ * Handles the release of unused reservations. A command names the space version (the extent manager's report counter)
+ * under which they were made, and releases all of its segments or none.
  */
 public final class FreeCommands {
     private final ExtentManagers senders;
@@ -70,7 +70,7 @@ public final class FreeCommands {
         free(command, version, bytes, tier, provision, priority, false);
     }
 
-    /** Releases reservations for the destinations of repositions. */
+    /** Releases space reserved on the destinations of rebuilds and moves. */
     public void freeForReposition(final CommandContext command) {
         reposition.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long version = reposition.version();

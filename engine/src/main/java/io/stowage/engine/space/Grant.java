@@ -18,8 +18,6 @@ import io.stowage.engine.state.SpaceClass;
  *  granted    listed in the reply; no table has changed
  *  counted    added to the candidate index, so that the next choice accounts for them
  *  written    stored in all tables
- *
- *  segments   0 ....... written ....... counted ....... granted
  * </pre>
  *
  * The client waits only for the first state, and writing in batches lets cache misses overlap. The tables may therefore
@@ -29,13 +27,13 @@ import io.stowage.engine.state.SpaceClass;
  *  before                          granted segments are
  *  the next extent                 counted; also written if a chunk nears a limit or the free-space index is open
  *  a choice that reads the tables  written (see {@link Placement#usesIndexOnly})
- *  a refusal for lack of rows      written, since they may need less than one row each
- *  a headroom check                written, unless the index shows that there is enough
- *  the funnel of a refusal         written
+ *  a refusal for a full table      written, since they may need less than one row each
+ *  a rebuild headroom check        written, unless the index shows that there is enough
+ *  a refusal's filter statistics   written
  *  the next item or command        written
  * </pre>
  *
- * The destination of a reposition is written immediately.
+ * The destination of a rebuild or move is written immediately.
  */
 public final class Grant {
     private final Reservations reservations;
@@ -52,13 +50,19 @@ public final class Grant {
         this.candidates = candidates;
     }
 
-    /** Starts a command whose items are reserved under an extent manager's version slot. */
+    /**
+     * Starts a reservation command. {@code versionSlot} is the index of the extent manager's space version (report
+     * counter) under which its items are recorded.
+     */
     void open(final int emRow, final int versionSlot) {
         em = emRow;
         slot = versionSlot;
     }
 
-    /** Ends the command: writes pending grants, and closes the space version if it has no reservations. */
+    /**
+     * Ends the command: writes pending grants to the tables, and frees the entry for its space version if nothing is
+     * reserved under it.
+     */
     void close() {
         write();
         reservations.closeVersionIfEmpty(em, slot);
@@ -124,7 +128,10 @@ public final class Grant {
         return limit.left(segments.pool(), tier, width);
     }
 
-    /** Writes pending grants, then computes the funnel for a refusal. */
+    /**
+     * Writes pending grants to the tables, then counts the chunks left after each placement filter, to explain a
+     * refusal.
+     */
     void countFunnel(final FunnelCount funnel, final PlacementRequest request) {
         write();
         funnel.count(request);
@@ -156,15 +163,15 @@ public final class Grant {
     }
 
     /**
-     * Grants the first segment as a reposition's destination. It is written immediately, because the item makes no
-     * further choice.
+     * Reserves space for the first segment as the destination of a rebuild or move. It is written immediately, because
+     * the item makes no further choice.
      */
     void addRx() {
         reservations.addRx(em, slot, segments.chunk(0), segments.spaceClass(), segments.bytes());
         granted = counted = written = 1;
     }
 
-    /** Records the width of the granted extents. */
+    /** Records how many segments each of the granted extents has. */
     void recordWidth(final ExtentWidths widths, final int width) {
         widths.granted(em, slot, segments.pool(), SpaceClass.tier(segments.spaceClass()), width);
     }

@@ -58,7 +58,10 @@ public final class Readiness {
         replies.send(command, ResultCode.OK);
     }
 
-    /** An older copy of the state was put back. Its reports are outdated, and reservations {@link RestoreWait wait} for new ones. */
+    /**
+     * Marks the extent managers' space reports as outdated after a backup is restored, so that reservations
+     * {@link RestoreWait wait} for new ones.
+     */
     public void onRestore(final CommandContext command) {
         cluster.restoredAtMs(command.timestampMs());
         restoreWait.onRestore();
@@ -79,12 +82,18 @@ public final class Readiness {
         }
     }
 
-    /** An extent manager has connected. */
+    /**
+     * Passes an extent manager's connection on to {@link RestoreWait}, which times the wait for new reports after a
+     * restore.
+     */
     public void onConnect(final long nowMs) {
         restoreWait.onContact(nowMs);
     }
 
-    /** A first report soon after a restore may come from an extent manager that stored its data after the backup. */
+    /**
+     * Marks an extent manager as awaited if it begins its first space report soon after a restore, because it may have
+     * stored its data after the backup.
+     */
     void onReportBegin(final int em, final long nowMs) {
         if (ems.lastVersion(em) == 0 && restoreWait.isOpen(nowMs)) {
             ems.outdated(em, true);

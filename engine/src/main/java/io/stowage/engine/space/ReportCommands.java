@@ -154,8 +154,8 @@ public final class ReportCommands {
     }
 
     /**
-     * Returns the row's local bytes, capped at its total. Clients count them separately from the ledger, so they may be
-     * ahead of it.
+     * Returns a report row's bytes of replicas on the node where their volume is attached, capped at the row's total; 0
+     * below feature level 4. Clients count them separately, so they may be ahead of that total.
      */
     private long localBytes(final ReportSpaceRowsDecoder.RowsDecoder row) {
         return cluster.level() < FeatureLevel.V0_4 ? 0 : Math.clamp(row.localBytes(), 0, row.bytes());

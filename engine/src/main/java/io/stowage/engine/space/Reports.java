@@ -15,8 +15,8 @@ import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Applies full space reports: the staged rows replace the extent manager's current ones, and reservations of lower
- * versions are dropped. {@link Settlement} updates the chunks' accounting terms.
+ * Applies full space reports: the received totals replace the extent manager's current ones, and the reservations that
+ * the report covers are dropped. {@link Settlement} updates the chunks' space counters.
  */
 public final class Reports implements Reservations.DropListener {
     private final ExtentManagerTable ems;
@@ -131,8 +131,8 @@ public final class Reports implements Reservations.DropListener {
     }
 
     /**
-     * Records a reservation covered by the report in its space row, for {@link #replace}. If there is no such row, it
-     * is settled at once.
+     * Records a reservation that the report covers in the matching space row, for {@link #replace}. If there is no such
+     * row, the chunk's space counters are updated at once.
      */
     @Override
     public void onDropped(final int em, final int chunk, final int spaceClass, final long bytes, final long rxBytes) {

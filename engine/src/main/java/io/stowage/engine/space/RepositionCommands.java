@@ -19,9 +19,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Handles the commands that start and end repositions. A reservation chooses the sources and the destination, reserves
- * space for the incoming copy (rx), and holds slots at both ends until the extent manager reports the end. Items are
- * independent.
+ * Handles the commands that start and end repositions (segment copies for rebuilds and moves). A reservation chooses
+ * the sources and the destination, reserves space for the incoming copy (rx), and holds concurrency slots at both ends
+ * until the extent manager reports the end. Items are independent.
  */
 public final class RepositionCommands {
     private final ClusterTable cluster;
@@ -89,7 +89,10 @@ public final class RepositionCommands {
         replies.send(command, reply.encodedLength());
     }
 
-    /** Frees the slots of finished repositions. Deltas and reports update their space separately. */
+    /**
+     * Frees the concurrency slots of finished rebuilds and moves. Space reports and their corrections update the space
+     * separately.
+     */
     public void end(final CommandContext command) {
         ends.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);

@@ -92,7 +92,10 @@ public final class RepositionItem extends ReservationItem {
     /** The move's purpose; null for a rebuild, and below feature level 3. */
     private @Nullable MovePurpose purpose;
 
-    /** The goal of a move whose purpose is {@link MovePurpose#OWN}. */
+    /**
+     * What a move that the extent manager chose itself ({@link MovePurpose#OWN}) should improve: spread, locality or
+     * neither.
+     */
     private MoveGoal goal = MoveGoal.NONE;
 
     /** Row of the node where the volume of a replica is attached, or {@link RowTable#NONE}. */
@@ -131,7 +134,10 @@ public final class RepositionItem extends ReservationItem {
         localChunks = new LocalChunks(tables, candidates);
     }
 
-    /** Sets whether the current command takes slots, which requires that its sender reports when repositions end. */
+    /**
+     * Sets whether the current command's copies count against the per-chunk concurrency limit, which requires that its
+     * sender reports when they end.
+     */
     void takesSlots(final boolean takes) {
         takesSlots = takes;
     }
@@ -309,8 +315,8 @@ public final class RepositionItem extends ReservationItem {
     }
 
     /**
-     * Returns whether balance must leave the segment in place because it is the local replica. Freeing space for a
-     * drain overrides this.
+     * Returns whether balance must leave the segment in place because it is the only replica on the node where its
+     * volume is attached. A full or degraded chunk, or freeing space for a drain, overrides this.
      */
     private boolean staysLocal() {
         return chunks.node(replace) == localNode

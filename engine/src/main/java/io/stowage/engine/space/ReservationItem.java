@@ -52,7 +52,7 @@ abstract class ReservationItem {
 
     /**
      * Refuses the item with {@code NO_DOMAIN} or {@code NO_SPACE} because no chunk can take the next segment, and
-     * computes the funnel.
+     * counts the chunks left after each placement filter.
      */
     final void refuseForChunks() {
         grant.countFunnel(funnel, request);

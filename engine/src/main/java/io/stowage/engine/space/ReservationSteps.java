@@ -41,14 +41,18 @@ public final class ReservationSteps {
         this.replies = replies;
     }
 
-    /** Returns whether the sender may reserve under this space version. Otherwise it also sends a refusal. */
+    /**
+     * Returns whether the sender may reserve: it is a connected extent manager, its space version (report counter) is
+     * current, and no reports are awaited. Otherwise it also sends a refusal.
+     */
     boolean accepts(final CommandContext command, final long version) {
         em = senders.identify(command);
         return em != RowTable.NONE && senders.acceptsVersion(command, em, version) && readiness.accepts(command);
     }
 
     /**
-     * Checks the item count and opens the space version for grants. On failure it sends a refusal and returns false.
+     * Checks the item count, and prepares to record reservations under a space version (the sender's report counter).
+     * On failure it sends a refusal and returns false.
      */
     boolean tryOpen(final CommandContext command, final long version, final int count) {
         if (count == 0) {

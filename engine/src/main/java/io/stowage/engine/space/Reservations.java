@@ -10,8 +10,8 @@ import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Adds, releases and drops reservations. It keeps the reservation rows, the totals per space version and the chunks'
- * pending terms consistent.
+ * Adds, releases and drops reservations. It keeps the reservation rows, the extent managers' totals and the chunks'
+ * reserved-byte counters consistent.
  */
 public final class Reservations {
     /** The batch size: large enough for cache misses to overlap, and small enough that the rows stay in cache. */
@@ -61,7 +61,7 @@ public final class Reservations {
         ems.addReserved(em, slot, (to - from) * bytes, to - from);
     }
 
-    /** Reserves space on the destination of a reposition. */
+    /** Reserves space on the destination of a rebuild or move. */
     void addRx(final int em, final int slot, final int chunk, final int spaceClass, final long bytes) {
         rows.addRx(findOrCreate(em, slot, chunk, spaceClass), bytes, 1);
         ems.addReservedRx(em, slot, bytes, 1);
@@ -101,7 +101,7 @@ public final class Reservations {
         return rx ? rows.rxBytes(row) : rows.bytes(row);
     }
 
-    /** Releases one reserved segment. It was never written, so its bytes do not move to another term. */
+    /** Releases one reserved segment. It was never written, so its bytes become free at once. */
     void release(final int em, final int slot, final int row, final long bytes) {
         rows.add(row, -bytes, -1);
         ems.addReserved(em, slot, -bytes, -1);
@@ -109,7 +109,7 @@ public final class Reservations {
         removeIfEmpty(em, slot, row);
     }
 
-    /** Releases the destination space of a reposition that never started. */
+    /** Releases the destination space of a rebuild or move that never started. */
     void releaseRx(final int em, final int slot, final int row, final long bytes) {
         rows.addRx(row, -bytes, -1);
         ems.addReservedRx(em, slot, -bytes, -1);
@@ -135,8 +135,8 @@ public final class Reservations {
     }
 
     /**
-     * Drops all reservations below a report's version: subtracts them from the pending terms and passes them to the
-     * callback.
+     * Drops all reservations made under a version below a report's, which now covers them: subtracts them from the
+     * chunks' reserved bytes and passes them to the callback.
      */
     void dropBelow(final int em, final long version, final DropListener dropped) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
@@ -164,7 +164,7 @@ public final class Reservations {
         ems.closeVersion(em, slot);
     }
 
-    /** Checks each space version's totals against its rows. */
+    /** Recomputes each extent manager's reserved bytes from the reservation rows, and checks the stored totals. */
     public void verify() {
         int found = 0;
         for (int em = 0; em < ems.highWater(); em++) {

@@ -6,10 +6,11 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Term;
 
 /**
- * Moves bytes between a chunk's accounting terms when an extent manager's reported rows change.
+ * Moves bytes between a chunk's space counters ({@link Term}) when an extent manager's reported totals change.
  *
  * <p>For each chunk and space class, let {@code old} and {@code new} be the reported bytes before and after, and
- * {@code dropped} the reservations that the report covers. Rx is space for incoming copies.
+ * {@code dropped} the reservations that the report covers. Rx is space for incoming copies, and thinNew is thin data
+ * not yet measured.
  *
  * <pre>
  *  thick:  thick   += new - old                thickRx += newRx - oldRx      (droppedRx is already subtracted)
@@ -18,15 +19,18 @@ import io.stowage.engine.state.Term;
  *          madeThin = min(new, removed thick bytes) for a report; a delta states the change exactly
  *          thinNominal += new - old            thinRx  += newRx - oldRx
  *  both:   prefetched += newPrefetched - oldPrefetched, and
- *          dropped  = max(0, reservations + oldPrefetched - newPrefetched), since unused stock is not live
+ *          dropped  = max(0, reservations + oldPrefetched - newPrefetched), as prefetched space holds no data
  * </pre>
  *
- * The maximum covers growth without a known reservation, such as a provision change or a state started afresh. A thin
- * segment thus counts in full from when it is known until its chunk has measured it. Later measurements remove any
+ * The maximum covers growth without a known reservation, such as a provision change or a restart from an empty state. A
+ * thin segment thus counts in full from when it is known until its chunk has measured it. Later measurements remove any
  * overcount.
  */
 public final class Settlement {
-    /** The cap on thinNew, whatever is reported. It is far above any real chunk's size and far below overflow. */
+    /**
+     * The cap on a chunk's new, unmeasured thin bytes, whatever is reported. It is far above any real chunk's size and
+     * far below overflow.
+     */
     private static final long MAX_THIN_NEW = 1L << 58;
 
     private final ChunkSpaceTable space;
@@ -44,11 +48,11 @@ public final class Settlement {
     }
 
     /**
-     * Applies a row's change to its chunk's terms.
+     * Applies a change in reported space to the chunk's space counters.
      *
      * @param growth the change in nominal bytes.
      * @param rxGrowth the change in bytes reserved for incoming copies.
-     * @param becameLive the bytes that left the pending or rx terms and may now hold data.
+     * @param becameLive the bytes that are no longer just reserved and may now hold data.
      */
     void settle(final int chunk, final int spaceClass, final long growth, final long rxGrowth, final long becameLive) {
         final int tier = SpaceClass.tier(spaceClass);

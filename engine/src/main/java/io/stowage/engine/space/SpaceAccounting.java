@@ -12,8 +12,8 @@ import io.stowage.engine.state.Term;
 import io.stowage.engine.table.Invariant;
 
 /**
- * Makes all changes to the chunks' space accounting terms, and keeps the totals derived from them consistent. Each
- * change is O(1).
+ * Makes all changes to the chunks' space counters ({@link Term}), and keeps the totals derived from them consistent.
+ * Each change is O(1).
  */
 public final class SpaceAccounting {
     private final ChunkSpaceTable space;
@@ -46,7 +46,10 @@ public final class SpaceAccounting {
         candidates.invalidate();
     }
 
-    /** Adds {@code delta} bytes to a {@link Term}, and updates the cluster's totals and the candidate index. */
+    /**
+     * Adds {@code delta} bytes to one of a chunk's space counters ({@link Term}), and updates the cluster's totals and
+     * the candidate index.
+     */
     void add(final int chunk, final int tier, final int priority, final int term, final long delta) {
         if (delta == 0) {
             return;
@@ -69,7 +72,8 @@ public final class SpaceAccounting {
     }
 
     /**
-     * Adds segments to their chunks' pending terms. It does not update the candidate index; {@link Grant} does that.
+     * Adds segments to their chunks' reserved-byte counters. It does not update the candidate index; {@link Grant} does
+     * that.
      */
     void reserve(final PlacedSegments segments, final int from, final int to) {
         final int tier = SpaceClass.tier(segments.spaceClass());
@@ -94,7 +98,7 @@ public final class SpaceAccounting {
      * @param failed the failed part of the capacity.
      * @param usedByNormal the measured thin bytes of NORMAL segments.
      * @param usedByPrioritized the measured thin bytes of PRIORITIZED segments.
-     * @param fence the latest fence that the chunk received before measuring, or negative if none.
+     * @param fence the log position in the last reply that the chunk received before measuring, or negative if none.
      * @param position the keepalive's log position, which a later fence must reach to cover the thin data that is live
      *     now.
      * @return whether the capacity changed; if so, call {@link CandidateIndex#chunkChanged}.
@@ -119,8 +123,8 @@ public final class SpaceAccounting {
         final boolean ages = space.term(chunk, tier, Term.THIN_NEW_FRESH) != 0;
         applyThinUsage(chunk, tier, 0, usedByNormal, covered);
         applyThinUsage(chunk, tier, 1, usedByPrioritized, covered);
-        // An aging generation that gains no bytes keeps its mark. A chunk whose fence always lags would never reach a
-        // mark that moved with every keepalive.
+        // Keep the log position that a measurement must reach unless bytes were added or covered. If it moved with
+        // every keepalive, a chunk whose fence always lags would never reach it.
         if (covered || ages) {
             space.seal(chunk, tier, position);
         }
@@ -128,8 +132,8 @@ public final class SpaceAccounting {
     }
 
     /**
-     * Stores the measured thin bytes and advances the generations of thinNew: the aging one is dropped if covered, and
-     * the fresh one starts aging. Data that became live after the measurement is thus never dropped.
+     * Stores the measured thin bytes and ages the unmeasured ones: the older generation is dropped if the measurement
+     * covers it, and the newer one joins it. Data that became live after the measurement is thus never dropped.
      */
     private void applyThinUsage(
             final int chunk, final int tier, final int priority, final long used, final boolean covered) {
@@ -225,7 +229,7 @@ public final class SpaceAccounting {
         }
     }
 
-    /** Checks the allocated totals of the chunks and the cluster against the terms. */
+    /** Checks the allocated totals of the chunks and the cluster against the individual space counters. */
     public void verify(final ChunkTable chunks) {
         final long[] capacity = new long[SpaceClass.TIERS];
         final long[] allocated = new long[SpaceClass.TIERS];

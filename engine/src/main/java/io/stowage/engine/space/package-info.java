@@ -1,5 +1,5 @@
 /**
- * Space accounting: each chunk's terms, and the reports and open reservations of extent managers.
+ * Space accounting: each chunk's space counters, and the reports and open reservations of extent managers.
  *
  * <p>Only this package changes the accounting. The dispatcher calls it, and placement reads its tables.
  */

@@ -26,7 +26,10 @@ import io.stowage.engine.state.StopCheckTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Stores the spread reports of extent managers, and notifies them when they must recount. */
+/**
+ * Stores each extent manager's spread report (how many failures its extents survive), and notifies the extent managers
+ * when they must recount.
+ */
 public final class SpreadCommands {
     private static final int DEFAULT_POOL_ROW = 0;
 
@@ -49,8 +52,8 @@ public final class SpreadCommands {
     }
 
     /**
-     * Replaces the sender's spread report. If the new one does not fit in the table, the old one is still dropped,
-     * because it may no longer be true.
+     * Replaces the sender's report of how many failures its extents survive. If the new one does not fit in the table,
+     * the old one is still dropped, because it may no longer be true.
      */
     public void report(final CommandContext command) {
         final int em = senders.identify(command);
@@ -155,8 +158,8 @@ public final class SpreadCommands {
     }
 
     /**
-     * Updates the extent manager's safety flags from a heartbeat. Called from feature level 4 on, after its counts of
-     * missing segments are stored.
+     * Records from a heartbeat whether the extent manager has degraded extents, is rebuilding, and sends spread
+     * reports. Called from feature level 4 on, after its counts of missing segments are stored.
      */
     public void onHeartbeat(final int em, final EmHeartbeatDecoder heartbeat) {
         final long missing = (long) ems.missing(em, Missing.AT_RISK)
@@ -210,7 +213,10 @@ public final class SpreadCommands {
         ems.safety(em, Safety.ANSWERED_CHECKS, 0);
     }
 
-    /** Notifies all extent managers that the safety version has risen. */
+    /**
+     * Notifies all extent managers that the {@link SafetyVersion} has risen, so that they recount which failures their
+     * extents survive.
+     */
     public void announce(final CommandContext command) {
         changed.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                 .position(command.position())

@@ -13,7 +13,10 @@ import io.stowage.engine.state.SpreadTable.Count;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Decides which spread reports are current, and derives from them whether balance must wait. */
+/**
+ * Decides which spread reports (counts of the failures that extents survive) are current, and derives from them whether
+ * balance must wait.
+ */
 public final class SpreadReports {
     private static final long MAX_AGE_MS = 180_000;
 
@@ -49,7 +52,8 @@ public final class SpreadReports {
     }
 
     /**
-     * Returns whether the extent manager is responsive and has a recent report based on at least this safety version.
+     * Returns whether the extent manager is responsive and has a recent spread report that reflects the cluster's
+     * changes up to at least this {@link SafetyVersion}.
      */
     public boolean isCurrentSince(final int em, final long version, final long nowMs) {
         final long ageMs = ageMs(em, nowMs);
@@ -68,12 +72,17 @@ public final class SpreadReports {
         return liveness.unresponsiveMs(em, nowMs) > 0;
     }
 
-    /** Returns whether any current report has extents in the pool's tier waiting for spread repair. */
+    /**
+     * Returns whether any current report has extents in the pool's tier waiting to be spread over more failure domains.
+     */
     public boolean hasWaitingMoves(final int pool, final int tier, final long nowMs) {
         return isCounted(pool, tier, Count.MOVES_WAITING, nowMs);
     }
 
-    /** Returns whether any current report has extents in the pool's tier waiting for a local replica. */
+    /**
+     * Returns whether any current report has extents in the pool's tier waiting for a replica on the node where their
+     * volume is attached.
+     */
     public boolean hasWaitingLocality(final int pool, final int tier, final long nowMs) {
         return isCounted(pool, tier, Count.LOCALITY_WAITING, nowMs);
     }

@@ -6,12 +6,18 @@ import io.stowage.engine.state.SpreadTable.Level;
 import io.stowage.engine.state.Tables;
 import java.util.Arrays;
 
-/** Sums the current spread reports for one tier of one pool. An instance is reusable. */
+/**
+ * Sums the extent managers' current spread reports (counts of the failures that extents survive) for one tier of one
+ * pool. An instance is reusable.
+ */
 public final class SpreadSums {
     /** The largest count that a reply carries. */
     private static final long MAX_COUNT = 0xFFFF_FFFEL;
 
-    /** The cap on sink bytes, chosen so that the sum of two values fits in a long. */
+    /**
+     * The cap on the reported bytes to be moved down to the CAPACITY tier, chosen so that the sum of two values fits in
+     * a long.
+     */
     static final long MAX_SINK_BYTES = Long.MAX_VALUE / 2;
 
     private static final Level[] LEVELS = Level.values();

@@ -4,15 +4,19 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores fingerprints of each extent manager's latest applied deltas and releases, to detect duplicates. Rows match
- * those of the extent manager table, and are created on first write.
+ * Stores hashes of each extent manager's latest applied report corrections and space releases, to detect duplicates.
+ * Rows match those of the extent manager table, and are created on first write. Row layout, by byte offset:
  *
  * <pre>
- *   0 total count    8 + n * 8 fingerprint: a ring buffer of the latest 16
+ *  0  number of commands recorded so far
+ *  8  ring buffer of the latest 16 hashes, 8 bytes each
  * </pre>
  */
 public final class AppliedChangeTable extends RowTable {
-    /** The fingerprints kept per extent manager: the most such commands that a client may have in flight. */
+    /**
+     * The command hashes kept per extent manager to detect duplicates: the most report corrections and releases that a
+     * client may have in flight.
+     */
     public static final int REMEMBERED = 16;
 
     private static final int COUNT = 0;

@@ -21,12 +21,18 @@ public final class ChunkLoads {
         this.plan = plan;
     }
 
-    /** Returns the chunk's load in bytes, using the sparseness stored by the latest plan. */
+    /**
+     * Estimates the bytes that the chunk will store once all running moves finish, using the unwritten shares saved by
+     * the latest balance plan.
+     */
     public long of(final int chunk, final int tier) {
         return of(chunk, tier, plan.get(chunk, tier, OfTier.SPARSE_PPM), plan.get(chunk, tier, OfTier.THIN_SPARSE_PPM));
     }
 
-    /** Returns the chunk's load in bytes, given its own sparseness and that of the pool's thin data. */
+    /**
+     * Estimates the bytes that the chunk will store once all running moves finish, given the unwritten share of its own
+     * data and of the pool's thin data.
+     */
     public long of(final int chunk, final int tier, final long sparsePpm, final long thinSparsePpm) {
         final long held =
                 space.withoutPrefetched(chunk, tier) - ConfigTable.share(unmeasured(chunk, tier), thinSparsePpm);

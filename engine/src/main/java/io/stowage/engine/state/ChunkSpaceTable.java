@@ -6,19 +6,20 @@ import io.stowage.engine.table.TableMemory;
 import java.util.List;
 
 /**
- * Stores the capacity and space accounting terms of each chunk, with the same row numbers as the chunk table. The
- * values that a reservation changes are in a separate {@link ReservedSpaceTable} per tier.
+ * Stores the capacity and space counters ({@link Term}) of each chunk, with the same row numbers as the chunk table.
+ * The values that a reservation changes are in a separate {@link ReservedSpaceTable} per tier. A row has 128 bytes per
+ * tier, by byte offset:
  *
  * <pre>
- *  one tier (128 bytes); each term has two values: NORMAL, then PRIORITIZED
- *    0 total                     8 failed
- *   16 seal: the log position that a fence must reach to drop the aging generation
- *   24 session of the latest measurement, in the first tier only
- *   32 the other terms, in the order of their numbers
- *  from feature level 4 on, after both tiers: the prefetched term of each tier
+ *   0  total bytes
+ *   8  failed bytes
+ *  16  seal: the log position that a measurement must reach to cover THIN_NEW_AGING
+ *  24  session of the latest measurement, in the first tier only
+ *  32  the counters THICK_RX to THIN_NOMINAL, each 8 bytes for NORMAL, then 8 for PRIORITIZED
  * </pre>
  *
- * The allocated totals are updated with each term, so reads and updates are O(1).
+ * From feature level 4 on, each tier's PREFETCHED counter follows after both tiers. The allocated totals are updated
+ * with each counter, so reads and updates are O(1).
  */
 public final class ChunkSpaceTable extends RowTable {
     private static final int TERM_STRIDE = SpaceClass.PRIORITIES * Long.BYTES;
@@ -106,7 +107,7 @@ public final class ChunkSpaceTable extends RowTable {
         return reserved[tier].allocated(chunk);
     }
 
-    /** Returns the allocated bytes, excluding prefetched placements. */
+    /** Returns the allocated bytes, excluding space reserved in advance for future extents. */
     public long withoutPrefetched(final int chunk, final int tier) {
         return allocated(chunk, tier) - term(chunk, tier, Term.PREFETCHED);
     }
@@ -116,14 +117,14 @@ public final class ChunkSpaceTable extends RowTable {
         return reserved[tier].allocated(chunk, priority);
     }
 
-    /** Returns the bytes of a {@link Term} for one priority. */
+    /** Returns one of the chunk's space counters ({@link Term}) for one priority, in bytes. */
     public long term(final int chunk, final int tier, final int priority, final int term) {
         return term < ReservedSpaceTable.TERMS
                 ? reserved[tier].term(chunk, priority, term)
                 : buffer.getLong(termOffset(chunk, tier, priority, term));
     }
 
-    /** Returns the bytes of a {@link Term}, summed over both priorities. */
+    /** Returns one of the chunk's space counters ({@link Term}) in bytes, summed over both priorities. */
     public long term(final int chunk, final int tier, final int term) {
         return term(chunk, tier, 0, term) + term(chunk, tier, 1, term);
     }

@@ -9,18 +9,20 @@ import io.stowage.engine.table.TableMemory;
 
 /**
  * Stores each chunk's identity, location, state and last keepalive, in two cache lines per row. Space is in a separate
- * table with the same row numbers. <i>Active time</i> is log time without Stowage's own pauses.
+ * table with the same row numbers. <i>Active time</i> is log time without Stowage's own pauses. Row layout, by byte
+ * offset:
  *
  * <pre>
- *    0 id                4 node row + 1     8 pool row + 1     12 port u16 | admin u8 | health u8
- *   16 isolation u8 | tiers u8 | claim u16 20 loss last postponed at, s of active time
- *   24 incarnation      32 last keepalive, ms of log time
- *   40 alive at, ms of active time         48 newest acknowledged position
- *   56 capabilities     64 raw capacity
- *   72 read iops | write iops              80 read bytes/s     88 write bytes/s
- *   96 running recovers | migrates | sinks | elevates, u16 each
- *  104 segments        112 next on node + 1                   116 previous on node + 1
- *  120 space rows      124 repositions assigned since the last keepalive
+ *    0 ID                    4 node row + 1          8 pool row + 1         12 port
+ *   14 admin state          15 health               16 isolation bits       17 tier bits and load-measured flag
+ *   18 claim: which process may send keepalives     20 when LOST was last postponed, s of active time
+ *   24 incarnation                                  32 last keepalive, ms of log time
+ *   40 last keepalive, ms of active time            48 log position of the last logged keepalive
+ *   56 capability bits      64 raw capacity
+ *   72 read IOPS            76 write IOPS           80 read bytes/s         88 write bytes/s
+ *   96 running rebuilds     98 running moves       100 running sinks       102 running elevates
+ *  104 segment count       112 node's next chunk, row + 1                  116 its previous chunk, row + 1
+ *  120 space row count     124 copies assigned since the last keepalive
  * </pre>
  */
 public final class ChunkTable extends RowTable {
@@ -71,7 +73,7 @@ public final class ChunkTable extends RowTable {
     /** The segment count of each chunk's PERFORMANCE tier, derived from the space rows. */
     private final TableBuffer onPerformance;
 
-    /** The slots in use on each chunk, derived from the running repositions. */
+    /** The number of running segment copies on each chunk, derived from the reposition table. */
     private final TableBuffer slots;
 
     /** Allocates the table for up to {@code capacity} chunks. */
@@ -239,7 +241,7 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + TIERS, (byte) (tiers(row) | (isMeasured ? LOAD_MEASURED_BIT : 0)));
     }
 
-    /** Returns the incarnation of the chunk's last keepalive, or 0 if it has sent none. */
+    /** Returns the incarnation (restart counter) in the chunk's last keepalive, or 0 if it has sent none. */
     public long incarnation(final int row) {
         return buffer.getLong(offset(row) + INCARNATION);
     }
@@ -251,7 +253,7 @@ public final class ChunkTable extends RowTable {
     /**
      * Returns when maintenance or a mass failure last postponed declaring the chunk LOST.
      *
-     * @return active time, rounded down to a second, or 0 if never.
+     * @return log time without Stowage's own pauses, rounded down to a second, or 0 if never.
      */
     public long lossPostponedAtMs(final int row) {
         return Integer.toUnsignedLong(buffer.getInt(offset(row) + LOSS_POSTPONED_AT)) * MS_PER_SECOND;
@@ -311,7 +313,10 @@ public final class ChunkTable extends RowTable {
         return health(row) == Health.HEALTHY.value();
     }
 
-    /** Returns the log position of the last logged keepalive, or 0 if none. No valid fence can be higher. */
+    /**
+     * Returns the log position of the last logged keepalive, or 0 if none. A valid keepalive cannot echo a higher
+     * position.
+     */
     public long ackedPosition(final int row) {
         return buffer.getLong(offset(row) + ACKED_POSITION);
     }
@@ -408,12 +413,12 @@ public final class ChunkTable extends RowTable {
                 + buffer.getInt(offset(row) + ASSIGNED);
     }
 
-    /** Returns the running sinks reported in the chunk's last keepalive. */
+    /** Returns the number of running moves down to the CAPACITY tier that the chunk's last keepalive reported. */
     public int runningSinks(final int row) {
         return buffer.getShort(offset(row) + RUNNING + 2 * Short.BYTES) & 0xFFFF;
     }
 
-    /** Counts a reposition assigned to the chunk as source or destination since its last keepalive. */
+    /** Counts a segment copy assigned to the chunk as source or destination since its last keepalive. */
     public void commandAssigned(final int row) {
         final int offset = offset(row) + ASSIGNED;
         buffer.putInt(offset, buffer.getInt(offset) + 1);
@@ -425,7 +430,7 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset, Math.max(0, buffer.getInt(offset) - 1));
     }
 
-    /** Returns the slots that repositions hold on the chunk, as source or destination. */
+    /** Returns the number of running segment copies that use the chunk as source or destination. */
     public int slots(final int row) {
         return slots.getInt(row * Integer.BYTES);
     }
@@ -476,7 +481,7 @@ public final class ChunkTable extends RowTable {
         }
     }
 
-    /** Returns the number of reported space rows that refer to the chunk. */
+    /** Returns the number of space report entries (one per extent manager and space class) that refer to the chunk. */
     public int spaceRows(final int row) {
         return buffer.getInt(offset(row) + SPACE_ROWS);
     }

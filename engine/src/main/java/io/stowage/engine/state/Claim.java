@@ -7,20 +7,32 @@ package io.stowage.engine.state;
  * <p>A claim has 16 bits: a fingerprint of that process's incarnation, or one of the two constants.
  */
 public final class Claim {
-    /** Any process is accepted, because no daemon that stores the ID on its disk has registered the chunk. */
+    /**
+     * Keepalives are accepted from any process, because no daemon that stores the ID on its disk has registered the
+     * chunk.
+     */
     public static final int ANYBODY = 0;
 
-    /** No process is accepted until one registers, because the disk stores its ID and may have moved. */
+    /**
+     * Keepalives are refused until a process registers the chunk again, because the disk stores its ID and may have
+     * moved.
+     */
     public static final int NOBODY = 0xFFFF;
 
     private Claim() {}
 
-    /** {@return the claim for the process with this incarnation} */
+    /**
+     * {@return the 16-bit fingerprint of an incarnation (restart counter), which names the process allowed to send
+     * keepalives}
+     */
     public static int of(final long incarnation) {
         return 1 + Math.floorMod(incarnation, NOBODY - 1);
     }
 
-    /** {@return whether the claim accepts a keepalive with this incarnation} */
+    /**
+     * {@return whether a process with this incarnation (restart counter) may send keepalives for a chunk with this
+     * recorded owner}
+     */
     public static boolean admits(final int claim, final long incarnation) {
         return claim == ANYBODY || claim == of(incarnation);
     }

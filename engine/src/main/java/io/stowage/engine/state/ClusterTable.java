@@ -5,29 +5,38 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * The one row of what there is once per cluster.
+ * Stores the cluster-wide values in a single row. Layout, by byte offset:
  *
  * <pre>
- *    0 clusterHigh        8 clusterLow         16 topologyVersion   24 nodeMapVersion
- *   32 topologyChangedAt 40 pausedMs           48 choiceState       56 reports owed | started
- *   64 nextChunkId | nextNodeId               72 nextPoolId | nextDomainId
- *   80 enabledCapabilities                    88 firstNewChunk | level of the rules - 1
- *   96 licence: maxNodes | maxChunks         104 maxRawBytes        112 expiry      120 usedRawBytes
- *  128 capacity[tier]                        144 allocated[tier]
- *  160 eligible | healthy                    168 disconnected | lost
- *  176 isolated | removing                   184 lastTickAt
- *  from level 2 of the rules on: 192 number of the last reposition that took slots
- *                                200 number of the last change of a quota
- *                                208 nodes with a poor network that are too many to be isolated | behind a poor uplink
- *                                216 held capabilities    224 enabled ones of extent managers    232 held ones of these
- *                                240 how long a reposition takes, ms, times 16
- *  from level 3 on:              248 chunks removed so far    256 ids of the last 256 of them
- *                               1280 when the state was last restored from a copy; 0: never
- *  from level 4 on:             1288 topology version that was announced as stable; 0: none
- *  from level 5 on:             1296 start of the wait for reports after a restore; see RestoreWait
+ *     0 cluster UUID, high half                 8 cluster UUID, low half
+ *    16 topology version                       24 node map version
+ *    32 time of the last topology change       40 total length of Stowage's own pauses
+ *    48 random generator state                 56 extent managers that must still report
+ *    60 1 if the cluster has started           64 next chunk ID
+ *    68 next node ID                           72 next pool ID
+ *    76 next domain ID                         80 enabled chunk capabilities
+ *    88 first chunk ID after reset or restore  92 feature level - 1
+ *    96 licensed nodes                        100 licensed chunks
+ *   104 licensed raw capacity                 112 licence expiry time
+ *   120 raw capacity in use                   128 capacity of each tier
+ *   144 allocated space of each tier          160 chunks in each {@link Count} state, 4 bytes each
+ *   184 time of the last tick
+ *  from feature level 2 on:
+ *   192 last number given to a segment copy   200 last number given to a quota change
+ *   208 degraded nodes, too many to isolate   212 nodes behind a degraded uplink
+ *   216 operator-blocked chunk capabilities   224 enabled extent manager capabilities
+ *   232 operator-blocked extent manager capabilities
+ *   240 mean duration of a segment copy, times 16
+ *  from level 3 on:
+ *   248 number of chunks removed so far       256 IDs of the last 256 of them
+ *  1280 time of the last restore from a backup, or 0
+ *  from level 4 on:
+ *  1288 topology version that was announced as stable, or 0
+ *  from level 5 on:
+ *  1296 start of the wait for reports after a restore; see RestoreWait
  * </pre>
  *
- * All times are milliseconds of the log's clock, all sums bytes.
+ * Times are in milliseconds of the log's clock, and sizes in bytes.
  */
 public final class ClusterTable extends RowTable {
     /** The increment of the random generator's state per draw. */
@@ -75,7 +84,7 @@ public final class ClusterTable extends RowTable {
     private static final int STABLE_VERSION = RESTORED_AT + Long.BYTES;
     private static final int RESTORE_WAIT = STABLE_VERSION + Long.BYTES;
 
-    /** Each reposition has a weight of one over this in the moving average of durations. */
+    /** The smoothing factor of the moving average of copy durations: each new copy has a weight of one over this. */
     private static final int MEAN_OF = 16;
 
     private static final int[] ROW_LENGTHS = {
@@ -117,8 +126,8 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * Assigns the next reposition number. It is at least the timestamp, so that numbers are not reused even after the
-     * state is lost or restored.
+     * Assigns the number that identifies the next segment copy. It is at least the timestamp, so that numbers are not
+     * reused even after the state is lost or restored.
      */
     public long nextReposition(final long timestampMs) {
         final long next = Math.max(buffer.getLong(row + REPOSITIONS) + 1, timestampMs);
@@ -213,8 +222,8 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * Returns how many extent managers must still report after {@code StartAfresh}. Reservations are refused until this
-     * is 0.
+     * Returns how many extent managers must still report their space after a restart from an empty state. Reservations
+     * are refused until this is 0.
      */
     public int reportsOwed() {
         return buffer.getInt(row + REPORTS_OWED);
@@ -433,13 +442,13 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + (ofExtentManagers ? HELD_EM_CAPABILITIES : HELD_CAPABILITIES), bits);
     }
 
-    /** Adds a finished reposition's duration to the moving average. */
+    /** Adds a finished segment copy's duration to the moving average. */
     public void recordRepositionMs(final long ms) {
         final long mean = buffer.getLong(row + REPOSITION_MS);
         buffer.putLong(row + REPOSITION_MS, mean == 0 ? ms * MEAN_OF : mean - mean / MEAN_OF + ms);
     }
 
-    /** {@return the moving average of reposition durations, or 0 if none has ended yet} */
+    /** {@return the moving average of the durations of segment copies, or 0 if none has ended yet} */
     public long repositionMs() {
         return buffer.getLong(row + REPOSITION_MS) / MEAN_OF;
     }

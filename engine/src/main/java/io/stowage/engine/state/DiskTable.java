@@ -7,10 +7,11 @@ import io.stowage.engine.table.TableMemory;
 
 /**
  * Stores each chunk's reported disk and link measurements, and its health score. Rows match those of the chunk table,
- * and are created on first write.
+ * and are created on first write. Row layout, by byte offset:
  *
  * <pre>
- *   0 name of the disk      16 4 bytes a field, in the order of the enum
+ *   0  disk name
+ *  16  4 bytes for each {@link Field}, in enum order
  * </pre>
  */
 public final class DiskTable extends RowTable {
@@ -52,12 +53,12 @@ public final class DiskTable extends RowTable {
         WEAR_PERCENT,
         /** Whether the daemon reports any measurement. */
         IS_REPORTED,
-        /** Whether the measurements have already been updated in this period. */
+        /** Whether the measurements have already been updated in this disk health evaluation period. */
         HAS_CHANGED,
-        /** The remaining periods for which the latest media or I/O error counts. */
+        /** The remaining evaluation periods for which the latest media or I/O error lowers the health score. */
         ERROR_PERIODS,
         PEERS_LATENCY_MICROS,
-        /** Consecutive periods with a fault. */
+        /** The number of consecutive evaluation periods in which the disk had a fault. */
         BAD_PERIODS,
         /** Consecutive periods in which the disk was severely slow. */
         SEVERE_PERIODS,
@@ -67,7 +68,10 @@ public final class DiskTable extends RowTable {
         RECOVERIES,
         /** The disk's fault, as an {@code Ailment} code. */
         FAULT,
-        /** The score reduction that the fault calls for, before the budget is applied. */
+        /**
+         * The health score reduction that the fault calls for. It may not take effect if too many disks have a lowered
+         * score.
+         */
         COMPUTED_PENALTY,
         /** The score reduction in effect. */
         PENALTY,
@@ -110,7 +114,8 @@ public final class DiskTable extends RowTable {
     }
 
     /**
-     * Returns the {@link Setting#DISK_HEALTH_SHARE_PPM} share of a chunk count: at least 1, unless the setting is 0.
+     * Returns how many of {@code chunkCount} chunks may have a lowered health score, or be emptied as failing, at once:
+     * the {@link Setting#DISK_HEALTH_SHARE_PPM} share, and at least 1 unless that is 0.
      */
     public static long budget(final ConfigTable config, final int chunkCount) {
         final long ppm = config.value(Setting.DISK_HEALTH_SHARE_PPM);

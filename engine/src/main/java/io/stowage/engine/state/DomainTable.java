@@ -7,10 +7,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Stores zones, racks and bricks. A domain is created with its first node and deleted with its last.
+ * Stores zones, racks and bricks. A domain is created with its first node and deleted with its last. Row layout, by
+ * byte offset:
  *
  * <pre>
- *  0 id   4 level   8 parent row + 1 (0: the cluster)   12 nodes   16 unused   24 name (64)
+ *   0 ID            4 level      8 parent row + 1, or 0 for a zone
+ *  12 node count   16 unused    24 name, 64 bytes
  * </pre>
  */
 public final class DomainTable extends RowTable {

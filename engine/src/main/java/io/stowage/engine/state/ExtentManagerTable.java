@@ -6,19 +6,23 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores each extent manager's incarnation, last report, and space versions with open reservations.
+ * Stores each extent manager's incarnation, last report and open reservations. Reservations are grouped by space
+ * version (its report counter), each of which occupies one of eight <i>slots</i>. Row layout, by byte offset:
  *
  * <pre>
- *    0 first space row + 1 (in a free row: the next free one + 1)         4 id: 0 in a free row
- *    8 space rows       12 owes a report u8 | report predates a restore u8
- *   16 incarnation      24 last version                32 last seen, ms  40 capabilities
- *   48 reported bytes   56 pending bytes               64 newest session
- *   72 + slot * 48: version (0: free; negative: of an earlier incarnation), since ms, bytes, rx bytes,
- *                   segments | rows, first reservation + 1
+ *    0 first space row + 1; in a free row, the next free row + 1     4 ID, or 0 in a free row
+ *    8 space row count       12 1 if a report is required           13 1 if its report predates a restore
+ *   16 incarnation           24 version of the last report          32 last seen, ms
+ *   40 capability bits       48 reported bytes                      56 reserved bytes
+ *   64 newest session        72 the slots, 48 bytes each:
+ *       +0 space version: 0 if free, negative if from before a restart
+ *       +8 first reservation's time, ms    +16 bytes for new segments    +24 bytes for incoming copies
+ *      +32 segment count                   +36 unused                    +40 first reservation row + 1
  *  from feature level 2 on:
- *  456 first reposition + 1   460 first quota + 1   464 the {@link Missing} counts, 4 bytes each   488 slots needed
+ *  456 first reposition row + 1                     460 first quota row + 1
+ *  464 the {@link Missing} counts, 4 bytes each     488 copy permits needed for its rebuilds
  *  from level 3 on:
- *  496 last seen, ms without Stowage's pauses       504 number of the newest expired reposition
+ *  496 last seen, ms without Stowage's pauses       504 number of the newest expired copy
  *  512 the {@link Mover} fields, 8 bytes each
  *  from level 4 on:
  *  576 the {@link Safety} fields, 8 bytes each; then the {@link Answer} fields of each stop check, 8 bytes each
@@ -129,9 +133,12 @@ public final class ExtentManagerTable extends RowTable {
         ONE_LEFT,
         /** Missing segments of extents that can lose several more. */
         MORE_LEFT,
-        /** Missing segments whose rebuild is waiting for a slot. */
+        /** Missing segments whose rebuild is waiting because chunks are at their limit of concurrent copies. */
         FOR_SLOT,
-        /** Missing segments whose rebuild was refused for a reason other than slots. */
+        /**
+         * Missing segments whose rebuild was refused for a reason other than the limit on concurrent copies, such as
+         * lack of space.
+         */
         FOR_SPACE,
         /** Missing segments with too few sources left for a rebuild. From feature level 3 on. */
         UNRECOVERABLE
@@ -147,7 +154,10 @@ public final class ExtentManagerTable extends RowTable {
                 offset(row) + MISSING + what.ordinal() * Integer.BYTES, (int) Math.min(segments, Integer.MAX_VALUE));
     }
 
-    /** Returns the total slots needed to rebuild the extent manager's missing segments. */
+    /**
+     * Returns the total copy slots (one per source and destination) needed to rebuild the extent manager's missing
+     * segments.
+     */
     public long slotsNeeded(final int row) {
         return buffer.getLong(offset(row) + SLOTS_NEEDED);
     }
@@ -166,8 +176,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns the number of the newest reposition whose slots expired while the extent manager was unresponsive, or 0
-     * if none.
+     * Returns the number of the newest segment copy that expired while the extent manager was unresponsive, or 0 if
+     * none.
      */
     public long expiredReposition(final int row) {
         return buffer.getLong(offset(row) + EXPIRED_REPOSITION);
@@ -180,15 +190,21 @@ public final class ExtentManagerTable extends RowTable {
     /** The fields that track an extent manager's participation in moves. */
     public enum Mover {
         TAKES_MOVES,
-        /** The number of the plan whose moves it is receiving, or last received. */
+        /** The number of the balance plan whose moves the extent manager is receiving, or last received. */
         PLAN,
-        /** The space row at which the next heartbeat continues, plus 1. */
+        /**
+         * The space table row, plus 1, at which the next heartbeat resumes assigning balance moves to the extent
+         * manager.
+         */
         NEXT_ROW,
-        /** Whether its last balance move found no slot, so that it needs no more work. */
+        /**
+         * Whether the extent manager's last balance move hit the limit on concurrent copies, so that it needs no more
+         * work.
+         */
         IS_WAITING,
         /** When a move off a REMOVING chunk was last refused, in milliseconds without Stowage's own pauses. */
         REFUSED_AT,
-        /** The ID of the chunk of that refusal, or 0 if there was none. */
+        /** The ID of the draining chunk off which a move was last refused, or 0 if there was none. */
         REFUSED_CHUNK,
         REFUSED_RESULT,
         REFUSED_REASON
@@ -204,19 +220,28 @@ public final class ExtentManagerTable extends RowTable {
 
     /** The fields that describe the safety of an extent manager's data, from feature level 4 on. */
     public enum Safety {
-        /** Whether it sends spread reports. */
+        /** Whether the extent manager reports how many failures its extents survive. */
         REPORTS_SPREAD,
-        /** The {@link SafetyVersion} on which its spread report is based, or 0 if it has no report. */
+        /**
+         * The {@link SafetyVersion} (a counter of cluster changes) on which the extent manager's spread report is
+         * based, or 0 if it has no report.
+         */
         REPORT_VERSION,
-        /** The log time at which its spread report arrived, in milliseconds. */
+        /** The log time at which the extent manager's spread report arrived, in milliseconds. */
         REPORT_AT,
-        /** A bit for each stop check that the report answers. */
+        /**
+         * A bit for each stop check (whether some nodes can be stopped safely) that the extent manager's report
+         * answers.
+         */
         ANSWERED_CHECKS,
-        /** Whether it has sent a heartbeat since it started, and since an unresponsive chunk last returned. */
+        /**
+         * Whether the extent manager has sent a heartbeat since it started, and since an unresponsive chunk last
+         * returned.
+         */
         HAS_HEARTBEAT,
-        /** Whether its last heartbeat reported missing or stale segments. */
+        /** Whether the extent manager's last heartbeat reported missing or stale segments. */
         IS_DEGRADED,
-        /** Whether its last heartbeat reported rebuilds that can make progress. */
+        /** Whether the extent manager's last heartbeat reported rebuilds that can make progress. */
         IS_REBUILDING,
         /** Whether segments of one of its extents may share a node, regardless of the current MIN_SPREAD. */
         MAY_SHARE_NODES
@@ -238,7 +263,9 @@ public final class ExtentManagerTable extends RowTable {
         safety(row, field, value ? 1 : 0);
     }
 
-    /** The fields of an extent manager's answer to a stop check, as in {@code ReportSpread}. */
+    /**
+     * The fields of an extent manager's answer to whether some nodes can be stopped safely, as in {@code ReportSpread}.
+     */
     public enum Answer {
         EXAMPLE,
         UNREADABLE,
@@ -281,7 +308,7 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putInt(offset(row) + FIRST_QUOTA, quota + 1);
     }
 
-    /** Returns the number of the extent manager's reported space rows. */
+    /** Returns the number of entries (one per chunk and space class) in the extent manager's reported space. */
     public int spaceRows(final int row) {
         return buffer.getInt(offset(row) + SPACE_ROWS);
     }
@@ -290,7 +317,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putInt(offset(row) + SPACE_ROWS, count);
     }
 
-    /** Returns the extent manager's incarnation, or 0 if it has not connected since {@code StartAfresh}. */
+    /**
+     * Returns the extent manager's incarnation (restart counter), or 0 if it has not connected since the cluster
+     * restarted from an empty state.
+     */
     public long incarnation(final int row) {
         return buffer.getLong(offset(row) + INCARNATION);
     }
@@ -299,7 +329,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + INCARNATION, incarnation);
     }
 
-    /** Returns the space version of the last applied report, or 0 if there is none. */
+    /**
+     * Returns the space version (the extent manager's report counter) of its last applied report, or 0 if there is
+     * none.
+     */
     public long lastVersion(final int row) {
         return buffer.getLong(offset(row) + LAST_VERSION);
     }
@@ -364,7 +397,10 @@ public final class ExtentManagerTable extends RowTable {
         return buffer.getLong(offset(row) + PENDING_BYTES);
     }
 
-    /** Returns the slot that holds a space version, or {@link #NONE}. Version 0 finds a free slot. */
+    /**
+     * Returns the index of the slot that groups the reservations made under a space version (the extent manager's
+     * report counter), or {@link #NONE}. Version 0 finds a free slot.
+     */
     public int versionSlot(final int row, final long version) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             if (version(row, slot) == version) {
@@ -389,7 +425,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns the slot of a space version, assigning one if necessary, or {@link #NONE} if too many are in flight.
+     * Returns the index of the slot that groups the reservations made under a space version (the extent manager's
+     * report counter), assigning one if necessary. Returns {@link #NONE} if all slots are taken.
      *
      * @param version at least 1.
      */
@@ -407,8 +444,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Negates the open space versions of a restarted extent manager. The new incarnation does not know these
-     * reservations, so its next report must drop them whatever its version.
+     * Marks a restarted extent manager's open reservations as orphaned, by negating their version numbers. The new
+     * incarnation does not know them, so its next report must drop them whatever its version.
      */
     public void orphanVersions(final int row) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
@@ -426,34 +463,37 @@ public final class ExtentManagerTable extends RowTable {
         return false;
     }
 
-    /** Frees the slot of a version without reservations. */
+    /** Frees the slot that grouped one space version's reservations, once none is left. */
     public void closeVersion(final int row, final int slot) {
         buffer.setMemory(versionOffset(row, slot), VERSION_STRIDE, (byte) 0);
     }
 
     /**
-     * Returns the space version in a slot: 0 if the slot is free, or negative if it belongs to an earlier incarnation.
+     * Returns the space version (the extent manager's report counter) whose reservations a slot groups: 0 if the slot
+     * is free, or negative if they predate a restart.
      */
     public long version(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + VERSION);
     }
 
-    /** Returns the log time of the first reservation under a slot's version. */
+    /** Returns the log time of the first reservation in a slot, which groups the reservations of one space version. */
     public long versionSinceMs(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + SINCE);
     }
 
-    /** Returns the bytes reserved for new segments under a slot's version. */
+    /** Returns the bytes reserved for new segments in a slot, which groups the reservations of one space version. */
     public long versionBytes(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + BYTES);
     }
 
-    /** Returns the bytes reserved for repositions under a slot's version. */
+    /**
+     * Returns the bytes reserved for rebuilds and moves in a slot, which groups the reservations of one space version.
+     */
     public long versionRxBytes(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + RX_BYTES);
     }
 
-    /** Returns the number of segments reserved under a slot's version. */
+    /** Returns the number of segments reserved in a slot, which groups the reservations of one space version. */
     public int versionSegments(final int row, final int slot) {
         return buffer.getInt(versionOffset(row, slot) + SEGMENTS);
     }
@@ -467,7 +507,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putInt(versionOffset(row, slot) + FIRST_RESERVATION, reservation + 1);
     }
 
-    /** Adds to the totals reserved for new segments under a slot's version. */
+    /**
+     * Adds new segments to the reserved totals of the extent manager and of a slot, which groups the reservations of
+     * one space version.
+     */
     public void addReserved(final int row, final int slot, final long bytes, final int segments) {
         final int offset = versionOffset(row, slot);
         buffer.putLong(offset + BYTES, buffer.getLong(offset + BYTES) + bytes);
@@ -475,7 +518,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + PENDING_BYTES, pendingBytes(row) + bytes);
     }
 
-    /** Adds to the totals reserved for repositions under a slot's version. */
+    /**
+     * Adds incoming copies to the reserved totals of the extent manager and of a slot, which groups the reservations of
+     * one space version.
+     */
     public void addReservedRx(final int row, final int slot, final long bytes, final int segments) {
         final int offset = versionOffset(row, slot);
         buffer.putLong(offset + RX_BYTES, buffer.getLong(offset + RX_BYTES) + bytes);

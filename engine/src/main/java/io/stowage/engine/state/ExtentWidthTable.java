@@ -7,12 +7,15 @@ import java.util.Arrays;
 
 /**
  * Stores the widths of each extent manager's extents, per pool and tier. Widths are bit masks, with bit w set for
- * extents of w segments.
+ * extents of w segments. Row layout, by byte offset:
  *
  * <pre>
- *   0 em row                                   4 pool row x tiers + tier
- *   8 widths of the last report               16 granted since, under the newest space version
- *  24 granted since, under older versions     32 newest space version
+ *   0  extent manager row
+ *   4  pool row * number of tiers + tier
+ *   8  widths in the last space report
+ *  16  widths granted since, under the newest space version (the extent manager's report counter)
+ *  24  widths granted since, under older versions
+ *  32  that newest space version
  * </pre>
  */
 public final class ExtentWidthTable extends RowTable {
@@ -37,18 +40,18 @@ public final class ExtentWidthTable extends RowTable {
         inUse = new long[pools * SpaceClass.TIERS];
     }
 
-    /** Returns the largest width in use in a pool's tier, or 0 if none is known. */
+    /** Returns the most segments that any extent in a pool's tier has, or 0 if unknown. */
     public int widest(final int pool, final int tier) {
         return Long.SIZE - 1 - Long.numberOfLeadingZeros(inUse(pool, tier) | 1L);
     }
 
-    /** Segments of the widest extent in use that fits on so many nodes; 0: there is none. */
+    /** Returns the largest width (segments per extent) in use that is at most {@code nodes}, or 0 if there is none. */
     public int widestWithin(final int pool, final int tier, final int nodes) {
         final long fitting = inUse(pool, tier) & (-1L >>> Math.max(0, Long.SIZE - 1 - nodes));
         return Long.SIZE - 1 - Long.numberOfLeadingZeros(fitting | 1L);
     }
 
-    /** Returns the mask of all widths in use in a pool's tier, or 0 if none is known. */
+    /** Returns a mask with bit w set if the pool's tier has extents of w segments, or 0 if none is known. */
     public long inUse(final int pool, final int tier) {
         return inUse[pool * SpaceClass.TIERS + tier];
     }
@@ -57,7 +60,7 @@ public final class ExtentWidthTable extends RowTable {
         return byKey.find(key(em, pool * SpaceClass.TIERS + tier));
     }
 
-    /** {@return a new row without widths, or {@link #NONE} if the table is full} */
+    /** {@return a new empty row for an extent manager, pool and tier, or {@link #NONE} if the table is full} */
     public int create(final int em, final int pool, final int tier) {
         final int row = allocateRow();
         if (row != NONE) {
@@ -89,27 +92,33 @@ public final class ExtentWidthTable extends RowTable {
         return buffer.getInt(offset(row) + POOL_AND_TIER);
     }
 
-    /** Returns the width mask as of the last report. */
+    /** Returns a mask with bit w set if extents of w segments existed at the last space report. */
     public long reported(final int row) {
         return buffer.getLong(offset(row) + REPORTED);
     }
 
-    /** Returns the mask of widths granted since the last report under the newest space version. */
+    /**
+     * Returns a mask with bit w set if extents of w segments were granted since the last report, under the newest space
+     * version.
+     */
     public long newest(final int row) {
         return buffer.getLong(offset(row) + NEWEST);
     }
 
-    /** Returns the mask of widths granted since the last report under older space versions. */
+    /**
+     * Returns a mask with bit w set if extents of w segments were granted since the last report, under older space
+     * versions.
+     */
     public long before(final int row) {
         return buffer.getLong(offset(row) + BEFORE);
     }
 
-    /** Returns the newest space version under which an extent was granted. */
+    /** Returns the newest space version (the extent manager's report counter) under which an extent was granted. */
     public long version(final int row) {
         return buffer.getLong(offset(row) + VERSION);
     }
 
-    /** Returns the smallest width in the row, whether reported or granted. */
+    /** Returns the fewest segments per extent recorded in the row, whether reported or granted. */
     public int narrowest(final int row) {
         return Long.numberOfTrailingZeros(all(row));
     }

@@ -82,8 +82,14 @@ public final class FeatureLevel {
     public static final int V0_4 = 4;
 
     /**
-     * Version 0.5. The modes follow the usable space. A chunk with space for only one segment frees space for a drain too.
-     * A pool name of spaces is refused, and so is placing a node while the domain table is full.
+     * Version 0.5.
+     *
+     * <ul>
+     *   <li>The data movement modes depend on a tier's usable space rather than its whole capacity.
+     *   <li>A chunk with space for only one segment also frees space for a drain.
+     *   <li>A pool name of only spaces is refused, and so is giving a node a new location while the domain table is
+     *       full.
+     * </ul>
      */
     public static final int V0_5 = 5;
 

@@ -1,6 +1,9 @@
 package io.stowage.engine.state;
 
-/** Packs the local bytes of a space row into the 29 bits that its space class leaves free, as MiB rounded up. They are zero below feature level 4. */
+/**
+ * Packs a space class (3 bits) and the bytes of local replicas (29 bits, in MiB rounded up) into one int. A replica is
+ * local if it is on the node where its volume is attached. The bytes are zero below feature level 4.
+ */
 final class LocalBytes {
     private static final int CLASS_BITS = 3;
     private static final int MIB_SHIFT = 20;

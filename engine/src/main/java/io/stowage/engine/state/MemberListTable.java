@@ -7,10 +7,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Stores the current member list, with one row per member in order of ID. It is empty before the first list.
+ * Stores the current member list, with one row per member in order of ID. It is empty before the first list. Row
+ * layout, by byte offset:
  *
  * <pre>
- *  0 generation of the list   8 member   12 zeros   16 host (128); zeros: the member is reached by its own name
+ *   0 generation of the list     8 member ID     12 zeros
+ *  16 host, 128 bytes; all zeros if the member is reached by its own name
  * </pre>
  */
 public final class MemberListTable extends RowTable {

@@ -26,7 +26,7 @@ public final class Names {
         return buffer.getByte(offset) == 0;
     }
 
-    /** Whether a name is empty once it is trimmed. */
+    /** Returns whether a name is empty or has only spaces. */
     public static boolean isBlank(final DirectBuffer buffer, final int offset) {
         return skipBlanks(buffer, offset, 0) == end(buffer, offset);
     }

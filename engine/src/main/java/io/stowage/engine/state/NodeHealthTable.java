@@ -5,13 +5,15 @@ import io.stowage.engine.table.TableMemory;
 
 /**
  * Stores the degraded network paths that each node reports (its <i>complaints</i>), and the resulting isolation state.
- * Rows match those of the node table, and are created on first write.
+ * Rows match those of the node table, and are created on first write. Row layout, by byte offset:
  *
  * <pre>
- *   0 bits: own link degraded 1, isolated 2, behind a degraded uplink 4      4 number of complaints
- *   8 + n * 4: row of a reported peer            72 time of the report, ms without Stowage's pauses
- *  80 bad periods u16 | good periods u16 | isolations u16 | zeros
- *  88 probing chunk, row + 1 | from feature level 3 on: low half of the incarnation that requested peers
+ *   0 flags: 1 own link degraded, 2 isolated, 4 behind a degraded uplink
+ *   4 number of reported peers            8 their node rows, 4 bytes each
+ *  72 time of the report, ms without Stowage's pauses
+ *  80 consecutive bad periods            82 consecutive good periods
+ *  84 number of isolations               86 zeros
+ *  88 probing chunk, row + 1             92 low half of its incarnation, from feature level 3 on
  * </pre>
  */
 public final class NodeHealthTable extends RowTable {
@@ -165,7 +167,7 @@ public final class NodeHealthTable extends RowTable {
         return unsignedShort(node, BAD);
     }
 
-    /** Returns the number of consecutive periods in which almost no prober reported the node. */
+    /** Returns the number of consecutive periods in which almost no peer reported a bad network path to the node. */
     public int goodPeriods(final int node) {
         return unsignedShort(node, GOOD);
     }

@@ -8,14 +8,14 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * Stores the storage machines, which are unique by data IP address. Location and maintenance belong to the node, so
- * they apply to all of its chunks.
+ * they apply to all of its chunks. Row layout, by byte offset:
  *
  * <pre>
- *   0 id              4 zone row + 1          8 rack row + 1   12 brick row + 1 (0: none)
- *  16 ip high                                24 ip low
- *  32 chunks         36 unresponsive chunks  40 maintenance    44 location set explicitly
- *  48 maintenance until, ms                  56 first chunk row + 1   60 hash of the former name (0: none)
- *  64 name (64)
+ *   0 ID               4 zone row + 1            8 rack row + 1          12 brick row + 1, or 0
+ *  16 IP address, high half                     24 IP address, low half
+ *  32 chunk count     36 unresponsive chunks    40 1 if in maintenance   44 1 if the location was set explicitly
+ *  48 end of maintenance, ms                    56 first chunk row + 1   60 hash of the former name, or 0
+ *  64 name, 64 bytes
  * </pre>
  */
 public final class NodeTable extends RowTable {

@@ -6,15 +6,15 @@ import io.stowage.engine.table.TableMemory;
 
 /**
  * Stores the progress of the space report being received from each extent manager. Rows match those of the extent
- * manager table.
+ * manager table. Row layout, by byte offset:
  *
  * <pre>
- *   0 version (0: none is open)      8 session
- *  16 rows       20 fault reason    24 checksum
- *  32 fault: expected               40 fault: found
- *  48 first staged row + 1          52 zeros
+ *   0 report version, or 0 if none is open     8 session
+ *  16 rows received                           20 reason of the first error
+ *  24 checksum so far                         32 the error's expected value
+ *  40 the error's actual value                48 first staged row + 1          52 zeros
  *  from feature level 2 on, to choose the report to evict when too many arrive:
- *  56 queue position (0: none)      64 start time, ms
+ *  56 queue position, or 0                    64 start time, ms
  * </pre>
  *
  * This table and the staged rows are not part of the state hash, so a refused or discarded report does not affect it.

@@ -5,11 +5,12 @@ import io.stowage.engine.table.TableMemory;
 
 /**
  * Stores each chunk's part of the latest balance plan, and the progress of its moves and drain. Rows match those of the
- * chunk table, and are created on first write.
+ * chunk table, and are created on first write. A row has these 8-byte fields, in enum order:
  *
  * <pre>
- *  8 bytes a field, in the order of the enums:   OfChunk | OfTier of CAPACITY | OfTier of PERFORMANCE
- *  from level 4 on:                              Correction of CAPACITY | Correction of PERFORMANCE
+ *  the OfChunk fields
+ *  the OfTier fields of CAPACITY, then of PERFORMANCE
+ *  from feature level 4 on, the Correction fields of CAPACITY, then of PERFORMANCE
  * </pre>
  */
 public final class PlanTable extends RowTable {
@@ -24,9 +25,11 @@ public final class PlanTable extends RowTable {
 
     /** The fields that adjust the plan computed from totals, per chunk and tier. */
     public enum Correction {
-        /** The chunk's load minus its computed target when balance settled, in bytes. */
+        /**
+         * The chunk's load minus its computed target, in bytes, when balance ended by accepting the loads as they were.
+         */
         OFFSET,
-        /** 1 if the chunk is a source in this run, -1 if it is a destination, or 0 if undecided. */
+        /** 1 if the chunk sends data during the current rebalancing, -1 if it receives data, or 0 if undecided. */
         DIRECTION,
         /** Whether moves off the chunk free space for a drain. */
         FREES_SPACE
@@ -50,7 +53,10 @@ public final class PlanTable extends RowTable {
         THIN_SPARSE_PPM,
         /** Nominal bytes of granted moves off the chunk that no report or delta has confirmed. */
         LEAVING,
-        /** The older generation of {@link #LEAVING}, which is presumed failed at the next expiry. */
+        /**
+         * Nominal bytes of older unconfirmed moves off the chunk, taken over from {@link #LEAVING}. They are presumed
+         * failed at the next expiry.
+         */
         LEAVING_AGED,
         /** Nominal bytes of moves off the chunk that this plan divides among the extent managers. */
         OUT,
@@ -58,9 +64,12 @@ public final class PlanTable extends RowTable {
         OUT_LEFT,
         /** Nominal bytes on the chunk of the extent managers that accept moves. */
         HOLDINGS,
-        /** The part of {@link #HOLDINGS} whose owners have received their share of moves. */
+        /**
+         * Nominal bytes on the chunk whose extent managers have already been assigned their moves in this plan; part of
+         * {@link #HOLDINGS}.
+         */
         WALKED,
-        /** The sum of the shares sent so far, in nominal bytes. */
+        /** Nominal bytes of moves off the chunk that this plan has assigned to extent managers so far. */
         GIVEN,
         /** When the chunk's drain began, or 0 if it is not REMOVING. */
         DRAIN_SINCE,

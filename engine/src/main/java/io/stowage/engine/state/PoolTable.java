@@ -7,12 +7,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Stores the pools, with their balance state and modes. An extent stays within one pool.
+ * Stores the pools, with their balance state and data movement modes. An extent stays within one pool. Row layout, by
+ * byte offset:
  *
  * <pre>
- *  0 id   4 chunks   8 name (64)   72 for each tier: largest width u16 | smallest width u16 (0: as the largest)
- *  from feature level 3 on: 80 the {@link Run} of each tier, 8 bytes per field
- *  from level 4 on: the {@link Feedback} of each tier, the {@link Mode}s, then the elevate correction
+ *   0 ID     4 chunk count     8 name, 64 bytes
+ *  72 for each tier, 2 bytes each: the most segments per extent, then the fewest (0 if the same)
+ *  80 from feature level 3 on: the {@link Run} fields of each tier, 8 bytes each
+ *  then, from level 4 on: the {@link Feedback} fields of each tier, the {@link Mode}s, and elevateCorrection
  * </pre>
  */
 public final class PoolTable extends RowTable {
@@ -31,19 +33,19 @@ public final class PoolTable extends RowTable {
     private static final int[] ROW_LENGTHS = {RUNS, RUNS, FEEDBACK, ELEVATE_CORRECTION + Long.BYTES};
 
     /**
-     * The modes of a pool. Each stores its current value (its step), and the time of its last change without Stowage's
-     * own pauses.
+     * The modes that control how a pool's data moves within and between tiers. Each stores its current value (its
+     * step), and the time of its last change without Stowage's own pauses.
      */
     public enum Mode {
-        /** The value of a {@code MigrateStrategy}. */
+        /** The mode that orders moves within the CAPACITY tier, as a {@code MigrateStrategy} value. */
         MIGRATE_CAPACITY,
         MIGRATE_PERFORMANCE,
-        /** The sink mode, as the value of a {@code DrainMode}. */
+        /** How fast data sinks from the PERFORMANCE tier to the CAPACITY tier, as a {@code DrainMode} value. */
         DRAIN,
-        /** As in {@link SteeringTable.Field#ELEVATE}. */
+        /** Whether data may move up to the PERFORMANCE tier, encoded like {@link SteeringTable.Field#ELEVATE}. */
         ELEVATE;
 
-        /** Returns the migrate mode of a tier, which determines the order of moves. */
+        /** Returns the mode that determines the order of moves within a tier. */
         public static Mode migrate(final int tier) {
             return tier == SpaceClass.CAPACITY ? MIGRATE_CAPACITY : MIGRATE_PERFORMANCE;
         }
@@ -51,21 +53,32 @@ public final class PoolTable extends RowTable {
 
     /** The fields in which the planner tracks the outcomes of requested moves, per tier. */
     public enum Feedback {
-        /** A hash of the chunks and their roles. The search state is valid only while it is unchanged. */
+        /**
+         * A hash of the pool's chunks and their balance roles. The state of the fallback search for unreachable targets
+         * is valid only while it is unchanged.
+         */
         LAYOUT,
         /** Whether balance accepts any move to an emptier chunk, regardless of the targets. */
         IS_SEARCHING,
-        /** During a search, how much emptier than the source a destination must remain. */
+        /**
+         * While balance accepts moves to any emptier chunk, how much emptier than the source the destination must
+         * remain.
+         */
         MARGIN_PPM,
-        /** When the search ended, in milliseconds without Stowage's own pauses, or 0 if the tier is not settled. */
+        /**
+         * When balance accepted the current loads as the targets, in milliseconds without Stowage's own pauses, or 0 if
+         * it has not.
+         */
         SETTLED_AT,
         /** Whether a balance move has been granted, or has waited for a slot, since the last plan. */
         HAS_PROGRESS,
         /** Whether a balance move has found no destination since the last plan. */
         HAS_REFUSAL,
-        /** Consecutive plans with refusals and no progress. */
+        /** The number of consecutive balance plans with refused moves and no progress. */
         FRUITLESS_PLANS,
-        /** Consecutive plans in which settled thin data was moderately uneven. */
+        /**
+         * The number of consecutive balance plans in which thin data, once accepted as balanced, was moderately uneven.
+         */
         UNEVEN_PLANS,
         /** The largest segment of a drain that found no destination since the last plan, nominal bytes. */
         UNPLACED_BYTES,
@@ -79,19 +92,21 @@ public final class PoolTable extends RowTable {
         MAY_LOWER_SPREAD
     }
 
-    /** The fields that track a tier's current balance run. */
+    /**
+     * The fields that track a tier's current run: one period of rebalancing, from its start until the chunks are even.
+     */
     public enum Run {
         IS_RUNNING,
         /**
-         * When the run started, in milliseconds of the balance clock, which stops while balance is paused or outside
-         * its window.
+         * When rebalancing started, in milliseconds of the balance clock, which stops while balance is paused or
+         * outside its window.
          */
         SINCE,
-        /** When the run last made progress, on the same clock as {@link #SINCE}. */
+        /** When rebalancing last made progress, on the same clock as {@link #SINCE}. */
         MOVED_AT,
-        /** The stored bytes moved since the run started. */
+        /** The stored bytes moved since rebalancing started. */
         MOVED_BYTES,
-        /** When unconfirmed moves were last aged, in milliseconds without Stowage's own pauses. */
+        /** When old unconfirmed moves were last expired, in milliseconds without Stowage's own pauses. */
         AGED_AT
     }
 
@@ -176,7 +191,10 @@ public final class PoolTable extends RowTable {
         buffer.putInt(offset(row) + CHUNKS, chunks(row) + delta);
     }
 
-    /** Returns the largest width granted at feature levels 1 and 2, not counting temporary replicas, or 0 if none. */
+    /**
+     * Returns the most segments per extent granted at feature levels 1 and 2, not counting temporary replicas, or 0 if
+     * none.
+     */
     public int width(final int row, final int tier) {
         return buffer.getShort(offset(row) + WIDTH + tier * Integer.BYTES);
     }
@@ -185,7 +203,10 @@ public final class PoolTable extends RowTable {
         buffer.putShort(offset(row) + WIDTH + tier * Integer.BYTES, (short) width);
     }
 
-    /** Returns the smallest width above 1 granted at feature level 2, or the largest width if no other is known. */
+    /**
+     * Returns the fewest segments per extent, above 1, granted at feature level 2, or the largest number if no other is
+     * known.
+     */
     public int narrowest(final int row, final int tier) {
         final int narrowest = buffer.getShort(offset(row) + WIDTH + tier * Integer.BYTES + NARROWEST);
         return narrowest == 0 ? width(row, tier) : narrowest;
@@ -237,7 +258,10 @@ public final class PoolTable extends RowTable {
         return offset(row) + MODES + mode.ordinal() * MODE_STRIDE;
     }
 
-    /** What lost and leaving chunks and unusable space contributed to the free space below {@code ELEVATE_LOAD_PPM} at the last tick, bytes. */
+    /**
+     * Returns the bytes to subtract from the PERFORMANCE tier's free space below {@code ELEVATE_LOAD_PPM}, because they
+     * are on lost or draining chunks or otherwise unusable. Updated on each tick.
+     */
     public long elevateCorrection(final int row) {
         return buffer.getLong(offset(row) + ELEVATE_CORRECTION);
     }

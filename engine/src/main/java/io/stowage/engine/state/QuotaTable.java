@@ -5,15 +5,17 @@ import io.stowage.engine.table.LongIndex;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores the sink and elevate quotas: one row per extent manager, chunk and command kind, while any of its counts is
- * non-zero. Each row is in two lists: that of its extent manager, and that of all rows that share the same limit.
+ * Stores the quotas for concurrent moves between tiers: one row per extent manager, chunk and command kind, while any
+ * of its counts is non-zero. Each row is in two lists: that of its extent manager, and that of all rows that share the
+ * same limit. Row layout, by byte offset:
  *
  * <pre>
- *   0 em row               4 kind u16 | zeros      8 chunk row + 1; 0: the whole cluster
- *  12 next + 1            16 previous + 1, in the extent manager's list
- *  20 next + 1            24 previous + 1, in the list that shares the limit     28 zeros
- *  32 number of the last allowance change
- *  40 bound u16 | allowance u16 | running u16 | waiting u16
+ *   0 extent manager row      4 command kind       8 chunk row + 1, or 0 for the whole cluster
+ *  12 next row + 1           16 previous row + 1, in the extent manager's list
+ *  20 next row + 1           24 previous row + 1, in the list that shares the limit
+ *  28 zeros                  32 number of the last allowance change
+ *  40 most commands that can be running           42 commands allowed
+ *  44 commands running                            46 commands waiting
  *  48 when it began to wait without an allowance, or received one, ms
  * </pre>
  */
@@ -158,7 +160,7 @@ public final class QuotaTable extends LinkedRowTable {
         return buffer.getInt(offset(row) + CHUNK) - 1;
     }
 
-    /** Returns the number of the last allowance change. */
+    /** Returns the sequence number of the last change to the quota's allowed number of commands. */
     public long change(final int row) {
         return buffer.getLong(offset(row) + CHANGE);
     }
@@ -197,7 +199,7 @@ public final class QuotaTable extends LinkedRowTable {
         return unsignedShort(row, RUNS);
     }
 
-    /** Returns the commands waiting for a slot in the extent manager's last heartbeat. */
+    /** Returns the number of commands waiting for quota, as of the extent manager's last heartbeat. */
     public int waits(final int row) {
         return unsignedShort(row, WAITS);
     }

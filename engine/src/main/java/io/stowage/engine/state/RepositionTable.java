@@ -7,14 +7,15 @@ import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;
 
 /**
- * Stores the running repositions, each of which holds a slot on its destination and on every source that it reads. Each
- * extent manager's rows are linked, with the newest (highest number) first.
+ * Stores the running repositions (segment copies), each of which holds a concurrency slot on its destination and on
+ * every source that it reads. Each extent manager's rows are linked, with the newest (highest number) first. Row
+ * layout, by byte offset:
  *
  * <pre>
- *   0 number               8 space version of the request
- *  16 em row              20 destination, chunk row
- *  24 next + 1            28 previous + 1
- *  32 sources             36 + n * 4 source, chunk row
+ *   0 number of the copy      8 space version of the request
+ *  16 extent manager row     20 destination chunk row
+ *  24 next row + 1           28 previous row + 1
+ *  32 number of sources      36 source chunk rows, 4 bytes each
  * </pre>
  */
 public final class RepositionTable extends LinkedRowTable {
@@ -42,7 +43,7 @@ public final class RepositionTable extends LinkedRowTable {
         counts = new int[ems];
     }
 
-    /** Returns the number of the extent manager's running repositions. */
+    /** Returns the number of the extent manager's running segment copies. */
     public int countOf(final int em) {
         return counts[em];
     }
@@ -51,7 +52,10 @@ public final class RepositionTable extends LinkedRowTable {
         return byNumber.find(number);
     }
 
-    /** Creates a row without sources. Add them with {@link #addSource}, then take the slots with {@link #countSlots}. */
+    /**
+     * Creates the row of a running segment copy, without sources. Add them with {@link #addSource}, then count the copy
+     * on its chunks with {@link #countSlots}.
+     */
     public int create(
             final ExtentManagerTable ems, final int em, final long number, final long version, final int destination) {
         final int row = allocateRow();
@@ -119,7 +123,7 @@ public final class RepositionTable extends LinkedRowTable {
         }
     }
 
-    /** Adds {@code delta} to the slots in use on a reposition's destination and sources. */
+    /** Adds {@code delta} to the count of running copies on this copy's destination and source chunks. */
     public void countSlots(final ChunkTable chunks, final int row, final int delta) {
         chunks.addSlots(destination(row), delta);
         for (int i = 0; i < sourceCount(row); i++) {
@@ -131,7 +135,7 @@ public final class RepositionTable extends LinkedRowTable {
         return buffer.getLong(offset(row) + NUMBER);
     }
 
-    /** Returns the space version under which the reposition was granted. */
+    /** Returns the space version (the extent manager's report counter) under which the copy was granted. */
     public long version(final int row) {
         return buffer.getLong(offset(row) + VERSION);
     }

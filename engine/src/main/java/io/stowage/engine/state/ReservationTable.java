@@ -4,14 +4,14 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores the reservations that no report covers yet: one row per extent manager, open space version, chunk and space
- * class. The rows of a version are linked, so that a report can drop them together. The fields that an allocation
- * changes never span two cache lines.
+ * Stores the reservations that no report covers yet: one row per extent manager, open space version (its report
+ * counter), chunk and space class. The rows of a version are linked, so that a report can drop them together. The
+ * fields that an allocation changes never span two cache lines. Row layout, by byte offset:
  *
  * <pre>
- *   0 em row      4 version slot   8 chunk row     12 class
- *  16 bytes      24 segments     28 rx segments   32 rx bytes
- *  40 next + 1   44 previous + 1
+ *   0 extent manager row       4 version slot         8 chunk row          12 space class
+ *  16 bytes of new segments   24 new segments        28 incoming copies    32 bytes of incoming copies
+ *  40 next row + 1            44 previous row + 1
  * </pre>
  */
 public final class ReservationTable extends LinkedRowTable {

@@ -4,16 +4,17 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores the space terms that reservations change, for one tier of every chunk. They are separate from the other terms
- * so that a decision touches one cache line per chunk. Rows match those of the chunk table.
+ * Stores the space counters that reservations change, for one tier of every chunk. They are separate from the other
+ * counters so that a decision touches one cache line per chunk. Rows match those of the chunk table, and have 32 bytes
+ * for NORMAL data, then 32 for PRIORITIZED. By byte offset:
  *
  * <pre>
- *  NORMAL, then PRIORITIZED, 32 bytes each
- *   0 allocated: sum of all terms      8 thick pending     16 thin pending     24 thick of the last reports
+ *   0 total allocated bytes      8 reserved thick bytes
+ *  16 reserved thin bytes       24 reported thick bytes
  * </pre>
  */
 public final class ReservedSpaceTable extends RowTable {
-    /** The number of terms stored here, which are those with the lowest numbers. */
+    /** The number of space counters ({@link Term}) stored here, which are those with the lowest numbers. */
     public static final int TERMS = Term.THICK + 1;
 
     private static final int ALLOCATED = 0;

@@ -1,8 +1,9 @@
 package io.stowage.engine.state;
 
 /**
- * The period after a restore in which reservations wait for outdated space reports. Its time runs from the first contact of an extent manager, because clients
- * may find a restored server long after its start, and leaves out Stowage's own downtime. There is no such period below feature level 5.
+ * Tracks the period after a restore in which reservations are refused until extent managers have sent new space
+ * reports. It starts at the first contact of an extent manager, because clients may find a restored server long after
+ * its start, and excludes Stowage's own downtime. There is no such period below feature level 5.
  */
 public final class RestoreWait {
     // Any other stored value is the start time.
@@ -25,21 +26,29 @@ public final class RestoreWait {
         }
     }
 
-    /** Starts the period, if it is pending. Called when an extent manager connects or requests space. */
+    /**
+     * Starts the timed wait for space reports after a restore, if it is pending. Called when an extent manager connects
+     * or requests space.
+     */
     public void onContact(final long nowMs) {
         if (cluster.restoreWait() == NOT_STARTED) {
             cluster.restoreWait(activeMs(nowMs));
         }
     }
 
-    /** Returns whether the period is pending or running, even if no report is missing. */
+    /**
+     * Returns whether the wait for space reports after a restore is pending or running, even if no report is missing.
+     */
     public boolean isOpen(final long nowMs) {
         final long start = cluster.restoreWait();
         return start != NEVER_RESTORED
                 && (start == NOT_STARTED ? 0 : activeMs(nowMs) - start) < config.value(Setting.RESTORE_WAIT_MS);
     }
 
-    /** Returns the number of extent managers whose reports reservations are waiting for. */
+    /**
+     * Returns how many extent managers must still report after a restore before reservations resume, or 0 once the wait
+     * has timed out.
+     */
     public int awaited(final long nowMs) {
         if (!isOpen(nowMs)) {
             return 0;

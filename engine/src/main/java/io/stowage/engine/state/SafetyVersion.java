@@ -4,9 +4,9 @@ import io.stowage.engine.state.ExtentManagerTable.Safety;
 import io.stowage.engine.state.SteeringTable.Field;
 
 /**
- * A counter that shows whether spread reports and answers to stop checks are up to date. It increases with every change
- * that can invalidate them, and a report is used only if it is based on a chunk listing from after the last relevant
- * change. It is inactive below feature level 4.
+ * A counter that shows whether extent managers' reports of which failures and node stops their data survives are up to
+ * date. It increases with every change that can invalidate them, and a report is used only if it is based on a chunk
+ * listing from after the last relevant change. It is inactive below feature level 4.
  */
 public final class SafetyVersion {
     private final ClusterTable cluster;
@@ -42,8 +42,8 @@ public final class SafetyVersion {
     }
 
     /**
-     * Invalidates all spread reports and answers to stop checks. Call it when the topology or the set of responsive
-     * chunks changes.
+     * Invalidates all reports of which failures and node stops the data survives. Call it when the topology or the set
+     * of responsive chunks changes.
      */
     public void outdateAll() {
         if (isOn()) {
@@ -53,8 +53,8 @@ public final class SafetyVersion {
     }
 
     /**
-     * Invalidates only the answers to stop checks. Call it when a chunk restarts or enters maintenance: it is still
-     * reachable, but a stop cannot rely on it.
+     * Invalidates only the extent managers' answers to whether nodes can be stopped safely. Call it when a chunk
+     * restarts or enters maintenance: it is still reachable, but a stop cannot rely on it.
      */
     public void outdateChecks() {
         if (isOn()) {

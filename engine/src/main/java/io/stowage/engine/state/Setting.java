@@ -31,9 +31,9 @@ public enum Setting {
      * on.
      */
     MASS_FAILURE_NODE_CHUNKS(ConfigKey.MASS_FAILURE_NODE_CHUNKS, 3, 1, 1_000_000),
-    /** Maximum concurrent repositions per chunk, as source or destination. */
+    /** Maximum concurrent segment copies (rebuilds and moves) per chunk, as source or destination. */
     REPOSITION_LIMIT_PER_CHUNK(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 32, 0, 65_535),
-    /** Maximum concurrent elevates in the cluster. */
+    /** Maximum concurrent moves of extents up to the PERFORMANCE tier, in the whole cluster. */
     ELEVATE_LIMIT(ConfigKey.ELEVATE_LIMIT, 16, 0, 65_535),
     /** A longer gap between ticks counts as a pause of Stowage itself. */
     TICK_GAP_MS(ConfigKey.TICK_GAP_MS, 5_000, 100, 3_600_000),
@@ -49,21 +49,28 @@ public enum Setting {
     REBUILD_HEADROOM(ConfigKey.REBUILD_HEADROOM, 1, 0, 4),
     /** The number of random candidates compared for each segment. */
     PLACEMENT_CHOICES(ConfigKey.PLACEMENT_CHOICES, 2, 1, 8),
-    /** The longest that a mass failure postpones the recovery delay. */
+    /**
+     * The longest that a suspected network or power outage postpones the countdown to declaring unresponsive chunks
+     * LOST.
+     */
     MASS_FAILURE_HOLD_MS(ConfigKey.MASS_FAILURE_HOLD_MS, 1_800_000, 0, 30L * 86_400_000, FeatureLevel.V0_2),
-    /** Maximum concurrent sinks per lease owner. */
+    /** Maximum concurrent moves down to the CAPACITY tier, per chunk that serves the extents' I/O. */
     SINK_LIMIT_PER_CHUNK(ConfigKey.SINK_LIMIT_PER_CHUNK, 8, 0, 65_535, FeatureLevel.V0_2),
     /** Maximum share of the nodes that may be isolated for a degraded network. */
     SUBHEALTH_SHARE_PPM(ConfigKey.SUBHEALTH_SHARE_PPM, 20_000, 0, 1_000_000, FeatureLevel.V0_2),
     /**
-     * The cap on the rebuild headroom, as a share of the pool. 0 means 10 % for a chunk, and no cap for larger domains.
+     * The cap on the space kept free for rebuilds, as a share of the pool. 0 means 10 % if it is kept for a lost chunk,
+     * and no cap for larger domains.
      */
     REBUILD_HEADROOM_MAX_PPM(ConfigKey.REBUILD_HEADROOM_MAX_PPM, 0, 0, 1_000_000, FeatureLevel.V0_3),
-    /** Time without contact after which an extent manager must stop all work that holds slots. */
+    /**
+     * Time without contact after which an extent manager must stop its rebuilds and moves, including those between
+     * tiers.
+     */
     EM_SESSION_TIMEOUT_MS(ConfigKey.EM_SESSION_TIMEOUT_MS, 30_000, 100, 3_600_000, FeatureLevel.V0_3),
     /** The longest that a copy keeps running after its extent manager's session has timed out. */
     COPY_DEADLINE_MS(ConfigKey.COPY_DEADLINE_MS, 120_000, 0, 7L * 86_400_000, FeatureLevel.V0_3),
-    /** A move starts only on chunks with fewer running repositions than this. */
+    /** A move starts only on chunks with fewer running segment copies than this. */
     MOVE_SLOTS_PER_CHUNK(ConfigKey.MOVE_SLOTS_PER_CHUNK, 8, 0, 65_535, FeatureLevel.V0_3),
     /** Time between two balance plans. */
     BALANCE_PERIOD_MS(ConfigKey.BALANCE_PERIOD_MS, 60_000, 100, 3_600_000, FeatureLevel.V0_3),
@@ -71,19 +78,28 @@ public enum Setting {
     BALANCE_START_PPM(ConfigKey.BALANCE_START_PPM, 50_000, 0, 1_000_000, FeatureLevel.V0_3),
     /** Balance ends when every chunk is within this share of its target. */
     BALANCE_END_PPM(ConfigKey.BALANCE_END_PPM, 10_000, 0, 1_000_000, FeatureLevel.V0_3),
-    /** Minimum time after a mode change before the mode may relax. */
+    /** Minimum time after a data movement mode has changed before it may become less urgent. */
     MODE_STAY_MS(ConfigKey.MODE_STAY_MS, 60_000, 0, 86_400_000, FeatureLevel.V0_3),
     /** Share of the chunks that may have a lowered health score, or be emptied as failing, at the same time. */
     DISK_HEALTH_SHARE_PPM(ConfigKey.DISK_HEALTH_SHARE_PPM, 200_000, 0, 1_000_000, FeatureLevel.V0_3),
     /** 1: balance moves nothing in a pool while rebuilds can make progress there. */
     BALANCE_WAITS_FOR_RECOVERY(ConfigKey.BALANCE_WAITS_FOR_RECOVERY, 1, 0, 1, FeatureLevel.V0_4),
-    /** Usage of a pool's PERFORMANCE tier, excluding pinned data, at which sink mode SLOW starts. */
+    /**
+     * Usage of a pool's PERFORMANCE tier, excluding pinned data, at which data starts moving down to CAPACITY in mode
+     * SLOW.
+     */
     SINK_SLOW_PPM(ConfigKey.SINK_SLOW_PPM, 300_000, 0, 1_000_000, FeatureLevel.V0_4),
-    /** Usage of a pool's PERFORMANCE tier, excluding pinned data, at which sink mode NORMAL starts. */
+    /**
+     * Usage of a pool's PERFORMANCE tier, excluding pinned data, at which data starts moving down to CAPACITY in mode
+     * NORMAL.
+     */
     SINK_NORMAL_PPM(ConfigKey.SINK_NORMAL_PPM, 600_000, 0, 1_000_000, FeatureLevel.V0_4),
-    /** Usage of a pool's PERFORMANCE tier, including pinned data, at which sink mode FAST starts. */
+    /**
+     * Usage of a pool's PERFORMANCE tier, including pinned data, at which data starts moving down to CAPACITY in mode
+     * FAST.
+     */
     SINK_FAST_PPM(ConfigKey.SINK_FAST_PPM, 800_000, 0, 1_000_000, FeatureLevel.V0_4),
-    /** Usage of a pool's PERFORMANCE tier up to which extents are elevated. */
+    /** Usage of a pool's PERFORMANCE tier up to which extents are moved up into it. */
     ELEVATE_LOAD_PPM(ConfigKey.ELEVATE_LOAD_PPM, 700_000, 0, 1_000_000, FeatureLevel.V0_4),
     /** The longest that reservations wait for space reports after a restore, milliseconds. */
     RESTORE_WAIT_MS(ConfigKey.RESTORE_WAIT_MS, 60_000, 0, 86_400_000, FeatureLevel.V0_5);

@@ -4,11 +4,12 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores each chunk's queue of extent managers waiting for a slot, most urgent first. Rows match those of the chunk
- * table, and are created on first write.
+ * Stores each chunk's queue of extent managers waiting to run a copy on it, most urgent first. Rows match those of the
+ * chunk table, and are created on first write. A row has eight 4-byte entries, which are zero if unused:
  *
  * <pre>
- *   n * 4: em row + 1 u16 | urgency u16        eight at most, the rest zeros
+ *  high 16 bits   extent manager row + 1
+ *  low 16 bits    urgency
  * </pre>
  */
 public final class SlotWaiterTable extends RowTable {

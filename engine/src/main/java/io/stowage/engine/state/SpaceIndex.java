@@ -8,14 +8,16 @@ import org.agrona.BitUtil;
 
 /**
  * A hash index from an extent manager, version slot, chunk and space class to a table row. It uses open addressing with
- * linear probing and backward-shift deletion (Knuth, TAOCP vol. 3, 6.4, algorithm R), and is at most half full.
+ * linear probing and backward-shift deletion (Knuth, TAOCP vol. 3, 6.4, algorithm R), and is at most half full. An
+ * entry has 64 bits, all zero if it is empty:
  *
  * <pre>
- *  an entry: 8 bytes; all zeros: empty
- *   63    58 57     48 47  45 44      28 27   25 24            0
- *  +--------+---------+------+----------+-------+--------------+
- *  | zeros  | em row  | slot | chunk row| class |  row + 1     |
- *  +--------+---------+------+----------+-------+--------------+
+ *  bits  0-24  table row + 1
+ *  bits 25-27  space class
+ *  bits 28-44  chunk row
+ *  bits 45-47  version slot: which of the extent manager's groups of open reservations
+ *  bits 48-57  extent manager row
+ *  bits 58-63  zeros
  * </pre>
  *
  * <p>Eight consecutive chunk rows hash to one cache line, so lookups of many chunks touch few lines. A probe tests for
@@ -51,7 +53,9 @@ public final class SpaceIndex {
         this.capacity = capacity;
     }
 
-    /** Packs a lookup key. Pass slot 0 for rows that do not belong to a space version. */
+    /**
+     * Packs a lookup key. {@code slot} selects a group of open reservations; pass 0 for rows that are not reservations.
+     */
     public static long key(final int em, final int slot, final int chunk, final int spaceClass) {
         return (long) em << EM_SHIFT
                 | (long) slot << SLOT_SHIFT

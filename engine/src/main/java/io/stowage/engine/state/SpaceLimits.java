@@ -8,19 +8,19 @@ import io.stowage.engine.table.TableMemory;
  * Computes how much more a chunk can take under the allocation limits:
  *
  * <pre>
- *  thick, rx:    allocated + segment &lt;= capacity x (1 - headroom)
- *  thin:         the same, and allocated + segment &lt;= capacity x thin watermark,
- *                and nominal thin + thick, pending and rx included, + segment &lt;= capacity x oversubscription
- *  prioritized:  prioritized allocated + segment &lt;= capacity of the performance tier x its share
+ *  every segment     allocated + segment &lt;= capacity x (1 - headroom)
+ *  new thin data     also allocated + segment &lt;= capacity x thin watermark, and
+ *                    full size of all stored and reserved segments + segment &lt;= capacity x oversubscription
+ *  prioritized data  on PERFORMANCE, also prioritized bytes + segment &lt;= capacity x prioritized share
  * </pre>
  *
  * The headroom is smaller for segments that protect existing data, such as rebuilds. Shares are rounded down, so
- * rounding never exceeds a limit. The limits are precomputed when capacity or settings change:
+ * rounding never exceeds a limit. The limits are precomputed when capacity or settings change, into one cache line per
+ * chunk and tier. By byte offset:
  *
  * <pre>
- *  one tier of one chunk, a cache line
- *    0 limit of new data           8 of protecting data    16 thin watermark    24 oversubscription
- *   32 prioritized share          40 high-water mark       48 the least of 0, 8, 16 and 40
+ *   0 limit for new data     8 limit for rebuilds    16 thin watermark    24 oversubscription limit
+ *  32 prioritized limit     40 high-water mark       48 the smallest of the values at 0, 8, 16 and 40
  * </pre>
  */
 public final class SpaceLimits {

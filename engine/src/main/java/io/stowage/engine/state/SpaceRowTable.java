@@ -7,17 +7,17 @@ import java.util.Arrays;
 
 /**
  * Stores the space that extent managers have reported: one row per extent manager, chunk and space class, linked per
- * extent manager. Rx values count incoming copies.
+ * extent manager. Rx values count incoming copies. Row layout, by byte offset:
  *
  * <pre>
- *   0 em row        4 chunk row     8 class        12 staged row + 1, only while a report ends
- *  16 next + 1     20 previous + 1
- *  24 bytes        32 rx bytes     40 segments     44 rx segments
- *  48 dropped pending bytes        56 dropped pending rx bytes, only while a report ends
- *  from level 4 on: 64 prefetched bytes            72 prefetched segments
+ *   0 extent manager row     4 chunk row      8 space class, packed with the {@link LocalBytes}
+ *  16 next row + 1          20 previous row + 1
+ *  24 bytes                 32 rx bytes      40 segments      44 rx segments
+ *  only while a report is being applied:
+ *  12 staged row + 1        48 reserved bytes that the report covers      56 the same for rx bytes
+ *  from feature level 4 on:
+ *  64 prefetched bytes      72 prefetched segments
  * </pre>
- *
- * The class shares its field with the {@link LocalBytes}.
  */
 public final class SpaceRowTable extends LinkedRowTable {
     private static final int EM = 0;
@@ -161,8 +161,8 @@ public final class SpaceRowTable extends LinkedRowTable {
     }
 
     /**
-     * Returns the total local bytes on a chunk's tier. Deltas do not update it, so it may exceed what the chunk now
-     * holds.
+     * Returns the bytes of replicas on a chunk's tier whose volumes are attached to its node. Only full reports refresh
+     * it, so it may exceed what the chunk now holds.
      */
     public long localBytesOn(final int chunk, final int tier) {
         return localSums[chunk * SpaceClass.TIERS + tier];
@@ -187,7 +187,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         derivePrefetched(row, 1);
     }
 
-    /** Returns an extent manager's total prefetched bytes. */
+    /** Returns the total bytes that an extent manager has reserved in advance for future extents. */
     public long prefetchedBytesOf(final int em) {
         return prefetchedBytesByEm[em];
     }

@@ -5,10 +5,14 @@ import io.stowage.engine.table.TableMemory;
 import org.agrona.BitUtil;
 
 /**
- * The latest spread report of each extent manager: one row for each pool and tier in which it has extents. The table is small, and is searched row by row.
+ * Stores each extent manager's latest spread report (how many failures its extents survive): one row for each pool and
+ * tier in which it has extents. The table is small, and is searched row by row. Row layout, by byte offset:
  *
  * <pre>
- *  0 em row   4 pool id: 0 in a free row   8 tier   12 survival: 4 counts for each {@link Level}   92 one count for each {@link Count}, then the bytes to sink
+ *    0 extent manager row      4 pool ID, or 0 in a free row      8 tier
+ *   12 for each {@link Level}, the extents that survive 0, 1, 2, and 3 or more losses; 4 bytes each
+ *   92 4 bytes for each {@link Count}
+ *  144 bytes to be moved down to the CAPACITY tier
  * </pre>
  */
 public final class SpreadTable extends RowTable {
@@ -35,7 +39,7 @@ public final class SpreadTable extends RowTable {
         ZONE
     }
 
-    /** The counts of a row besides survival, as in {@code ReportSpread}. */
+    /** The counters in a {@code ReportSpread} row other than the numbers of extents by failures survived. */
     public enum Count {
         UNREADABLE,
         DEGRADED,

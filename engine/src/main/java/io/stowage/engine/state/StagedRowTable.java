@@ -4,15 +4,15 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores the rows of space reports that are still being received, linked per extent manager.
+ * Stores the rows of space reports that are still being received, linked per extent manager. Rx values count incoming
+ * copies. Row layout, by byte offset:
  *
  * <pre>
- *   0 next + 1     4 em row      8 chunk row    12 class
- *  16 bytes       24 rx bytes   32 segments     36 rx segments
- *  from level 4 on: 40 prefetched bytes        48 prefetched segments
+ *   0 next row + 1     4 extent manager row     8 chunk row    12 space class, packed with the {@link LocalBytes}
+ *  16 bytes           24 rx bytes              32 segments     36 rx segments
+ *  from feature level 4 on:
+ *  40 prefetched bytes                         48 prefetched segments
  * </pre>
- *
- * The class shares its field with the {@link LocalBytes}.
  */
 public final class StagedRowTable extends RowTable {
     private static final int NEXT = 0;

@@ -4,8 +4,8 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores the cluster-wide state of balance, the modes and the safety version. Its single row has 8 bytes per
- * {@link Field}, and is created on first write.
+ * Stores the cluster-wide state of rebalancing, the data movement modes and the {@link SafetyVersion} counter. Its
+ * single row has 8 bytes per {@link Field}, and is created on first write.
  */
 public final class SteeringTable extends RowTable {
     /** Row length by feature level. The table was added at level 3. */
@@ -41,15 +41,18 @@ public final class SteeringTable extends RowTable {
         MIGRATE_SINCE,
         DRAIN,
         DRAIN_SINCE,
-        /** The elevate mode: 0 if there is no PERFORMANCE tier, 1 if allowed, 2 if stopped. */
+        /** Whether data may move up to the PERFORMANCE tier: 0 if there is no such tier, 1 if allowed, 2 if stopped. */
         ELEVATE,
         ELEVATE_SINCE,
         /** From feature level 4 on: how often the {@link SafetyVersion} has risen. */
         SAFETY_CHANGES,
         REPORTS_VALID_FROM,
-        /** A counter that increases when any pool's modes change. */
+        /** A counter that increases when any pool's data movement modes change. */
         MODES_VERSION,
-        /** One more than the extents that may still be elevated in all pools; 0: no pool has a PERFORMANCE tier. */
+        /**
+         * One more than the number of extents that may still move up to the PERFORMANCE tiers of all pools, or 0 if no
+         * pool has that tier.
+         */
         ELEVATE_BOUND
     }
 

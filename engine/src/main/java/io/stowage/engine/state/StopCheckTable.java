@@ -6,18 +6,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Stores the active stop checks. The row is the check's number, and is created on first write. {@link StopNodeTable}
- * has their nodes.
+ * Stores the active stop checks, each of which tests whether a set of nodes can be stopped safely. The row is the
+ * check's number, and is created on first write. {@link StopNodeTable} has their nodes. Row layout:
  *
  * <pre>
- *  8 bytes for each {@link Field}, in the order of the enum | holder (64)
+ *   8 bytes for each {@link Field}, in enum order
+ *  64 bytes for the holder's name
  * </pre>
  */
 public final class StopCheckTable extends RowTable {
     /** The maximum number of concurrent checks, so that one byte holds a bit for each. */
     public static final int CHECKS = 8;
 
-    /** The check that belongs to the stop lock. */
+    /** The check number reserved for the stop lock, which lets only one operator at a time take nodes down. */
     public static final int LOCK = 0;
 
     private static final int HOLDER = Field.values().length * Long.BYTES;
@@ -31,13 +32,16 @@ public final class StopCheckTable extends RowTable {
         /** The owner's token, or 0 if the check is unused. */
         OWNER,
         DEADLINE,
-        /** When the check got its current set of nodes, or began to hold them. */
+        /** When the check got its current set of nodes, or began to keep them in maintenance. */
         REQUESTED_AT,
-        /** The lowest safety version on which a valid answer may be based. */
+        /**
+         * The lowest {@link SafetyVersion} (a counter of cluster changes) on which an extent manager's answer must be
+         * based to count.
+         */
         VALID_FROM,
         /** Whether the check keeps its nodes in maintenance. */
         IS_HOLDING,
-        /** Whether the owner received YES while the nodes were held. */
+        /** Whether the owner received the answer YES (safe to stop) while the check kept the nodes in maintenance. */
         IS_CONFIRMED
     }
 

@@ -4,14 +4,16 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Stores which nodes belong to which stop check. Rows match those of the node table, and are created on first write.
+ * Stores which nodes belong to which stop check (a test of whether they can be stopped safely). Rows match those of the
+ * node table, and are created on first write. Row layout, by byte offset:
  *
  * <pre>
- *  0 one bit per check   8 for a node held by the stop lock: the end of its independently set maintenance
+ *  0  one bit for each check that includes the node
+ *  8  while the stop lock keeps the node in maintenance: the end of its independently set maintenance
  * </pre>
  */
 public final class StopNodeTable extends RowTable {
-    /** The end time that means that the node has no maintenance of its own. */
+    /** The end time stored for a node that is in maintenance only because of the stop lock. */
     public static final long NO_MAINTENANCE = -1;
 
     private static final int CHECKS = 0;
@@ -55,8 +57,8 @@ public final class StopNodeTable extends RowTable {
     }
 
     /**
-     * Returns the log time at which a held node's independently set maintenance ends, 0 if it has no deadline, or
-     * {@link #NO_MAINTENANCE}.
+     * Returns, for a node that the stop lock keeps in maintenance, the log time at which its independently set
+     * maintenance ends: 0 if that has no deadline, or {@link #NO_MAINTENANCE}.
      */
     public long ownMaintenanceUntilMs(final int node) {
         return buffer.getLong(offset(node) + OWN_MAINTENANCE);

@@ -16,10 +16,16 @@ import java.util.stream.Stream;
  * <p>Handlers copy the tables that they use into their own final fields, which saves one load on the hot path.
  */
 public final class Tables implements AutoCloseable {
-    /** Half the default slots per chunk, because a reposition holds at least two. */
+    /**
+     * The table rows for running copies, per chunk: half the default limit of concurrent copies, because each copy uses
+     * at least two chunks.
+     */
     private static final int REPOSITIONS_PER_CHUNK = 16;
 
-    /** The assumed mean number of extent managers with a sink quota on a chunk. */
+    /**
+     * The quota table rows per chunk: the assumed mean number of extent managers that move data down to the CAPACITY
+     * tier through it.
+     */
     private static final int QUOTAS_PER_CHUNK = 8;
 
     /** The assumed upper bound on the mean number of pools per extent manager. */

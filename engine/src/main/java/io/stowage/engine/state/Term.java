@@ -1,20 +1,21 @@
 package io.stowage.engine.state;
 
 /**
- * Numbers the accounting terms of a chunk's space, kept per tier and priority. All except {@link #THIN_NOMINAL} add up
- * to the allocated space. They are ints rather than an enum because they serve as offsets on the hot path.
+ * Numbers the <i>terms</i>: the byte counters into which a chunk's used space is broken down, per tier and priority.
+ * All except {@link #THIN_NOMINAL} add up to the allocated space. They are ints rather than an enum because they serve
+ * as offsets on the hot path.
  */
 public final class Term {
-    /** Thick reservations of space versions not yet covered by a report, nominal bytes. */
+    /** Bytes reserved for thick segments that no space report covers yet. */
     public static final int THICK_PENDING = 0;
 
-    /** Thin reservations of space versions not yet covered by a report, nominal bytes. */
+    /** Bytes reserved for thin segments that no space report covers yet, at their full size. */
     public static final int THIN_PENDING = 1;
 
     /** Thick segments of the last reports, nominal bytes. */
     public static final int THICK = 2;
 
-    /** Thick reposition destinations, reported or reserved, nominal bytes. */
+    /** Bytes of thick segments being copied to the chunk, reported or reserved. */
     public static final int THICK_RX = 3;
 
     /** The bytes actually stored in thin segments, as measured by the chunk. */
@@ -28,16 +29,19 @@ public final class Term {
      */
     public static final int THIN_NEW_AGING = 6;
 
-    /** Thin reposition destinations, reported or reserved, nominal bytes. */
+    /** Bytes of thin segments being copied to the chunk, reported or reserved, at their full size. */
     public static final int THIN_RX = 7;
 
     /** All live thin segments, nominal bytes; for the over-subscription limit, not part of what is allocated. */
     public static final int THIN_NOMINAL = 8;
 
-    /** Segments, thick or thin, that extent managers hold in stock for future extents, nominal bytes. From feature level 4 on. */
+    /**
+     * Bytes that extent managers have reserved in advance for future extents, thick or thin, at their full size. From
+     * feature level 4 on.
+     */
     public static final int PREFETCHED = 9;
 
-    /** A bit for each term that counts towards the oversubscription. */
+    /** A bit for each space counter that counts towards the oversubscription limit. */
     private static final int NOMINAL_BITS = 1 << THICK
             | 1 << THICK_PENDING
             | 1 << THICK_RX
@@ -49,8 +53,8 @@ public final class Term {
     private Term() {}
 
     /**
-     * Returns whether a term counts towards the oversubscription limit, which uses full segment sizes regardless of
-     * usage.
+     * Returns whether a space counter counts towards the oversubscription limit, which uses full segment sizes
+     * regardless of usage.
      */
     public static boolean isNominal(final int term) {
         return (NOMINAL_BITS & 1 << term) != 0;

@@ -11,8 +11,8 @@ import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 
 /**
- * Keeps the nodes held by the stop lock in maintenance, so that they get no new data. Maintenance set independently of
- * the lock is saved, and restored afterwards.
+ * Keeps in maintenance the nodes that the holder of the stop lock is taking down, so that they get no new data.
+ * Maintenance set independently of the lock is saved, and restored afterwards.
  */
 final class HeldMaintenance {
     private final NodeTable nodes;
@@ -31,7 +31,7 @@ final class HeldMaintenance {
         return checks.is(LOCK, Field.IS_HOLDING);
     }
 
-    /** Starts the held nodes' maintenance, or moves its end to the lock's deadline. */
+    /** Puts the stop lock's nodes into maintenance, or renews it, until at least the lock's deadline. */
     void hold(final CommandContext command) {
         for (int node = 0; node < sets.highWater(); node++) {
             if (sets.isIn(node, LOCK)) {
@@ -56,7 +56,10 @@ final class HeldMaintenance {
         checks.set(LOCK, Field.IS_CONFIRMED, 0);
     }
 
-    /** Saves maintenance that was set directly on a held node, and makes it last at least as long as the hold. */
+    /**
+     * Saves maintenance that was set directly on a node covered by the stop lock, and makes it last at least until the
+     * lock's deadline.
+     */
     void onOwnMaintenance(final CommandContext command, final int node) {
         rememberOwnMaintenance(node);
         keep(command, node);

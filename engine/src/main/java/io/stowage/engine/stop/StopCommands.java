@@ -26,14 +26,19 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Handles stop checks, which determine whether nodes can be stopped safely, and the stop lock. An owner has one check
- * at a time, and repeats its command to poll the answer and renew the check.
+ * Handles stop checks, which determine whether nodes can be stopped safely, and the stop lock, which lets only one
+ * operator at a time take nodes down. An owner has one check at a time, and repeats its command to poll the answer and
+ * renew the check. The lock changes state as follows:
  *
  * <pre>
- *  free --LOCK--&gt; locked --HOLD--&gt; holding --answered YES--&gt; confirmed
- *                   ^-- another answer, no YES for 30 s --+              |
- *                   ^-- LOCK, or HOLD of another set ---------------------+
- *  any --RELEASE, the deadline, an operator ends the maintenance of the last held node--&gt; free
+ *  from       to         when
+ *  free       locked     the owner sends LOCK
+ *  locked     holding    the owner sends HOLD, which puts the nodes into maintenance
+ *  holding    confirmed  the answer is YES
+ *  holding    locked     the answer is NO or NOT_KNOWN, or there is no YES in time
+ *  confirmed  locked     the owner sends LOCK
+ *  confirmed  holding    the owner sends HOLD for other nodes
+ *  any        free       RELEASE, the deadline passes, or an operator ends the last held node's maintenance
  * </pre>
  */
 public final class StopCommands {
@@ -201,7 +206,10 @@ public final class StopCommands {
         return checks.is(check, Field.IS_HOLDING) && !checks.is(check, Field.IS_CONFIRMED);
     }
 
-    /** Ends a hold that was not confirmed. Its owner keeps the lock just long enough to retry. */
+    /**
+     * Ends the maintenance that the stop lock set, because stopping the nodes was not confirmed as safe. The owner
+     * keeps the lock just long enough to retry.
+     */
     private void abandonHold(final CommandContext command) {
         maintenance.undo(command);
         checks.set(
@@ -210,7 +218,10 @@ public final class StopCommands {
                 Math.min(checks.get(LOCK, Field.DEADLINE), command.timestampMs() + StopVerdict.ANSWER_TIMEOUT_MS));
     }
 
-    /** Ends expired checks and unconfirmed holds. It must run before the tick ends any maintenance. */
+    /**
+     * Ends expired stop checks, and the stop lock's maintenance if the stop was not confirmed as safe in time. It must
+     * run before the tick ends any maintenance.
+     */
     public void onTick(final CommandContext command) {
         final long nowMs = command.timestampMs();
         for (int check = 0; check < checks.highWater(); check++) {
@@ -227,7 +238,7 @@ public final class StopCommands {
 
     /**
      * Returns whether a {@code Maintenance} command may proceed, and otherwise sends a refusal. The service manager may
-     * not end an operator's hold.
+     * not end maintenance that an operator's stop lock has set.
      */
     public boolean admitsMaintenance(final CommandContext command) {
         if (heldNode(command) != RowTable.NONE
@@ -259,7 +270,10 @@ public final class StopCommands {
         }
     }
 
-    /** Returns the row of a {@code Maintenance} command's node if the lock holds it, or else {@link RowTable#NONE}. */
+    /**
+     * Returns the table row of a {@code Maintenance} command's node if the stop lock keeps it in maintenance, or else
+     * {@link RowTable#NONE}.
+     */
     private int heldNode(final CommandContext command) {
         ownMaintenance.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int node = nodes.findById((int) ownMaintenance.node());

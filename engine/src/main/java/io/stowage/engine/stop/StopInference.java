@@ -26,7 +26,7 @@ final class StopInference {
     private final ChunkTable chunks;
 
     // Both arrays are indexed by pool row and tier.
-    /** One chunk in the set on which the extent manager has data, or {@code NONE}. */
+    /** One chunk on the nodes to be stopped on which the extent manager has data, or {@code NONE}. */
     private final int[] stoppingChunk;
 
     private final boolean[] hasUnavailable;
@@ -82,7 +82,10 @@ final class StopInference {
         holdsAny = true;
     }
 
-    /** Returns what can be inferred for the extent manager last passed to {@link #scan}. */
+    /**
+     * Returns whether the data of the extent manager last passed to {@link #scan} can be inferred to survive the stop
+     * ({@code INFERRED}), or else why not.
+     */
     StopBasis conclude(final int em) {
         if (mayHaveSeveral) {
             return StopBasis.SEVERAL_SEGMENTS;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * whose data may depend on the nodes.
  */
 final class StopVerdict {
-    /** How long extent managers have to answer. */
+    /** How long extent managers have to answer whether nodes can be stopped safely. */
     static final long ANSWER_TIMEOUT_MS = 30_000;
 
     private final ExtentManagerTable ems;

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of all tables: fixed-length rows in off-heap memory, with a free list threaded through the unused
- * rows.
+ * rows. Layout, by byte offset:
  *
  * <pre>
- *   0        4           8          12                      64                64 + stride
- *  +--------+-----------+----------+----------------------+------------------+----
- *  | in use | high water| free head| zeros                | row 0            | row 1 ...
- *  +--------+-----------+----------+----------------------+------------------+----
- *  free row: first 4 bytes = next free row + 1 (0: end), the rest zeros
+ *   0  number of rows in use
+ *   4  high-water mark: the number of rows in use or on the free list
+ *   8  first free row + 1, or 0
+ *  12  zeros
+ *  64  the rows; a free row holds the next free row + 1 (or 0) in its first 4 bytes, and otherwise zeros
  * </pre>
  *
  * Accessing, allocating and freeing a row are O(1). The next row allocated depends only on the order of commands, so

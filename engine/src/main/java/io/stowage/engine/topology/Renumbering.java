@@ -27,7 +27,7 @@ public final class Renumbering {
     /**
      * Creates the handler. It takes a callback because this package may not depend on the one that changes chunks.
      *
-     * @param revokeClaims revokes the claims on a node's chunks, given the node's row.
+     * @param revokeClaims forces the daemons of a node's chunks to register again, given the node's row.
      */
     public Renumbering(final Tables tables, final Topology topology, final IntConsumer revokeClaims) {
         cluster = tables.cluster;

@@ -27,8 +27,8 @@ final class Daemons implements TieredDisks {
     private static final long TIMEOUT_SECONDS = 5;
 
     /**
-     * The minimum duration of a copy or conversion ({@code -DcopyMs}). Holding the slots longer leaves slow disks time
-     * for volume I/O.
+     * The minimum duration of a segment copy or tier conversion ({@code -DcopyMs}). Concurrent copies are limited, so
+     * prolonging them leaves slow disks time for volume I/O.
      */
     private static final long COPY_MS = Long.getLong("copyMs", 0);
 
@@ -53,7 +53,7 @@ final class Daemons implements TieredDisks {
                 .header("Generation", String.valueOf(extent.generation())));
     }
 
-    /** Returns the generation of the segment that was read. */
+    /** Returns the generation (write version) of the segment that was read. */
     static long generation(final HttpResponse<byte[]> response) {
         return response.headers().firstValueAsLong("Generation").orElseThrow();
     }

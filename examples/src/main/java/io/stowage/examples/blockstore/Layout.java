@@ -7,7 +7,10 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 import java.util.stream.Stream;
 
-/** The extent kinds of this store. The {@link Table} stores them by name. */
+/**
+ * The combinations of tier, provisioning and redundancy that this store's extents use. The {@link Table} stores them by
+ * name.
+ */
 enum Layout {
     THIN(replicas(Tier.CAPACITY, Provision.THIN, Priority.NORMAL)),
     THICK(replicas(Tier.CAPACITY, Provision.THICK, Priority.NORMAL)),

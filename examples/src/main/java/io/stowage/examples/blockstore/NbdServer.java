@@ -37,7 +37,7 @@ final class NbdServer {
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     }
 
-    /** Accepts connections until the returned socket is closed. */
+    /** Starts a thread that accepts NBD connections on a loopback port until the returned socket is closed. */
     static ServerSocket start(final int port, final Volumes volumes) throws IOException {
         final ServerSocket listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
         Thread.ofPlatform().start(() -> {

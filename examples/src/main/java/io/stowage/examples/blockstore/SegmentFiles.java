@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 final class SegmentFiles {
     private static final int HEADER_BYTES = Long.BYTES;
 
-    /** The cluster's {@code THIN_BLOCK_BYTES}. */
+    /**
+     * The block size to which a thin segment's usage is rounded up. It must match the cluster's
+     * {@code THIN_BLOCK_BYTES} setting.
+     */
     private static final long THIN_BLOCK_BYTES = 256 << 10;
 
     private final Path directory;
@@ -32,7 +35,7 @@ final class SegmentFiles {
         this.directory = directory;
     }
 
-    /** Returns the segment's generation, or 0 if the segment does not exist. */
+    /** Returns the segment's generation (write version), or 0 if the segment does not exist. */
     long generation(final String name) throws IOException {
         if (!Files.exists(file(name))) {
             return 0;

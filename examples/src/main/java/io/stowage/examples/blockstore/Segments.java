@@ -34,7 +34,7 @@ final class Segments {
         this.keeper = keeper;
     }
 
-    /** Reads any replica; null if none responds. */
+    /** Reads a range from the first up-to-date replica that responds, or returns null if none does. */
     byte @Nullable [] read(final Extent extent, final int offset, final int length) throws IOException {
         for (final Chunk chunk : chunks(extent)) {
             final byte[] data = read(chunk, extent, offset, length);
@@ -54,7 +54,10 @@ final class Segments {
         return succeeds(response, extent, chunk) ? Arrays.copyOf(response.join().body(), length) : null;
     }
 
-    /** Writes to every current segment the data given for its chunk. Returns false if fewer than two writes succeed. */
+    /**
+     * Writes to every segment that is not stale the data given for its chunk. Returns false if fewer than two writes
+     * succeed; otherwise marks the segments that missed the write as stale.
+     */
     boolean write(final Extent extent, final int offset, final Function<Chunk, byte[]> data) throws IOException {
         // Based on the clock, so that generations keep increasing after a restart.
         final long generation = Math.max(extent.generation() + 1, System.currentTimeMillis() * 1_000);
@@ -84,7 +87,10 @@ final class Segments {
         return true;
     }
 
-    /** Returns the chunks with current segments. Unresponsive ones come last, since they may still serve I/O. */
+    /**
+     * Returns the chunks that hold the extent's up-to-date segments. Unresponsive ones are included last, since they
+     * may still serve I/O.
+     */
     List<Chunk> chunks(final Extent extent) {
         return extent.currentChunks().stream()
                 .map(keeper::chunk)

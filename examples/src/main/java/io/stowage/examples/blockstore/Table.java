@@ -64,9 +64,9 @@ final class Table implements ExtentTable {
     }
 
     /**
-     * Records an extent's new generation, normally in memory only: after a crash, all current segments still have at
-     * least the saved generation. A tiered extent is saved, because the keeper never deletes segments that are newer
-     * than the table, and each conversion leaves some behind.
+     * Records an extent's new generation (write version), normally in memory only: after a crash, all current segments
+     * still have at least the saved generation. An extent that can change tier is also saved to the file, because each
+     * tier change leaves old segments behind, and the keeper never deletes segments that are newer than the table.
      */
     void updateGeneration(final Extent written) throws IOException {
         final ExtentPolicy policy = policy(written);

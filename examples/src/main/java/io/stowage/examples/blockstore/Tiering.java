@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Moves the data when the keeper sinks or elevates an extent, or rebuilds a shard. */
+/**
+ * Copies the data when the {@code ExtentKeeper} moves an extent between the fast and the capacity tier, or rebuilds an
+ * erasure-coded shard.
+ */
 final class Tiering {
     /**
      * The base interval of the tiering and locality policies ({@code -DpolicyMs}). The keeper's default of ten minutes
@@ -33,7 +36,10 @@ final class Tiering {
                 .policyScanIntervalNs(POLICY_NS);
     }
 
-    /** Reads the old segments, and writes all the new ones. */
+    /**
+     * Rewrites an extent in its new tier and coding, and completes with the generation (write version) that was copied.
+     * An in-place conversion copies nothing.
+     */
     static CompletableFuture<Long> convert(final Daemons daemons, final Conversion conversion) {
         final Extent from = conversion.extent();
         if (conversion.isInPlace()) {

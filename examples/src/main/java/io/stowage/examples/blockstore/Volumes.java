@@ -26,15 +26,19 @@ final class Volumes implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(3);
 
     /**
-     * Limits memory use. A copy passes through this process and needs about three times its segment size, so all copies
-     * need 100 MiB. Conversions need twice as much.
+     * The maximum number of concurrent segment copies, which limits memory use. A copy passes through this process and
+     * needs about three times its segment size, so all copies need 100 MiB. Conversions between tiers need twice as
+     * much.
      */
     private static final int MAX_COPIES = 8;
 
     /** The size of the batches in which a thick volume is allocated. */
     private static final long ALLOCATION_BYTES = 64L * Volume.EXTENT_BYTES;
 
-    /** Placements that the keeper reserves ahead, {@code -Dprefetch}, so that a first write does not wait for the server. */
+    /**
+     * The maximum number of extent placements to reserve in advance ({@code -Dprefetch}), so that a first write does
+     * not wait for the server.
+     */
     private static final int MAX_PREFETCHED = Integer.getInteger("prefetch", 1_024);
 
     private final Table table;
@@ -138,7 +142,10 @@ final class Volumes implements AutoCloseable {
         prefetch(volume);
     }
 
-    /** Builds a stock of placements before the first write needs one. */
+    /**
+     * Starts reserving placements for a volume's future extents, so that first writes need not wait for the server.
+     * Does nothing for a preallocated volume.
+     */
     private void prefetch(final Volume volume) {
         if (!volume.type().isPreallocated()) {
             keeper.prefetch(table.policy(volume.id()));
@@ -161,7 +168,10 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** Reads within one extent. */
+    /**
+     * Reads a range of a volume that lies within one extent, retrying for up to three minutes. Unallocated extents read
+     * as zeros.
+     */
     synchronized byte[] read(final Volume volume, final long offset, final int length)
             throws IOException, InterruptedException {
         final int at = (int) (offset % Volume.EXTENT_BYTES);
@@ -179,7 +189,10 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** Writes within one extent. Throws a {@link StowageException} if there is no free space to allocate the extent. */
+    /**
+     * Writes a range of a volume that lies within one extent, retrying for up to three minutes. Allocates the extent if
+     * needed, and throws a {@link StowageException} if there is no free space for it.
+     */
     synchronized void write(final Volume volume, final long offset, final byte[] data)
             throws IOException, InterruptedException {
         final long startNs = System.nanoTime();

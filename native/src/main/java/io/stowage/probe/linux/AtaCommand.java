@@ -48,7 +48,8 @@ public enum AtaCommand {
     private static final int READ_COUNT_SECTORS = 0x0e;
     private static final int SECTOR_BYTES = 512;
     private static final int SENSE_BYTES = 32;
-    // Long, because the kernel resets a disk that exceeds this timeout. Callers stop waiting much sooner.
+    // The kernel's command timeout. It is long, because the kernel resets a disk that exceeds it. Callers stop waiting
+    // much sooner.
     private static final int TIMEOUT_MS = 60_000;
 
     private final int code;

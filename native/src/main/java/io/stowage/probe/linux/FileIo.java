@@ -38,11 +38,11 @@ public final class FileIo {
     }
 
     /**
-     * Fills a buffer from the file.
+     * Reads into a buffer with one {@code pread}, retried only if interrupted.
      *
      * @param buffer native memory; aligned as reported by {@link Statx} if the file is open with
      *     {@link OpenFlags#DIRECT}
-     * @return the bytes read, which are fewer than the buffer's size only at the end of the file
+     * @return the bytes read, which may be fewer than the buffer's size, as at the end of the file
      */
     public long read(final MemorySegment buffer, final long offsetBytes) throws IOException {
         try {
@@ -57,11 +57,11 @@ public final class FileIo {
     }
 
     /**
-     * Writes a buffer to the file.
+     * Writes from a buffer with one {@code pwrite}, retried only if interrupted.
      *
      * @param buffer native memory; aligned as reported by {@link Statx} if the file is open with
      *     {@link OpenFlags#DIRECT}
-     * @return the bytes written, which are fewer than the buffer's size if the file system filled up
+     * @return the bytes written, which may be fewer than the buffer's size, as when the file system fills up
      */
     public long write(final MemorySegment buffer, final long offsetBytes) throws IOException {
         try {

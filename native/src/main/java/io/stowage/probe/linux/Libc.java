@@ -48,8 +48,9 @@ final class Libc {
         }
     }
 
-    // "restricted": a wrong signature would corrupt the JVM. The signatures must match the C headers; KernelHeaderTest
-    // checks the structs that they point to.
+    // Links a libc function, or returns a handle that throws if it is missing. This is a restricted call: a wrong
+    // signature would corrupt the JVM. The signatures must match the C headers; KernelHeaderTest checks the structs
+    // that they point to.
     @SuppressWarnings("restricted")
     private static MethodHandle link(
             final String function, final FunctionDescriptor descriptor, final Linker.Option... options) {

@@ -12,12 +12,15 @@ import java.lang.invoke.MethodHandle;
 
 /** Calls {@code mlock(2)} and {@code madvise(2)} on native memory. Thread-safe. */
 public final class MemoryAdvice {
-    /** The MADV constants are from {@code include/uapi/asm-generic/mman-common.h}. */
+    /**
+     * Advises random access, which disables read-ahead. The MADV constants are from
+     * {@code include/uapi/asm-generic/mman-common.h}.
+     */
     static final int MADV_RANDOM = 1;
 
     static final int MADV_HUGEPAGE = 14;
 
-    /** Available since Linux 5.14. */
+    /** Pre-faults pages for writing. Available since Linux 5.14. */
     static final int MADV_POPULATE_WRITE = 23;
 
     // int mlock(const void *address, size_t length)

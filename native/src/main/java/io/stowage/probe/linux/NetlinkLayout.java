@@ -7,12 +7,12 @@ package io.stowage.probe.linux;
  * <pre>
  *   0                 4        6         8             12            16
  *  +-----------------+--------+---------+-------------+-------------+-----------------------
- *  | nlmsg_len   u32 | type   | flags   | nlmsg_seq   | nlmsg_pid   | header of the type, attributes
+ *  | nlmsg_len   u32 | type   | flags   | nlmsg_seq   | nlmsg_pid   | type-specific header, attributes
  *  +-----------------+--------+---------+-------------+-------------+-----------------------
  *
  *   0            2            4
  *  +------------+------------+--------------------------- - -
- *  | nla_len    | nla_type   | value, filled up to 4 bytes
+ *  | nla_len    | nla_type   | value, padded to a multiple of 4 bytes
  *  +------------+------------+--------------------------- - -
  * </pre>
  */

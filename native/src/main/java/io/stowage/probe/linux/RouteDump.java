@@ -16,7 +16,7 @@ import java.util.List;
 
 /** Requests a dump of all network interfaces or all addresses from rtnetlink. It needs no privileges. */
 final class RouteDump {
-    /** The kernel fills at most 32 KiB of a reader's buffer. */
+    /** The size of the receive buffer. The kernel puts at most 32 KiB into one dump datagram. */
     private static final int BUFFER_BYTES = 1 << 16;
 
     private static final int ATTEMPT_LIMIT = 3;

@@ -21,15 +21,16 @@ final class StatxLayout {
     /** {@code stx_mask}: which fields the kernel filled. */
     static final int STX_MASK_OFFSET = 0;
 
-    // stx_blksize, stx_attributes, stx_nlink, stx_uid, stx_gid
+    // The size of the skipped fields stx_blksize, stx_attributes, stx_nlink, stx_uid, stx_gid
     private static final int BEFORE_MODE_BYTES = Integer.BYTES + Long.BYTES + 3 * Integer.BYTES;
 
     /** {@code stx_mode}: the file's type and permissions. */
     static final int STX_MODE_OFFSET = STX_MASK_OFFSET + Integer.BYTES + BEFORE_MODE_BYTES;
 
-    // a spare u16; stx_ino, stx_size, stx_blocks, stx_attributes_mask
+    // The size of skipped fields: a spare u16; stx_ino, stx_size, stx_blocks, stx_attributes_mask
     private static final int BEFORE_TIMES_BYTES = Short.BYTES + 4 * Long.BYTES;
-    // four timestamps of 16 bytes; stx_rdev_major, stx_rdev_minor, stx_dev_major, stx_dev_minor
+    // The size of skipped fields: four timestamps of 16 bytes; stx_rdev_major, stx_rdev_minor, stx_dev_major,
+    // stx_dev_minor
     private static final int TIMES_AND_DEVICES_BYTES = 4 * 2 * Long.BYTES + 4 * Integer.BYTES;
 
     /** {@code stx_mnt_id}: the id of the mount, as in {@code mountinfo}. */
@@ -46,9 +47,9 @@ final class StatxLayout {
 
     /** {@code STATX_TYPE}: ask for the type bits of the mode. */
     static final int STATX_TYPE = 0x1;
-    /** {@code STATX_MNT_ID}, since Linux 5.8. */
+    /** Requests the mount ID from {@code statx}; since Linux 5.8. */
     static final int STATX_MNT_ID = 0x1000;
-    /** {@code STATX_DIOALIGN}, since Linux 6.1. */
+    /** Requests the direct I/O alignment from {@code statx}; since Linux 6.1. */
     static final int STATX_DIOALIGN = 0x2000;
     /** {@code AT_FDCWD}: a path relative to the working directory. */
     static final int AT_FDCWD = -100;

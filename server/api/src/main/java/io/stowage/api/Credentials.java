@@ -32,7 +32,10 @@ final class Credentials {
     /** Matches a bearer token: either the secret alone, or its whole line from the secrets file. */
     private static final Pattern BEARER = Pattern.compile("(?i)bearer +(?:[a-z_]+ *= *)?([0-9a-f]+)");
 
-    /** The claim under which authentication attempts are logged, because a wrong secret identifies no role. */
+    /**
+     * The placeholder client identity under which authentication attempts are logged, because a wrong secret identifies
+     * no role.
+     */
     private static final ClientClaim ANONYMOUS = new ClientClaim(Protocol.VERSION, 0, 0, Role.NULL_VAL, 0, 0);
 
     private static final String USAGE_HINT =
@@ -48,7 +51,7 @@ final class Credentials {
 
     /**
      * Returns the request's authenticated roles, most privileged first, or throws {@link Refused} if it has none. A
-     * secret takes precedence over a certificate.
+     * secret takes precedence over a certificate. If the server has no secrets, loopback clients get every role.
      */
     List<Role> rolesOf(final HttpHeaders headers, final InetAddress address, final Set<Role> certified) {
         // Reject browsers: any web page could otherwise use the browser's loopback access or client certificate.

@@ -39,7 +39,10 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final int MAX_ADDRESS_BYTES = 2 << 10;
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
-    /** The connection is closed after discarding this many times the maximum body size. */
+    /**
+     * The limit on input discarded after a refusal, as a multiple of the maximum body size. Beyond it, the connection
+     * is closed.
+     */
     private static final long DROPPED_BODIES = 4;
 
     private enum State {

@@ -33,7 +33,9 @@ record HttpsLimits(
         Duration timeout) {
     private static final int MIB = 1 << 20;
 
-    /** The default limits. The body limit fits the largest space report, of 16,384 rows. */
+    /**
+     * The default limits. The body limit fits the largest space usage report that a client can send, of 16,384 entries.
+     */
     static final HttpsLimits DEFAULT = new HttpsLimits(
             4 * MIB,
             32,

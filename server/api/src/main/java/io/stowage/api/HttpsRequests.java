@@ -105,8 +105,9 @@ final class HttpsRequests {
     }
 
     /**
-     * Refuses to replay a reservation's response if its space version is no longer open. A report may have freed the
-     * space, which others may have taken since.
+     * Throws {@link Refused} if a retried request reserved space that is no longer reserved, so that its cached
+     * response is not replayed. A space report may have ended the reservation, and others may have taken the space
+     * since.
      */
     private static void requireStillReserved(final RequestLine line, final SessionExchange exchange) {
         final boolean reserves = line.templateId() == ReserveForAllocationDecoder.TEMPLATE_ID

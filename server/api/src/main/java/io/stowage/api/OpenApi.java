@@ -113,7 +113,7 @@ public final class OpenApi {
         }
     }
 
-    /** Defines a failure that may also have the fields of a reply, and returns its name. */
+    /** Adds an error response schema that also has the fields of the named reply schema, and returns its name. */
     private String failure(final String reply) {
         final ObjectNode failure = (ObjectNode) schemas.get("Failure").deepCopy();
         schemas.get(reply).get("properties").forEachEntry(failure.withObjectProperty("properties")::putIfAbsent);

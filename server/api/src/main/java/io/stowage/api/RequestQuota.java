@@ -31,8 +31,8 @@ final class RequestQuota {
         private long held;
 
         /**
-         * Sets this request's buffered bytes, or throws {@link Refused} if they do not fit beside those of other
-         * requests.
+         * Sets this request's buffered bytes, or throws {@link Refused} if the role's total would exceed its limit. A
+         * small amount is always accepted, as is any amount while no other request buffers data.
          */
         void hold(final long wanted) {
             synchronized (RequestQuota.this) {

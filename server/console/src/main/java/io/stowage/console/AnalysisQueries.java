@@ -90,8 +90,8 @@ final class AnalysisQueries {
     }
 
     /**
-     * Explains a refusal. Only positions from the last search are accepted, so that a client cannot choose how much of
-     * the journal is replayed.
+     * Explains the refused space reservation at a log position. Only positions from the last search are accepted, so
+     * that a client cannot choose how much of the journal is replayed.
      */
     private Object explain(final String position) {
         final Object explained =

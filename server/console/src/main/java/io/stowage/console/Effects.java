@@ -3,8 +3,8 @@ package io.stowage.console;
 import io.stowage.server.health.HealthCode;
 
 /**
- * Describes the impact of a health finding on data and requests. Most codes use their own description; those listed
- * here have one that does not mention the impact.
+ * Describes the impact of a health finding on data and requests. It supplies a text for each code whose standard
+ * description omits the impact, and uses that description for the rest.
  */
 final class Effects {
     private Effects() {}

@@ -16,7 +16,10 @@ final class OverviewCache {
     private static final long MIN_TTL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long MAX_TTL_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** An overview is cached for this many times as long as it took to build, within the minimum and maximum above. */
+    /**
+     * An overview is cached for this many times as long as it took to build, clamped to {@code MIN_TTL_NS} and
+     * {@code MAX_TTL_NS}.
+     */
     private static final int TTL_COST_FACTOR = 10;
 
     private final Supplier<Overview> builder;

@@ -55,7 +55,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
             List<Integer> chunks,
             List<Consequence> consequences) {}
 
-    /** A finding that the item causes. */
+    /** A secondary health finding, shown under the finding that causes it. */
     public record Consequence(HealthCode code, String reason) {}
 
     /** A part of a hint: plain text, or a command that the user can copy. */

@@ -131,7 +131,9 @@ final class ClusterMetricsCollector {
         }
     }
 
-    /** Adds the metrics of failure tolerance, the stop lock and the tiers. */
+    /**
+     * Adds the metrics of failure tolerance, the storage tiers, and the lock that operators hold while stopping nodes.
+     */
     void addSafety() {
         final DataSafety safety = DataSafety.of(state);
         for (final PoolSafety each : safety.pools()) {
@@ -187,7 +189,10 @@ final class ClusterMetricsCollector {
         }
     }
 
-    /** Adds the metrics of balance and drains. There are none below feature level 3. */
+    /**
+     * Adds the progress metrics of rebalancing and of emptying chunks for removal. There are none below feature level
+     * 3.
+     */
     void addMoves() {
         final Moves moves = Moves.of(state, state.status(), state.config());
         final Map<Integer, String> names = new HashMap<>();
@@ -306,7 +311,7 @@ final class ClusterMetricsCollector {
         static final NodeLocation UNKNOWN = new NodeLocation("", "", "", "");
     }
 
-    /** A metric and the values of its own labels, which exclude those of the scope. */
+    /** A metric and the values of its own labels, such as the tier, without those that identify the rack or chunk. */
     private record Key(ChunkMetric metric, List<String> labels) {}
 
     /** The metric totals of a group of chunks. */

@@ -5,7 +5,10 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 /** A histogram of durations with power-of-two buckets. One thread records, without allocating; any thread may read. */
 public final class LatencyHistogram {
-    /** The first bucket ends at 2^10 ns, about a microsecond. The last bounded one ends at 17 seconds. */
+    /**
+     * The base-2 exponent of the first bucket's upper bound: 2^10 ns, about a microsecond. The last bounded bucket ends
+     * at 17 seconds.
+     */
     private static final int FIRST_EXPONENT = 10;
 
     private static final int BUCKETS = 26;

@@ -102,7 +102,10 @@ public final class LoopMeter {
         return queryCount;
     }
 
-    /** Publishes the measurements, except for the query count, which a member keeps elsewhere. */
+    /**
+     * Copies the batch counts and timings to the server's counters, except for the query count, which a member keeps
+     * elsewhere.
+     */
     public void publish(final ServerCounters counters) {
         counters.set(ServerCounter.COMMANDS, commandCount);
         counters.set(ServerCounter.BATCHES, batchCount);

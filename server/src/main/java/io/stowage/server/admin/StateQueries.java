@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * answers between duty cycles. Callers request lists page by page, to keep cycles short.
  */
 public final class StateQueries {
-    /** Sufficient for all queries, which have few fields. */
+    /** The size of the query buffer in bytes. It is sufficient, because queries have few fields. */
     private static final int MAX_QUERY_LENGTH = 256;
 
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);

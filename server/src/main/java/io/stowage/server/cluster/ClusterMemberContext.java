@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The launch settings of a cluster member; concluded by {@link ClusterMember#launch}.
+ * The launch settings of a cluster member, which {@link ClusterMember#launch} validates and freezes.
  *
  * <p>{@link #limits}, {@link #maxCommandBytes} and {@code sessions().operatorMayActForOthers} determine which commands
  * are refused, and {@link #hashIntervalBytes} at which positions states are compared. They must be the same on all

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
  * @param members the members, sorted by ID.
  */
 public record MemberEndpoints(List<Member> members) {
-    /** UDP ports of a member: ingress, consensus, log, catch-up and archive, in this order. */
+    /**
+     * The number of consecutive UDP ports that a member uses: ingress, consensus, log, catch-up and archive, in this
+     * order.
+     */
     public static final int PORTS = 5;
 
     /** The port value of a member that has no datagram listener. */
@@ -74,7 +77,7 @@ public record MemberEndpoints(List<Member> members) {
         }
     }
 
-    /** Copies the list. */
+    /** Stores an immutable copy of the member list. */
     public MemberEndpoints {
         members = List.copyOf(members);
     }

@@ -43,8 +43,8 @@ public final class ReplicatedLogContext {
     }
 
     /**
-     * Returns the length of the longest message that fits into the log. Aeron's limit is 16 MiB, however long the terms
-     * are.
+     * Returns the length in bytes of the longest message that fits into the log: an eighth of an Aeron term buffer, at
+     * most 16 MiB, less headers.
      */
     int maxMessageBytes() {
         return Math.min(termLength() / TERM_SHARE_OF_MESSAGE, FrameDescriptor.MAX_MESSAGE_LENGTH) - HEADERS_BYTES;

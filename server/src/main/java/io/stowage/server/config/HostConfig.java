@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The value of each {@link Key} for one host, with defaults for unset keys. One thread may change it until it is
- * concluded, and any thread may read it afterwards. Reading a single value does not allocate.
+ * The value of each configuration {@link Key} for one server, with defaults for unset keys. One thread may change it
+ * until {@link #conclude} freezes it, and any thread may read it afterwards. Reading a single value does not allocate.
  */
 public final class HostConfig {
     private final Map<Key, Object> values = new EnumMap<>(Key.class);
     private boolean isConcluded;
 
-    /** Returns a modifiable copy, even if this configuration is concluded. */
+    /** Returns a modifiable copy, even if this configuration has been frozen. */
     public HostConfig copy() {
         final HostConfig copy = new HostConfig();
         copy.values.putAll(values);
@@ -114,7 +114,7 @@ public final class HostConfig {
         });
     }
 
-    /** Throws {@link IllegalStateException} if a launch has already concluded this configuration. */
+    /** Throws {@link IllegalStateException} if a launch has already frozen this configuration. */
     public void requireNotConcluded() {
         if (isConcluded) {
             throw new IllegalStateException("the context was already used: create one for each launch");

@@ -20,12 +20,15 @@ final class DatagramNonces {
     private final byte[] ownKey = new byte[SessionProof.LENGTH];
 
     /**
-     * A random offset for each run, so that a response to an earlier run's challenge counts as expired rather than as a
-     * wrong secret.
+     * A random offset for numbering the 30-second periods of challenges, so that a response to a challenge from before
+     * a restart counts as expired rather than as a wrong secret.
      */
     private final long firstPeriod;
 
-    /** The first eight bytes of each nonce that opened a session in the last two periods. */
+    /**
+     * The first eight bytes of each nonce that opened a session in the last two 30-second periods, kept to reject
+     * replays.
+     */
     private final LongHashSet[] used = {new LongHashSet(), new LongHashSet()};
 
     private final long[] usedIn = {Long.MIN_VALUE, Long.MIN_VALUE};
@@ -39,7 +42,7 @@ final class DatagramNonces {
         return firstPeriod + nowNs / PERIOD_NS;
     }
 
-    /** Returns whether a challenge is still valid, which it is in its own period and the next. */
+    /** Returns whether a challenge is still valid, which it is in the 30-second period of its issue and the next. */
     boolean isRecent(final long period, final long nowNs) {
         return period == periodAt(nowNs) || period == periodAt(nowNs) - 1;
     }

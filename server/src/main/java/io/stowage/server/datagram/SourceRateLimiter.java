@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
  * counters with a secret multiplier. Not thread-safe.
  */
 final class SourceRateLimiter {
-    /** High enough for all chunks of a large site to reconnect at once through one address. */
+    /**
+     * The limit on unauthenticated datagrams from one address. It is high enough for all chunks of a large site to
+     * reconnect at once through that address.
+     */
     static final int MAX_PER_SECOND = 20_000;
 
     private static final int COUNTS = 1 << 10;

@@ -22,8 +22,8 @@ public final class AdaptiveIdleStrategy implements IdleStrategy {
     private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     /**
-     * Chosen so that, including the kernel's wake-up latency, the first request after a pause is read within a
-     * millisecond.
+     * The park time while the server is quiet. Including the kernel's wake-up latency, the first request after a pause
+     * is then read within a millisecond.
      */
     private static final long QUIET_PARK_NS = TimeUnit.MICROSECONDS.toNanos(900);
 

@@ -29,7 +29,9 @@ import org.agrona.concurrent.status.AtomicCounter;
  * heartbeats alone would arrive faster than they are read. Confined to the driver's receiver thread.
  */
 public final class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
-    /** The limit per socket and duty cycle, so that one socket cannot starve the driver's other work. */
+    /**
+     * The most datagrams read from a socket per duty cycle, so that one socket cannot starve the driver's other work.
+     */
     static final int MAX_DATAGRAMS = 256;
 
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();

@@ -19,10 +19,10 @@ import java.util.List;
  * @param receiveBufferBytes the maximum size of a socket's receive buffer.
  */
 public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBytes) {
-    /** Buffers of a session's two streams, each mapped by the driver and by its client. */
+    /** Memory mappings per session: the buffers of its two streams, each mapped by the driver and by its client. */
     private static final int MAPS_PER_SESSION = 4;
 
-    /** A session's socket and the files of its two stream buffers. */
+    /** File descriptors per session: its socket and the files of its two stream buffers. */
     private static final int FILES_PER_SESSION = 3;
 
     /**

@@ -10,12 +10,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ring of the newest events, in the order of the log. One thread writes, without locks or allocation. Any thread reads, and checks afterwards that
- * what it copied was not overwritten. A record without a frame is a marker, which only relates a position to its time.
+ * A ring buffer of the engine's newest events, in log order. One thread writes, without locks or allocation. Any thread
+ * reads, and checks afterwards that what it copied was not overwritten. A record without an event is a marker, which
+ * only relates a log position to its time. A record has these fields, by byte offset:
  *
  * <pre>
- *  0          8      16    20      22        24
- *  | position | time | id  | role  | length  | frame ... |
+ *   0  log position
+ *   8  log time, in ms
+ *  16  recipient's ID, or 0 for all
+ *  20  recipient's role
+ *  22  length of the event
+ *  24  encoded event
  * </pre>
  */
 public final class EventHistory {
@@ -25,7 +30,10 @@ public final class EventHistory {
     /** The longest event that fits a record, in bytes. */
     public static final int MAX_FRAME_BYTES = 136;
 
-    /** The time of a cursor whose client does not know it. */
+    /**
+     * The cursor time to use if the client does not know it. It disables the check that the log has not been restored
+     * since.
+     */
     public static final long ANY_TIME = Long.MAX_VALUE;
 
     private static final int TIME = 8;
@@ -35,7 +43,10 @@ public final class EventHistory {
     private static final int FRAME = 24;
     private static final int RECORD_BYTES = FRAME + MAX_FRAME_BYTES;
 
-    /** A longer gap between entries gets a marker. A restore takes longer than this, and ticks are more frequent. */
+    /**
+     * A longer gap between log entries is recorded, to detect cursors from before a restore. A restore takes longer
+     * than this, and ticks are more frequent.
+     */
     private static final long TIME_JUMP_MS = 2_000;
 
     private final int capacity;

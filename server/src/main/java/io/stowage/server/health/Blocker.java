@@ -6,7 +6,7 @@ package io.stowage.server.health;
  * @param detail a phrase such as {@code finds no free space}.
  */
 public record Blocker(int em, Cause cause, String detail) {
-    /** The causes, most serious first. Scripts rely on the names. */
+    /** The reasons why a drain makes no progress, most serious first. Scripts rely on the names. */
     public enum Cause {
         SILENT(
                 "is unresponsive, and only it can move its segments",

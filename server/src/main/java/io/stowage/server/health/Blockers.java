@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
  * that wait for a drain.
  */
 public final class Blockers {
-    /** Older refusals are ignored, because a refused extent manager retries well within this time. */
+    /**
+     * The age above which a refused move no longer counts as blocking a drain. A refused extent manager retries well
+     * within this time.
+     */
     private static final long MAX_REFUSAL_AGE_MS = 600_000;
 
     private final Map<Integer, MoverRow> movers;

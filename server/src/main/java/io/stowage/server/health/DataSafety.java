@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failures that the data survives, according to the extent managers' spread reports. All statements about failure
- * tolerance derive from this.
+ * How many failures the data survives, according to the extent managers' reports on its spread over failure domains.
+ * All statements about failure tolerance derive from this.
  *
  * @param pools each tier of each pool that has capacity or data.
  * @param unreported the extent managers that have data but no current report; empty below feature level 4.
- * @param stopLock the stop lock, or null if it is free.
+ * @param stopLock the lock that an operator holds while stopping nodes, or null if it is free.
  */
 public record DataSafety(
         List<PoolSafety> pools,
@@ -34,13 +34,14 @@ public record DataSafety(
 
     private static final int NAMED_MAX = 5;
 
-    /** Queries the spread reports and the stop lock. */
+    /** Queries how many failures each pool's data survives, and who holds the lock for stopping nodes. */
     public static DataSafety of(final BlockingQueries state) {
         return of(state, state.headroom());
     }
 
     /**
-     * Queries the spread reports and the stop lock, reusing the caller's headroom rows, which are costly to compute.
+     * Queries how many failures each pool's data survives, and who holds the lock for stopping nodes. It reuses the
+     * caller's free space figures, which are costly to compute.
      */
     public static DataSafety of(final BlockingQueries state, final List<HeadroomRow> headroom) {
         final ClusterStatus status = state.status();
@@ -67,7 +68,8 @@ public record DataSafety(
     }
 
     /**
-     * Returns the spread report status of all extent managers; empty below feature level 4, which has no such reports.
+     * Returns, for each extent manager, whether its report on failure tolerance is current; empty below feature level
+     * 4, which has no such reports.
      */
     public static List<SpreadReporterRow> reporters(final BlockingQueries state) {
         return hasSpreadReports(state) ? state.safety().reporters() : List.of();
@@ -82,7 +84,7 @@ public record DataSafety(
 
     /**
      * Returns whether a current report shows an extent in this pool and tier that survives no failure. The engine then
-     * sets all {@code losable} figures to 0.
+     * reports that no failure domain could be rebuilt.
      */
     public boolean isUnprotected(final HeadroomRow headroomRow) {
         return pool(headroomRow.pool(), headroomRow.tier())

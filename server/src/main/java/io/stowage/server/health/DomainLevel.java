@@ -4,7 +4,7 @@ import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.Survival;
 import java.util.Locale;
 
-/** The levels of failure domains that spread reports count, the smallest first. */
+/** The levels of failure domains for which failure tolerance is reported, the smallest first. */
 public enum DomainLevel {
     CHUNK,
     NODE,

@@ -36,8 +36,8 @@ public record Fill(
     public static final Fill NONE = new Fill(0, 0, 0, 0, 0, 0, 0);
 
     /**
-     * Computes the utilisation of one tier of a pool. The fleet only needs to contain the chunks that accept no new
-     * data.
+     * Computes the utilisation of one tier of a pool. The inventory {@code fleet} only needs to contain the chunks that
+     * accept no new data.
      */
     public static Fill of(final HeadroomRow row, final Fleet fleet) {
         final boolean isCapacity = row.tier() == Tier.CAPACITY;
@@ -102,8 +102,8 @@ public record Fill(
     }
 
     /**
-     * Returns the rest of the raw capacity: each chunk's reserve, and free space that is smaller than an extent or
-     * lacks matching space on other nodes.
+     * Returns the unusable raw capacity that no other field accounts for: each chunk's reserve, and free space that is
+     * smaller than an extent or lacks matching space on other nodes.
      */
     public long reserveBytes() {
         return Math.max(0, rawBytes - usableBytes - lostBytes - maintenanceBytes - outOfUseBytes - keptBytes);

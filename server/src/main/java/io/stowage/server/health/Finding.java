@@ -24,7 +24,10 @@ public record Finding(
         List<Concern> concerns,
         String hint,
         @Nullable HealthCode cause) {
-    /** Copies the list, and fills in the hint's placeholders. */
+    /**
+     * Copies the list of affected objects, and replaces CHUNK, NODE or EM in the hint if exactly one such object is
+     * affected.
+     */
     public Finding {
         concerns = List.copyOf(concerns);
         hint = named(hint, "CHUNK", only(concerns, "chunk", chunk -> Integer.toUnsignedString(chunk.id())));

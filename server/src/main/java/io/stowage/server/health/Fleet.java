@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The chunks, nodes and pools of a cluster, with lookup by ID and display names. */
 public final class Fleet {
-    /** The placeholder for lists that have not been queried. */
+    /** An empty inventory, used when the chunks, nodes and pools have not been queried. */
     public static final Fleet NONE = new Fleet(List.of(), List.of(), List.of());
 
     private final List<ChunkRow> chunks;

@@ -7,7 +7,7 @@ import java.util.List;
  * meaning. The table in {@code docs/reference/health.md} is generated from them.
  */
 public enum HealthCode {
-    /** Raised only by clients. */
+    /** The server or cluster does not respond. Raised only by clients. */
     NO_ANSWER(
             "The server does not respond, or the cluster does not although a majority of its members is running. Nothing else is known.",
             "check that the server is running, that this machine can reach it, and that members can reach each other; a busy server needs a longer --timeout",
@@ -210,12 +210,12 @@ public enum HealthCode {
             "An extent manager's rebuilds, moves or conversions fail repeatedly, from every source.",
             "check its log, whether it can reach the daemons, and whether their disks can be read and written",
             Level.WARN),
-    /** Application code that keeps failing. */
+    /** An extent manager's calls to application code, such as its extent table, keep failing or hang. */
     CALLS_FAILING(
             "An extent manager's [calls to its table, its daemons or a listener](../coding/java.md#when-your-code-fails) have failed for 15 seconds, or one has not ended for five minutes. Repairs and writes may be waiting.",
             "read the exception in its log, and check its metadata store or the named chunk; failed calls are retried, but one that hangs needs a restart of the extent manager",
             Level.WARN),
-    /** Policies without effect. */
+    /** An extent manager cannot apply the storage policies of some extents. */
     POLICY_NOT_APPLIED(
             "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: the feature level is below 4, its daemons cannot convert extents, the space is refused, or a conversion would lower the spread.",
             "remove the obstacle that the finding names, or change the policies",

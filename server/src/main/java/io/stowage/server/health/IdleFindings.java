@@ -80,7 +80,7 @@ final class IdleFindings {
                         && seen.extent().exceeds(chunk.capacityBytes(), chunk.performanceBytes()));
     }
 
-    /** Returns whether a tier of the pool accepts no extent, or the pool has no capacity and thus no headroom row. */
+    /** Returns whether some tier of the pool has no space for a new extent, or the pool has no capacity at all. */
     private static boolean takesNothing(final Observation seen, final int pool) {
         final List<HeadroomRow> tiers =
                 seen.headroom().stream().filter(row -> row.pool() == pool).toList();

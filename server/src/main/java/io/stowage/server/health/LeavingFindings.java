@@ -184,7 +184,10 @@ final class LeavingFindings {
         return blocker.map(Blocker::detail).orElse(copies ? "is copying, but reports no progress" : "is not copying");
     }
 
-    /** Returns the advice for the most serious cause among the idle extent managers. */
+    /**
+     * Returns the advice for the most serious reason why these extent managers are not moving their data, or generic
+     * advice if none is known.
+     */
     private String remedy(final List<Concern> idle) {
         return idle.stream()
                 .flatMap(em -> blockers.find(em.id(), true).stream())

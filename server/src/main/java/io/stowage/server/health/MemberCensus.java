@@ -29,7 +29,7 @@ public record MemberCensus(List<MemberAnswer> answers, Set<Integer> running) {
     /** The result for a standalone server, or if the members are unknown. */
     public static final MemberCensus NONE = new MemberCensus(List.of(), Set.of());
 
-    /** How long a census waits for a member. After this time a leader also considers it unresponsive. */
+    /** How long to wait for a member's reply to a probe. After this time a leader also considers it unresponsive. */
     public static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     /**

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The number of missing segments. For each extent manager, it is the larger of the number that it reports missing and
  * the number that the server counts on LOST chunks.
  *
- * @param ems the extent managers that have missing segments, or are unresponsive while holding data or slots, sorted by
- *     ID.
+ * @param ems the extent managers that have missing segments, or are unresponsive while holding data or copy permits
+ *     (slots), sorted by ID.
  * @param unattributed further segments on LOST chunks, if the server is too old to report their owners.
  */
 public record MissingSegments(List<EmCount> ems, long unattributed) {
@@ -99,7 +99,7 @@ public record MissingSegments(List<EmCount> ems, long unattributed) {
         return ems.stream().mapToLong(EmCount::unreported).sum() + unattributed;
     }
 
-    /** Returns the unresponsive extent managers that hold data or slots. */
+    /** Returns the unresponsive extent managers that hold data, or permits (slots) for copying segments. */
     public List<EmCount> unresponsive() {
         return ems.stream().filter(em -> em.unresponsiveMs() > 0).toList();
     }

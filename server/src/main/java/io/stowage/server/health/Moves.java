@@ -29,7 +29,7 @@ public record Moves(
         List<MoverRow> movers,
         Map<BalanceRow, List<TargetRow>> blocked,
         boolean hasSlots) {
-    /** The value below feature level 3. */
+    /** The empty result for a server below feature level 3, which cannot report on balancing and drains. */
     public static final Moves NONE = new Moves(List.of(), List.of(), List.of(), Map.of(), true);
 
     public static Moves of(final BlockingQueries state, final ClusterStatus status, final List<ConfigRow> config) {

@@ -175,7 +175,10 @@ public record Observation(
                 .findFirst();
     }
 
-    /** Returns the worst loss of a pool tier, or null if the server is too old to report it. */
+    /**
+     * Returns how much of a pool tier could be rebuilt after the worst loss of one failure domain, or null if the
+     * server is too old to report it.
+     */
     public @Nullable WorstLoss worstLoss(final HeadroomRow tier) {
         return WorstLoss.of(tier, losses, fleet, areNodesApart);
     }

@@ -54,14 +54,15 @@ public record PoolSafety(String name, SpreadRow row, String whyUnknown, int rack
         return row.chunks().none() > 0;
     }
 
-    /** Returns the number of extents whose spread a move would improve. */
+    /** Returns the number of extents that a move would spread better over failure domains. */
     public long poorlySpread() {
         return row.movesWaiting() + row.movesRefused();
     }
 
     /**
-     * Returns a copy of a headroom row with the losable count set to 0 at each level where one failure destroys an
-     * extent, since free space cannot help then. The engine makes the same correction when it has the reports.
+     * Returns a copy of a pool's free space figures in which the number of failure domains that could be rebuilt is 0
+     * at each level where one failure destroys an extent, since free space cannot help then. The engine makes the same
+     * correction when it has the reports.
      */
     public HeadroomRow limit(final HeadroomRow headroom) {
         return new HeadroomRow(
@@ -91,7 +92,10 @@ public record PoolSafety(String name, SpreadRow row, String whyUnknown, int rack
         return level.of(row).none() > 0 ? 0 : losable;
     }
 
-    /** Returns whether a level is worth showing, because it adds information to the level below. */
+    /**
+     * Returns whether a failure domain level is worth showing: chunks and nodes always, bricks if their figures differ
+     * from the nodes', and racks and zones if there are several.
+     */
     boolean isDistinct(final DomainLevel level) {
         return switch (level) {
             case CHUNK, NODE -> true;

@@ -46,8 +46,8 @@ final class SpreadFindings {
     }
 
     /**
-     * Adds the finding for overdue spread reports. Extent managers that do not support them are ignored, so that
-     * upgrading only Stowage raises no alert.
+     * Adds the finding for extent managers whose reports on failure tolerance are overdue. Those that do not support
+     * such reports are ignored, so that upgrading only Stowage raises no alert.
      */
     private static void addUnknown(final List<Finding> findings, final DataSafety safety) {
         final List<Concern> ems = safety.unreported().stream()

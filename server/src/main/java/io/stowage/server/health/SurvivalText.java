@@ -15,8 +15,8 @@ public final class SurvivalText {
     private SurvivalText() {}
 
     /**
-     * Returns a full statement such as {@code any 2 nodes at once; no rack failure: 412 extents depend on one rack
-     * (repairing; reported 20 s ago)}, or an empty string if there are no extents.
+     * Describes which failures a pool's data survives, such as {@code any 2 nodes at once; no rack failure: 412 extents
+     * depend on one rack (repairing; reported 20 s ago)}. Empty if there are no extents.
      */
     public static String statement(final PoolSafety pool) {
         if (pool.isEmpty()) {
@@ -37,7 +37,10 @@ public final class SurvivalText {
                 + remarks(pool);
     }
 
-    /** Returns a short form for a headline or table cell, such as {@code 2 nodes or 1 rack}. */
+    /**
+     * Briefly describes which failures a pool's data survives, such as {@code 2 nodes or 1 rack}, for a headline or
+     * table cell.
+     */
     public static String brief(final PoolSafety pool) {
         if (pool.isEmpty()) {
             return "no data";
@@ -67,7 +70,7 @@ public final class SurvivalText {
         return String.join(", ", parts);
     }
 
-    /** Describes whether poor spread is being repaired, or why not. */
+    /** Describes whether extents that are poorly spread over failure domains are being moved, or why not. */
     public static String repair(final BalanceState state) {
         return switch (state) {
             case EVEN -> "no repair is due";
@@ -81,7 +84,10 @@ public final class SurvivalText {
         };
     }
 
-    /** Returns the advice for getting spread repair to run or finish, or an empty string if no action is needed. */
+    /**
+     * Returns the advice for unblocking the moves that spread extents better over failure domains, or an empty string
+     * if no action is needed.
+     */
     public static String remedy(final SpreadRow row) {
         if (row.repair() == BalanceState.BLOCKED || (row.repair() == BalanceState.RUNNING && row.movesRefused() > 0)) {
             return "refused moves need capacity in another failure domain: add disks or free space in the racks, zones or nodes that hold the fewest segments, "

@@ -110,8 +110,8 @@ public record ThinSpace(
     }
 
     /**
-     * Computes the thin space of a tier's chunks that accept new data, with the same limits as the engine's
-     * {@code SpaceLimits}.
+     * Computes how much more thin-provisioned data fits on a tier's chunks that accept new data, with the same limits
+     * as the engine's {@code SpaceLimits}.
      */
     private record EligibleDisks(List<Disk> disks, int widest, List<ConfigRow> config) {
         Optional<ThinSpace> thinSpace(final HeadroomRow row) {
@@ -143,8 +143,8 @@ public record ThinSpace(
         }
 
         /**
-         * Returns how many bytes of the widest extents fit into the given free space of the chunks, if each segment of
-         * an extent needs its own node (or chunk, depending on {@code MIN_SPREAD}).
+         * Returns how many raw bytes of the extents with the most segments fit into the given free space of the chunks,
+         * if each segment of an extent needs its own node (or chunk, depending on {@code MIN_SPREAD}).
          */
         private long fittingBytes(final ToLongFunction<Disk> freeBytes) {
             final long segmentBytes = Math.max(1, setting(ConfigKey.EXTENT_BYTES));

@@ -6,9 +6,15 @@ import io.stowage.codecs.Tier;
 import java.util.List;
 import java.util.Set;
 
-/** Creates the findings for blocked sinks, pins and locality moves, from the current spread reports. */
+/**
+ * Creates the health findings for data that cannot move down to the CAPACITY tier, be pinned to the PERFORMANCE tier,
+ * or get a replica on its volume's node.
+ */
 final class TierFindings {
-    /** The states that raise a finding. The others end by themselves, or were chosen by an operator. */
+    /**
+     * The states in which moves of replicas to their volume's node are reported as blocked. The others end by
+     * themselves, or were chosen by an operator.
+     */
     private static final Set<BalanceState> BLOCKING =
             Set.of(BalanceState.BLOCKED, BalanceState.TOO_FULL, BalanceState.NO_SLOTS);
 

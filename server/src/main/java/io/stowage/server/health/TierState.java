@@ -8,8 +8,8 @@ import io.stowage.codecs.Tier;
 import java.util.List;
 
 /**
- * One tier of one pool: its utilisation and modes from the engine, and the extent managers' reports on sinking and
- * locality.
+ * One tier of one pool: its utilisation, the modes that control data movement, and the extent managers' reports on
+ * moves between tiers and to a volume's node.
  *
  * @param reports the totals of those reports, complete only if {@link #isKnown}.
  */
@@ -24,7 +24,10 @@ public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety repo
                 .toList();
     }
 
-    /** The modes of a server before version 0.5 follow the whole size. */
+    /**
+     * Returns the usable size of a pool's tiers, or their raw size for a server before version 0.5, which reports no
+     * usable size.
+     */
     private static UsableSizeRow usableOf(final PoolTiersRow pool, final List<UsableSizeRow> sizes) {
         return sizes.stream()
                 .filter(each -> each.pool() == pool.pool())
@@ -53,7 +56,10 @@ public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety repo
         return isPerformance() ? pool.performanceBytes() : pool.capacityBytes();
     }
 
-    /** The part of the size that extents can use, which the modes follow. */
+    /**
+     * Returns the part of the tier's size that extents can use. Its utilisation determines how data moves within and
+     * between tiers.
+     */
     public long usableBytes() {
         return isPerformance() ? usable.performanceBytes() : usable.capacityBytes();
     }

@@ -6,11 +6,17 @@ import io.stowage.codecs.BalanceState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes a tier's modes, sinking and locality, so that findings, commands and the console use the same text. */
+/**
+ * Describes a tier's utilisation, data movement and replica locality, so that findings, commands and the console use
+ * the same text.
+ */
 public final class TierText {
     private TierText() {}
 
-    /** As in {@code 85.0 % allocated, 10.0 % pinned}: shares of the raw size. */
+    /**
+     * Describes the shares of a tier's raw size that are allocated, and pinned to the PERFORMANCE tier, such as
+     * {@code 85.0 % allocated, 10.0 % pinned}.
+     */
     public static String fill(final TierState tier) {
         if (tier.sizeBytes() == 0) {
             return "no usable chunk";
@@ -20,14 +26,20 @@ public final class TierText {
                 + (pinned == 0 ? "" : ", " + Figures.percent(pinned, tier.sizeBytes()) + " pinned");
     }
 
-    /** As in {@code 25.9 % allocated (95.0 % of the usable space)}; the second share only if it differs. */
+    /**
+     * Describes the allocated share of the raw size, and that of the usable space if it differs:
+     * {@code 25.9 % allocated (95.0 % of the usable space)}.
+     */
     static String allocated(final long bytes, final long sizeBytes, final long usableBytes) {
         final String ofSize = Figures.percent(bytes, sizeBytes);
         final String ofUsable = Figures.percent(bytes, usableBytes);
         return ofSize + " allocated" + (ofUsable.equals(ofSize) ? "" : " (" + ofUsable + " of the usable space)");
     }
 
-    /** Describes the tier's mode, such as {@code sink mode FAST, elevation stopped}. */
+    /**
+     * Describes the mode that controls a tier's data movement, such as {@code sink mode FAST, elevation stopped}.
+     * Sinking moves data down to the CAPACITY tier, and elevation up to PERFORMANCE.
+     */
     public static String mode(final TierState tier) {
         final PoolTiersRow pool = tier.pool();
         return tier.isPerformance()
@@ -36,8 +48,8 @@ public final class TierText {
     }
 
     /**
-     * Describes the pending sinks and pins, such as {@code 12 GiB waiting to sink, 3 sinks refused}. Empty for the
-     * CAPACITY tier.
+     * Describes the data waiting to move down (sink) to the CAPACITY tier, and any refused sinks and pins, such as
+     * {@code 12 GiB waiting to sink, 3 sinks refused}. Empty for the CAPACITY tier.
      */
     public static String backlog(final TierState tier) {
         if (!tier.isPerformance()) {
@@ -60,8 +72,8 @@ public final class TierText {
     }
 
     /**
-     * Returns the percentage of attached extents that have a local replica, or {@code not known} if a report is
-     * missing.
+     * Returns the percentage of attached volumes' extents that have a replica on the volume's node, or
+     * {@code not known} if a report is missing.
      */
     public static String localShare(final TierState tier) {
         return tier.isKnown() ? Figures.percent(tier.locality().local(), tier.attached()) : "not known";
@@ -86,7 +98,7 @@ public final class TierText {
         return Figures.count(counts.waiting(), "move") + " waiting, " + Figures.count(counts.refused()) + " refused";
     }
 
-    /** Describes whether locality moves are running, or why not. */
+    /** Describes whether replicas are being moved to the nodes where their volumes are attached, or why not. */
     static String why(final BalanceState state) {
         return switch (state) {
             case RUNNING -> "moving";

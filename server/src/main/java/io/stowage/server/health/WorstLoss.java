@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 public record WorstLoss(HeadroomRow headroom, LossRow loss, Fleet fleet, boolean areNodesApart) {
     private static final int PERCENT = 100;
 
-    /** Returns the worst loss of a pool tier, or null if the server is too old to report it. */
+    /**
+     * Returns how much of a pool tier could be rebuilt after the worst loss of one failure domain, or null if the
+     * server is too old to report it.
+     */
     public static @Nullable WorstLoss of(
             final HeadroomRow headroom, final List<LossRow> losses, final Fleet fleet, final boolean areNodesApart) {
         return losses.stream()

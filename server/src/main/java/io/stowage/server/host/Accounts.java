@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 
 /** Counts the user accounts of this machine, from a file in the format of {@code /etc/passwd}. */
 final class Accounts {
-    /** Name, password, user id, group id, comment, home, shell. */
+    /** Matches a line of {@code /etc/passwd}, and captures the user ID and the shell. */
     private static final Pattern LINE = Pattern.compile("[^:#]+:[^:]*:(\\d{1,10}):[^:]*:[^:]*:[^:]*:([^:]*)");
 
     private static final Pattern NO_SHELL = Pattern.compile(".*/(nologin|false)");
 
-    /** Lower user IDs belong to root and to service accounts. */
+    /** The lowest user ID of a regular account. Lower ones belong to root and to service accounts. */
     private static final long FIRST_USER_ID = 1_000;
 
     private static final long NOBODY = 65_534;

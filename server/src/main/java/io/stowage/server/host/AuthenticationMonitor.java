@@ -105,12 +105,18 @@ public final class AuthenticationMonitor implements AutoCloseable {
         return !lines.isEmpty();
     }
 
-    /** Adds the current problems of a standalone server's listeners. Called on the engine's thread for an operator's query. */
+    /**
+     * Adds a standalone server's authentication problems to the health faults: missing secrets, expiring or unloadable
+     * credentials, and refused clients. Called on the engine's thread for an operator's query.
+     */
     public void addFaults(final Troubles faults) {
         addFaults(faults, 0);
     }
 
-    /** Adds the current problems of a member's listeners. The subject is the member ID plus one. */
+    /**
+     * Adds a member's authentication problems to the health faults: missing secrets, expiring or unloadable
+     * credentials, and refused clients. {@code subject} is the member ID plus one.
+     */
     public void addFaults(final Troubles faults, final int subject) {
         // A single user is assumed to be the one who runs the server, directly or through a service account.
         if (userCount > 1 && sessions.secrets().isEmpty()) {

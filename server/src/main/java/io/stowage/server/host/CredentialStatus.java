@@ -14,7 +14,7 @@ import io.stowage.engine.state.Troubles.Trouble;
  */
 public record CredentialStatus(
         long certificateExpiryMs, long caExpiryMs, boolean hasTlsFailed, boolean haveSecretsFailed) {
-    /** Nothing needs attention. */
+    /** The status when no certificate expires soon and no reload has failed. */
     public static final CredentialStatus OK = new CredentialStatus(0, 0, false, false);
 
     /** Returns whether reloading the TLS files or the secrets file failed. */

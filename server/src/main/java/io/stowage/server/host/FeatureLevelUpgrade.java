@@ -23,7 +23,7 @@ import io.stowage.server.journal.JournalDirectoryLock;
  * <p>Confined to the thread that applies the log.
  */
 public final class FeatureLevelUpgrade {
-    /** Writes {@code RaiseLevel} into the host's log. */
+    /** Appends the log entry that raises the feature level. */
     @FunctionalInterface
     public interface Entry {
         void write(int level, int release);

@@ -191,7 +191,7 @@ public final class HostDirectory {
         }
     }
 
-    /** Assigns an unclaimed directory to the cluster. Throws if it belongs to another cluster. */
+    /** Records the cluster ID in a directory that has none yet. Throws if it belongs to another cluster. */
     private static void claimForCluster(final Path directory, final JournalDirectoryLock lock, final UUID cluster) {
         final UUID found = new UUID(lock.mark().clusterHigh(), lock.mark().clusterLow());
         if (found.equals(new UUID(0, 0))) {

@@ -25,10 +25,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * use each message's original layout, without fields appended later.
  */
 public final class HostEntryFrames {
-    /** Session of the host's own entries. */
+    /** The session ID of the log entries that the server itself writes. */
     public static final long HOST_SESSION = 0;
 
-    /** Means all sessions, in {@code SessionClosed}. */
+    /** The session ID with which a {@code SessionClosed} entry closes all sessions. */
     public static final long ALL_SESSIONS = 0;
 
     /** The schema version written in the frame headers. */
@@ -41,7 +41,7 @@ public final class HostEntryFrames {
     private static final int TICK_BLOCK_LENGTH = FirstBlock.length(TickDecoder.class);
     private static final int CLOSED_BLOCK_LENGTH = FirstBlock.length(SessionClosedDecoder.class);
 
-    /** Length of a {@code Tick}, bytes. */
+    /** The length in bytes of a {@code Tick}, the log entry that advances the engine's time. */
     public static final int TICK_LENGTH = HEADER_LENGTH + TICK_BLOCK_LENGTH;
 
     private static final int LONGEST =
@@ -113,8 +113,8 @@ public final class HostEntryFrames {
     }
 
     /**
-     * Encodes the entry that skips chunk IDs, so that IDs assigned after a backup are not reused. Only a standalone
-     * server writes it, so it uses the current schema version.
+     * Encodes the entry that skips chunk IDs, so that IDs assigned after a backup are not reused. Only a host that runs
+     * alone writes it, so it uses the current schema version.
      *
      * @param firstNewChunk the lowest ID for new chunks.
      * @return the frame length in bytes.
@@ -125,10 +125,10 @@ public final class HostEntryFrames {
     }
 
     /**
-     * Encodes the set of chunks that sent a keepalive. Only a standalone server writes it, so it uses the current
-     * schema version.
+     * Encodes the set of chunks that sent a keepalive. Only a standalone server or the leader encodes it, so it uses
+     * the current schema version.
      *
-     * @param words a bit set indexed by chunk row.
+     * @param words a bit set indexed by each chunk's row in the engine's chunk table.
      * @return the frame length in bytes.
      */
     public int chunksHeard(final long[] words, final int count) {
@@ -140,7 +140,7 @@ public final class HostEntryFrames {
         return HEADER_LENGTH + chunksHeard.encodedLength();
     }
 
-    /** Returns the maximum length in bytes of a {@link #chunksHeard} frame. */
+    /** Returns the maximum length in bytes of the log entry that lists which of this many chunks sent a keepalive. */
     public static int chunksHeardLength(final int chunks) {
         return HEADER_LENGTH
                 + ChunksHeardEncoder.BLOCK_LENGTH

@@ -12,8 +12,8 @@ public final class NewChunkIds {
     private static final long EPOCH_2020_MS = 1_577_836_800_000L;
 
     /**
-     * The random jump is at most the number of remaining IDs divided by this. That is about two million, and thousands
-     * of jumps still leave plenty.
+     * Limits the random number of chunk IDs skipped to the remaining IDs divided by this. That is about two million,
+     * and thousands of restores still leave plenty.
      */
     private static final int PARTS = 1_024;
 

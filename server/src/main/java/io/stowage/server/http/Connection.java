@@ -62,8 +62,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private final Consumer<String> log;
 
     /**
-     * Accepts lines that end in a bare LF, as handwritten health checks send. That is safe because no second request is
-     * read.
+     * The HTTP request decoder. It accepts lines that end in a bare LF, as handwritten health checks send, which is
+     * safe because no second request is read.
      */
     private final RequestDecoder decoder = new RequestDecoder(
             new HttpDecoderConfig()

@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PortLoop {
     /**
-     * Far below the connection limit, so that a request is read before its connection becomes the oldest and is
-     * evicted.
+     * The most connections accepted per loop iteration. It is far below the connection limit, so that a request is read
+     * before its connection becomes the oldest and is evicted.
      */
     private static final int ACCEPTS_PER_CYCLE = 16;
 

@@ -80,8 +80,8 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     }
 
     /**
-     * Frees the reassembly buffer of a lost image, and notifies the session supervisor. May be called from Aeron's
-     * handlers.
+     * Frees the reassembly buffer of a client's Aeron stream (image) that has ended, and notifies the session
+     * supervisor. May be called from Aeron's handlers.
      */
     public void onImageLost(final Image image) {
         assembler.freeSessionBuffer(image.sessionId());

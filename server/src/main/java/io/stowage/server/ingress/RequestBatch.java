@@ -10,23 +10,15 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The requests received in one duty cycle, in order of arrival. A command is copied once, from Aeron's term buffer into
- * the journal's open batch, from where it is both written and applied. Queries are stored separately, each with its
- * position among the commands:
+ * The requests received in one duty cycle, in order of arrival. A command is copied once, from Aeron's buffer into the
+ * journal's open batch, from where it is both written and applied. Queries are stored separately, with these fields by
+ * byte offset:
  *
  * <pre>
- *  a query
- *   0                   1                   2                   3
- *   0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1
- *  +---------------------------------------------------------------+
- *  |                      Length of the frame                      |
- *  +---------------------------------------------------------------+
- *  |          End of the journal's batch when it arrived           |
- *  +---------------------------------------------------------------+
- *  |                          Session id                           |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  |                      Frame, padded to 8                      ...
+ *   0  length of the query
+ *   4  length of the journal's batch when the query arrived, which orders it among the commands
+ *   8  session ID
+ *  16  encoded query, padded to a multiple of 8 bytes
  * </pre>
  *
  * <p>All commands of a batch have the timestamp of the last {@link #readClock}. Confined to the server thread; does not

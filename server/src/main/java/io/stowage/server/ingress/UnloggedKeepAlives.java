@@ -40,8 +40,8 @@ public final class UnloggedKeepAlives {
     }
 
     /**
-     * Returns the chunks that have sent a keepalive since the set was last cleared, as a bit set indexed by chunk row.
-     * Its first {@link #wordCount()} words are in use.
+     * Returns the chunks whose keepalives were answered without logging since the last clear, as a bit set indexed by
+     * row in the engine's chunk table. Its first {@link #wordCount()} words are in use.
      */
     public long[] liveChunks() {
         return liveChunks;

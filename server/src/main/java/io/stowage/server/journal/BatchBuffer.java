@@ -14,9 +14,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Assembles a journal batch outside the cycle file. An abort therefore costs nothing, a fault of the file mapping can
- * occur only during a commit, and the checksum reads cached memory. Not thread-safe; does not allocate after
- * construction.
+ * Assembles a journal batch in memory, before it is copied to the journal file. An abort therefore costs nothing, a
+ * fault of the file mapping can occur only during a commit, and the checksum reads cached memory. Not thread-safe; does
+ * not allocate after construction.
  */
 final class BatchBuffer {
     private static final int CACHE_LINE_LENGTH = 64;

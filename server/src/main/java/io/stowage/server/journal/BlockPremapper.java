@@ -8,7 +8,7 @@ import net.openhft.chronicle.core.io.ReferenceOwner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the next block of a cycle file before the writer reaches it, and unmaps old blocks, both on the
+ * Memory-maps the next block of a journal file before the writer reaches it, and unmaps old blocks, both on the
  * {@link JournalWorker} thread. The writer's current block always stays mapped.
  */
 final class BlockPremapper {
@@ -37,8 +37,8 @@ final class BlockPremapper {
     }
 
     /**
-     * Reports the writer's offset. Past the middle of a block, this requests the next one, unless the worker is busy; a
-     * later call then retries.
+     * Starts to map the file's next block in the background once the writer is past the middle of the current one. If
+     * the worker is busy, a later call retries.
      */
     void onWriterOffset(final long offset) {
         final long wanted = (offset + blockBytes / 2) / blockBytes;

@@ -4,7 +4,10 @@ package io.stowage.server.journal;
 final class ChronicleSettings {
     private ChronicleSettings() {}
 
-    /** Must be called before any Chronicle class is loaded. Keeps the user's values, except for the disk monitor. */
+    /**
+     * Disables Chronicle's telemetry, banner, msync calls and disk monitor through system properties. Call before any
+     * Chronicle class is loaded. Keeps the user's values, except for the disk monitor.
+     */
     static void apply() {
         // Disable third-party telemetry and the startup banner.
         setUnlessSet("chronicle.analytics.disable", "true");

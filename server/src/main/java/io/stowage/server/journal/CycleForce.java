@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /** Flushes the journal's files to disk. It is an interface so that tests can count flushes and inject failures. */
 interface CycleForce {
-    /** The real implementation. */
+    /** The production implementation, which flushes through the operating system. */
     CycleForce SYSTEM = new CycleForce() {
         @Override
         public void file(final FileChannel channel) throws IOException {
@@ -24,6 +24,6 @@ interface CycleForce {
      */
     void file(FileChannel channel) throws IOException;
 
-    /** Forces the entries of a directory. */
+    /** Flushes a directory's entries to disk. */
     void directory(Path path) throws IOException;
 }

@@ -3,7 +3,7 @@ package io.stowage.server.journal;
 import java.nio.ByteOrder;
 
 /**
- * The result of scanning one cycle file.
+ * The result of scanning one journal file.
  *
  * @param batches the number of consecutive valid batches from the start of the file.
  * @param startPosition the log position of the first batch, or 0 if there is none.

@@ -22,8 +22,9 @@ import org.agrona.UnsafeApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the cycle files of one run, which form a Chronicle Queue with one excerpt per batch. The work is split over
- * three threads, so that the caller's thread never allocates:
+ * Writes the journal files from one opening of the journal to its close. They form a Chronicle Queue, which calls a
+ * file a cycle and a record an excerpt; each record holds one batch. The work is split over three threads, so that the
+ * caller's thread never allocates:
  *
  * <pre>
  *  thread                  work                                        class                      the caller
@@ -54,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CycleWriter implements AutoCloseable {
     /**
-     * Chronicle's minimum index size. With the large spacing below, only the first excerpt of a file needs an index
+     * Chronicle's minimum index size. With the large index spacing, only the first record of a file needs an index
      * entry.
      */
     private static final int INDEX_COUNT = 8;
@@ -80,7 +81,7 @@ final class CycleWriter implements AutoCloseable {
     private final ErrorHandler errorHandler;
     private final FileExcerpts fileExcerpts = new FileExcerpts();
     private final boolean isForced;
-    /** Null, like {@code toucher}, if every commit is flushed. */
+    /** Gives the kernel paging advice for the mapped file. Null, like {@code toucher}, if every commit is flushed. */
     private final @Nullable PageAdvice advice;
 
     private final @Nullable PageToucher toucher;
@@ -91,14 +92,14 @@ final class CycleWriter implements AutoCloseable {
     private final JournalWorker.Job endCycle = this::endCycle;
     private final JournalWorker.Job preallocate = this::preallocate;
     private final JournalWorker.Job forceFile = this::forceWholeFile;
-    /** The current file. Null, like {@code block}, until its first excerpt is written. */
+    /** The current journal file. Null, like {@code block}, until its first record is written. */
     private @Nullable FileChannel channel;
 
     private @Nullable MappedBlock block;
     private int cycle;
     private boolean isCycleNew;
     private boolean canAllocate;
-    /** Offset in the file after the last excerpt. */
+    /** The offset in the current file after the last record. */
     private long offset;
 
     private long reservedEnd;
@@ -145,8 +146,8 @@ final class CycleWriter implements AutoCloseable {
     }
 
     /**
-     * Appends what remains in the buffer as one excerpt to the current cycle, as durably as the {@link SyncLevel} says. The first one creates the
-     * cycle's file.
+     * Appends the buffer's remaining bytes as one record to the current journal file, and flushes it if the
+     * {@link SyncLevel} requires. The first record creates the file.
      */
     void commit(final ByteBuffer content) throws IOException {
         final FileChannel file = channel;
@@ -234,12 +235,12 @@ final class CycleWriter implements AutoCloseable {
         return canAllocate ? reservedEnd : 0;
     }
 
-    /** Flushes the current cycle file, and its directory if the file is new. */
+    /** Flushes the current journal file, and its directory if the file is new. */
     void forceFile() throws IOException {
         worker.await(forceFile);
     }
 
-    /** Finishes the current cycle file, so that the next commit starts a new one. */
+    /** Finishes the current journal file, so that the next commit starts a new one. */
     void roll() throws IOException {
         worker.await(endCycle);
         cycle++;
@@ -276,7 +277,7 @@ final class CycleWriter implements AutoCloseable {
         return worker;
     }
 
-    /** Returns the path of the current cycle file, which exists after its first commit. */
+    /** Returns the path of the current journal file, which exists after its first commit. */
     Path path() {
         return JournalFiles.cyclePath(runDirectory, cycle);
     }
@@ -297,7 +298,7 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    /** Closes the files without sealing or flushing them, after a failure. */
+    /** Stops the helper threads and closes the files after a failure, without writing an end marker or flushing. */
     void abandon() throws IOException {
         closeThreads();
         closeChannel();
@@ -341,7 +342,7 @@ final class CycleWriter implements AutoCloseable {
         channel = file;
     }
 
-    /** Returns the offset after an excerpt and any metadata that Chronicle has appended to it. */
+    /** Returns the file offset after a record and any metadata that Chronicle has appended to it. */
     private long endAfter(final long excerptEnd) {
         try (MappedCycle mapped = new MappedCycle(new CycleFile(cycle, path()))) {
             final ExcerptCursor cursor = new ExcerptCursor(mapped);
@@ -391,7 +392,7 @@ final class CycleWriter implements AutoCloseable {
 
     /**
      * Returns a page-aligned offset from which the file is unused, leaving a page for Chronicle's end marker after the
-     * last excerpt.
+     * last record.
      */
     static long unusedFrom(final long offset) {
         return BitUtil.align(offset, PAGE_LENGTH) + PAGE_LENGTH;

@@ -16,19 +16,17 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Iterates over the excerpts of one cycle file. Each is 4-byte aligned, and starts with Chronicle's header word:
+ * Iterates over the records of one journal file, which Chronicle Queue calls excerpts. Each is 4-byte aligned, and
+ * starts with Chronicle's 32-bit header word:
  *
  * <pre>
- *   0                   1                   2                   3
- *   0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1
- *  +---------------------------------------------------------------+
- *  |                       Length                              |M|N|
- *  +---------------------------------------------------------------+
+ *  bits 0-29  length of the content, in bytes
+ *  bit  30    set for Chronicle's metadata (file header and index pages), which is skipped
+ *  bit  31    set while the record is incomplete
  * </pre>
  *
- * <p>M marks Chronicle's metadata (file header and index pages), which is skipped. N marks an incomplete excerpt. Both
- * bits with length 0 are the end marker, and a zero word is unwritten space. The writer stores the word last, so a
- * reader that sees a complete word also sees the content. Not thread-safe.
+ * <p>Both flags with length 0 are the end marker, and a zero word is unwritten space. The writer stores the word last,
+ * so a reader that sees a complete word also sees the content. Not thread-safe.
  */
 final class ExcerptCursor {
     static final int WORD_LENGTH = Integer.BYTES;
@@ -52,15 +50,16 @@ final class ExcerptCursor {
     }
 
     /**
-     * Skips metadata and classifies the next excerpt, without moving past it. A batch may start at any log position.
+     * Skips metadata and returns whether the next record is a valid batch, incomplete, damaged or the end, without
+     * moving past it. A batch may start at any log position.
      */
     ExcerptState peek(final boolean verifyChecksum) {
         return peek(ANY_POSITION, verifyChecksum);
     }
 
     /**
-     * Skips metadata and classifies the next excerpt, without moving past it. A batch that does not start at the
-     * expected log position is damaged.
+     * Skips metadata and returns whether the next record is a valid batch, incomplete, damaged or the end, without
+     * moving past it. A batch that does not start at the expected log position is damaged.
      */
     ExcerptState peek(final long expectedPosition, final boolean verifyChecksum) {
         while (true) {
@@ -93,7 +92,7 @@ final class ExcerptCursor {
         }
     }
 
-    /** Moves to a known excerpt boundary. */
+    /** Moves to a file offset, which must be the start of a record. */
     void moveTo(final int excerptOffset) {
         offset = excerptOffset;
     }
@@ -103,7 +102,7 @@ final class ExcerptCursor {
         offset = nextOffset;
     }
 
-    /** Returns the file offset of the current excerpt's header word. */
+    /** Returns the file offset of the current record's header word. */
     int offset() {
         return offset;
     }
@@ -137,9 +136,9 @@ final class ExcerptCursor {
     }
 
     /**
-     * Returns the offset from which to search for valid batches after an invalid excerpt. It skips the current batch if
-     * that is complete but unpublished, or damaged but with consistent lengths, so that its content is not mistaken for
-     * a later batch.
+     * Returns the offset from which to search for valid batches after an invalid record. It skips the current batch if
+     * that lacks only its header word, or is damaged but has consistent lengths, so that its content is not mistaken
+     * for a later batch.
      */
     int searchOffset() {
         final int start = offset + WORD_LENGTH;

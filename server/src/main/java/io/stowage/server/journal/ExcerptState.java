@@ -1,6 +1,6 @@
 package io.stowage.server.journal;
 
-/** The kind of content at an offset of a cycle file. */
+/** The kind of content at an offset of a journal file. */
 enum ExcerptState {
     /** A complete, undamaged batch. */
     VALID,
@@ -8,10 +8,10 @@ enum ExcerptState {
     /** Nothing was written here yet, or the file ends. */
     END,
 
-    /** Chronicle's end marker: the writer has moved on to the next cycle, or the file was sealed. */
+    /** Chronicle's end marker: nothing more will be written to this file. */
     SEALED,
 
-    /** A partly written excerpt, which is normal only while the writer is running. */
+    /** A partly written record, which is normal only while the writer is running. */
     INCOMPLETE,
 
     /** Invalid data, such as a wrong length, checksum or position. */

@@ -6,9 +6,9 @@ import java.nio.channels.FileChannel;
 import org.agrona.BitUtil;
 
 /**
- * Writes the content of excerpts with file writes rather than through the mapping; only the header word uses the
- * mapping. This is used without preallocated blocks, so that a full disk is an ordinary error. It is also used when
- * each batch is flushed, because a flush write-protects mapped pages and the next store faults.
+ * Writes the content of journal records with file writes rather than through the memory mapping; only the header word
+ * uses the mapping. This is used without preallocated blocks, so that a full disk is an ordinary error. It is also used
+ * when each batch is flushed, because a flush write-protects mapped pages and the next store faults.
  *
  * <p>Flushing a preallocated block for the first time also updates the file's metadata, which doubles the latency. The
  * following blocks are therefore occasionally zeroed and flushed with a batch, so that later batches avoid this.
@@ -34,7 +34,7 @@ final class FileExcerpts {
         zeroedEnd = 0;
     }
 
-    /** Writes the buffer's remaining bytes as the content of the excerpt at the given offset. */
+    /** Writes the buffer's remaining bytes after the header word of the journal record at the given offset. */
     void write(final FileChannel channel, final long offset, final ByteBuffer content) throws IOException {
         long next = offset + ExcerptCursor.WORD_LENGTH;
         while (content.hasRemaining()) {
@@ -43,7 +43,8 @@ final class FileExcerpts {
     }
 
     /**
-     * Zeroes some blocks after an excerpt that is about to be flushed, unless they are zeroed already.
+     * Zeroes some blocks after a journal record that is about to be flushed, unless they are zeroed already, so that
+     * later flushes need no metadata update.
      *
      * @param preallocatedEnd the offset up to which the file's disk blocks are allocated.
      */

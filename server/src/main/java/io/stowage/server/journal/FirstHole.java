@@ -12,7 +12,8 @@ import java.util.List;
  */
 record FirstHole(CycleScan scan, long position, List<CycleFile> later) {
     /**
-     * Finds the first hole, verifying all checksums from the file that contains the durable position onwards.
+     * Finds where the journal's contiguous valid data ends, verifying all checksums from the file that contains the
+     * durable position onwards.
      *
      * @param cycles the journal's files, at least one.
      * @param firstPosition the position to use if the journal has no batches.
@@ -44,7 +45,7 @@ record FirstHole(CycleScan scan, long position, List<CycleFile> later) {
                 || later.stream().map(CycleScan::scan).anyMatch(next -> next.batches() > 0 || next.validFollows());
     }
 
-    /** Returns the number of bytes from the hole to the last non-zero byte of its file. */
+    /** Returns the number of bytes from the end of the contiguous valid data to the last non-zero byte of that file. */
     int remainingBytes() {
         try (MappedCycle cycle = new MappedCycle(scan.file())) {
             int end = cycle.length();

@@ -113,10 +113,10 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Returns the journal's only appender, which is closed with the journal. The first call starts a run with a new
-     * Chronicle Queue, which takes some 100 ms in a cold process.
+     * Returns the journal's only appender, which is closed with the journal. The first call creates a new Chronicle
+     * Queue in its own subdirectory, which takes some 100 ms in a cold process.
      *
-     * @throws JournalException if the run cannot be started.
+     * @throws JournalException if that cannot be created.
      */
     public JournalAppender appender() {
         if (closed) {
@@ -203,7 +203,10 @@ public final class Journal implements AutoCloseable {
                 && BlockAllocation.allocate(context.directory().resolve(JournalFiles.MARK_FILE), 0, 1);
     }
 
-    /** Settings of a journal. Fluent; concluded once, by {@link Journal#open}. Sizes in bytes. */
+    /**
+     * The settings of a journal, with fluent setters and sizes in bytes. {@link Journal#open} validates them, and
+     * accepts each instance only once.
+     */
     public static final class Context {
         private static final long BLOCK_BYTES_MIN = 64L << 10;
         private static final long FILE_BYTES_MAX = Integer.MAX_VALUE;
@@ -230,7 +233,7 @@ public final class Journal implements AutoCloseable {
             this.config = config;
         }
 
-        /** Returns an unconcluded copy, for opening a journal again. */
+        /** Returns a copy that counts as unused, for opening a journal again. */
         public Context copy() {
             final Context copied = new Context(config.copy());
             copied.directory = directory;

@@ -201,10 +201,10 @@ public final class JournalAppender implements AutoCloseable {
     }
 
     /**
-     * Flushes and seals the current cycle file, whatever the {@link SyncLevel}, and discards any open batch. After an
-     * earlier failure, nothing is written.
+     * Flushes the current journal file, whatever the {@link SyncLevel}, writes its end marker, and discards any open
+     * batch. After an earlier failure, nothing is written.
      *
-     * @throws JournalFailedException if flushing or sealing fails.
+     * @throws JournalFailedException if flushing or writing fails.
      */
     @Override
     public void close() {

@@ -121,12 +121,18 @@ public final class JournalDirectoryLock implements AutoCloseable {
         return directory;
     }
 
-    /** Returns whether the directory is new, or has been copied or restored from a copy since it was last signed. */
+    /**
+     * Returns whether the directory is new, or has been copied, restored or may have lost entries since {@link #sign}
+     * last marked it as the original.
+     */
     public boolean isCopy() {
         return isCopy;
     }
 
-    /** Treats the directory as an outdated copy until it is signed, because its journal may have lost entries. */
+    /**
+     * Marks the directory as an outdated copy, because its journal may have lost entries. That persists across restarts
+     * until {@link #sign} is called.
+     */
     void markAsCopy() throws IOException {
         MarkSignature.markAsCopy(directory);
         isCopy = true;
@@ -147,7 +153,10 @@ public final class JournalDirectoryLock implements AutoCloseable {
         }
     }
 
-    /** Returns the current content of the mark file. */
+    /**
+     * Returns the current content of the mark file: owning process, cluster ID, feature level, and position of the last
+     * clean close.
+     */
     public MarkFile mark() {
         return mark;
     }

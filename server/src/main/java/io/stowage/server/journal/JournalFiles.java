@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The names and locations of the journal's files in a data directory.
+ * The names and locations of the journal's files in a data directory. A run lasts from one opening of the journal to
+ * its close, and a cycle is one numbered journal file.
  *
  * <pre>
  *   DIR/journal.lock                          locked while a process owns the directory
@@ -60,7 +61,7 @@ final class JournalFiles {
         return runDirectory.resolve(BASIC_ISO_DATE.format(LocalDate.ofEpochDay(cycle)) + CYCLE_SUFFIX);
     }
 
-    /** Returns all cycle files in order, or an empty list if there is no journal. */
+    /** Returns all journal files in order, or an empty list if there is no journal. */
     static List<CycleFile> cycles(final Path directory) {
         final List<CycleFile> cycles = new ArrayList<>();
         for (final Path run : runs(directory)) {
@@ -89,7 +90,7 @@ final class JournalFiles {
         return runs;
     }
 
-    /** Removes the directory of a run that has no cycle file. */
+    /** Deletes the queue directory of one server run, with its metadata files, if it holds no journal file. */
     static void dropIfEmpty(final Path run) throws IOException {
         try (DirectoryStream<Path> cycles = Files.newDirectoryStream(run, "*.cq4")) {
             if (cycles.iterator().hasNext()) {

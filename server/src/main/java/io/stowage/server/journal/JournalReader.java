@@ -137,7 +137,10 @@ public final class JournalReader implements AutoCloseable {
         unmap();
     }
 
-    /** Opens the cycle file that contains the start position. Returns false if there are no files yet. */
+    /**
+     * Opens the journal file that contains the start position. Returns false if there are no files yet, and throws if
+     * that position is no longer retained.
+     */
     private boolean start() {
         cycles = JournalFiles.cycles(directory);
         if (cycles.isEmpty()) {
@@ -280,7 +283,10 @@ public final class JournalReader implements AutoCloseable {
         return delivered;
     }
 
-    /** Classifies the excerpt at the cursor. Checksums are not verified for batches before the start position. */
+    /**
+     * Returns whether the record at the cursor is a valid batch, incomplete, damaged or the end. Checksums are not
+     * verified for batches before the start position.
+     */
     private ExcerptState peek() {
         final ExcerptCursor at = cursor();
         if (position < fromPosition) {

@@ -13,10 +13,10 @@ import java.util.Locale;
 
 /**
  * Recovers a journal that is not being written: finds the last valid batch, truncates the torn tail of a crash, and
- * refuses a journal that is damaged before its tail. The exception is an {@link UnsyncedRun}, which is truncated at its
- * first hole.
+ * refuses a journal that is damaged before its tail. The exception is data written without flushing
+ * ({@link UnsyncedRun}), which is truncated at its first hole.
  *
- * <p>It verifies the checksums of the newest cycle file that has a batch; the replay verifies earlier files. Recovery
+ * <p>It verifies the checksums of the newest journal file that has a batch; the replay verifies earlier files. Recovery
  * can be interrupted and repeated at any point.
  */
 final class JournalRecovery {
@@ -126,12 +126,12 @@ final class JournalRecovery {
         seal(hole.scan().file().path(), hole.scan().endOffset());
     }
 
-    /** Returns the first cycle number of a new journal. Only a log that starts at position 0 has a cycle 0. */
+    /** Returns the sequence number of a new journal's first file: 0 if the log starts at position 0, otherwise 1. */
     private int firstCycle() {
         return firstPosition == 0 ? 0 : 1;
     }
 
-    /** Ends a cycle file after its last batch with Chronicle's own end marker. */
+    /** Writes Chronicle's end marker after a journal file's last batch, truncates the file there, and flushes it. */
     static void seal(final Path path, final long endOffset) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             final ByteBuffer word = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);

@@ -5,10 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Deletes the oldest cycle files of a journal. */
+/** Deletes the oldest files of a journal, once snapshots cover them. */
 public final class JournalRetention {
     /**
-     * The number of files that always remain: the current one, and its predecessor, which confirms its start position.
+     * The number of journal files that normal retention always keeps: the current one, and its predecessor, which
+     * confirms its start position.
      */
     private static final int NEWEST = 2;
 
@@ -81,12 +82,15 @@ public final class JournalRetention {
         return second.batches() == 0 ? Long.MAX_VALUE : second.firstPosition();
     }
 
-    /** Returns whether the directory has a journal that is not set aside. */
+    /** Returns whether the data directory has a current journal. Old ones that were renamed do not count. */
     public static boolean hasJournal(final Path directory) {
         return Files.exists(JournalFiles.journalDirectory(directory));
     }
 
-    /** Deletes run directories without cycle files, except the newest, which a server may have just created. */
+    /**
+     * Deletes the subdirectories of earlier server runs that have no journal file left. The newest stays, because a
+     * server may have just created it.
+     */
     private static void dropRunsWithoutCycles(final Path directory) throws IOException {
         final List<Path> runs = JournalFiles.runs(directory);
         for (final Path run : runs.subList(0, runs.size() - 1)) {

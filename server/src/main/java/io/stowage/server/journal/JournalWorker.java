@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A background thread for journal work that allocates on the heap or waits for the file system: mapping, preallocation
- * and creating cycle files. This keeps the writer, which runs on the engine thread, free of allocation. It runs one job
- * at a time. Only the writer thread may call its methods, which do not allocate.
+ * and creating files. This keeps the writer, which runs on the engine thread, free of allocation. It runs one job at a
+ * time. Only the writer thread may call its methods, which do not allocate.
  */
 final class JournalWorker implements AutoCloseable {
     private static final String THREAD_NAME = "stowage-journal-helper";

@@ -5,17 +5,17 @@ import net.openhft.chronicle.bytes.BytesStore;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A block of a cycle file, memory-mapped for writing. An excerpt that starts in the block may end in the mapping's
- * overlap with the next one. Its content is written before its header word, so a reader that sees the word also sees
- * the content.
+ * A block of a journal file, memory-mapped for writing. A record (Chronicle's "excerpt") that starts in the block may
+ * end in the mapping's overlap with the next one. Its content is written before its header word, so a reader that sees
+ * the word also sees the content.
  *
- * <p>The {@link JournalWorker} creates it and makes all calls to Chronicle. The writer thread then uses it without
- * allocating.
+ * <p>The {@link JournalWorker} creates the block and makes all calls to Chronicle. The writer thread then uses it
+ * without allocating.
  */
 final class MappedBlock {
     private static final int CACHE_LINE_LENGTH = 64;
 
-    /** Enough for a typical command with its headers. */
+    /** The bytes to prefetch into the CPU cache for the next write, enough for a typical command with its headers. */
     private static final int PREFETCHED_LENGTH = 5 * CACHE_LINE_LENGTH;
 
     private final BytesStore<?, ?> mapping;
@@ -41,7 +41,7 @@ final class MappedBlock {
         return end;
     }
 
-    /** Returns whether a file offset is in this block, excluding the overlap. */
+    /** Returns whether a file offset is in this block, excluding the mapping's overlap with the next block. */
     boolean contains(final long offset) {
         return start <= offset && offset < end;
     }
@@ -52,8 +52,8 @@ final class MappedBlock {
     }
 
     /**
-     * Writes the buffer's remaining bytes as an excerpt's content. The disk blocks must be preallocated: otherwise a
-     * full disk causes a fault, which the JVM reports at an arbitrary later point.
+     * Copies the buffer's remaining bytes into the mapping, as a journal record's content. The disk blocks must be
+     * preallocated: otherwise a full disk causes a fault, which the JVM reports at an arbitrary later point.
      */
     void write(final long excerptOffset, final ByteBuffer content) {
         memory.putBytes(
@@ -64,7 +64,8 @@ final class MappedBlock {
     }
 
     /**
-     * Makes an excerpt visible by writing its header word. The content must be written, and its length a multiple of 4.
+     * Makes a journal record visible to readers by writing its header word. The content must be written, and its length
+     * a multiple of 4.
      */
     void publish(final long excerptOffset, final int length) {
         memory.putIntRelease((int) (excerptOffset - start), length);
@@ -72,10 +73,10 @@ final class MappedBlock {
     }
 
     /**
-     * Loads the cache lines for the next excerpt by storing zeros into the unused space, once per excerpt. Stores
+     * Loads the cache lines for the next journal record by storing zeros into the unused space, once per record. Stores
      * become visible in program order, so a cache miss here would also delay the reply that follows.
      *
-     * @param offset the file offset after the last excerpt.
+     * @param offset the file offset after the last record.
      * @param preallocatedEnd the offset up to which the file's disk blocks are allocated.
      */
     void prefetch(final long offset, final long preallocatedEnd) {

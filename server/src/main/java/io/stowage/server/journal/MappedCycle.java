@@ -11,7 +11,7 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A cycle file mapped for reading, which a writer may still be extending. Not thread-safe. */
+/** A journal file memory-mapped for reading, which a writer may still be extending. Not thread-safe. */
 final class MappedCycle implements AutoCloseable {
     private final CycleFile file;
     private final FileChannel channel;

@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  *     after a crash.
  */
 public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, long clusterLow, long closedPosition) {
-    /** Closed position of a journal that is open, or whose process died. */
+    /** The value of {@code closedPosition} while the journal is open, or if its process died. */
     public static final long NOT_CLOSED = -1;
 
     static final int MAGIC = 0x4D4A5753;

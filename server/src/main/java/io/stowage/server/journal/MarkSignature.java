@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  * releases change neither the signature nor the stamp.
  */
 final class MarkSignature {
-    /** A signature that matches no stamp file. */
+    /** The value stored in the mark file to flag a directory as a copy. It matches no real file change time. */
     private static final long COPY_SIGNATURE = -1;
 
     /** The tolerance for comparing file times, since a mark file is created shortly before it is written. */
@@ -43,8 +43,8 @@ final class MarkSignature {
     }
 
     /**
-     * Returns whether an unsigned mark file, from an older release, is a copy: it was created after the start time that
-     * it records, or its modification time was set back.
+     * Guesses from file times whether a mark file of an older release, which has no copy detection, is a copy: it was
+     * created after the start time that it records, or its modification time was set back.
      */
     private static boolean isUnsignedCopy(final Path file, final MarkFile mark) throws IOException {
         final BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
@@ -69,7 +69,9 @@ final class MarkSignature {
         }
     }
 
-    /** Marks the directory as a copy until it is signed, even if the mark file is rewritten. */
+    /**
+     * Marks the directory as a copy until {@link #sign} marks it as the original, even if the mark file is rewritten.
+     */
     static void markAsCopy(final Path directory) throws IOException {
         write(directory, COPY_SIGNATURE);
     }

@@ -37,7 +37,7 @@ final class PageAdvice {
         this.hasLargePages = hasLargePages;
     }
 
-    /** Returns the advice suited to a directory's file system. */
+    /** Returns the {@code madvise} policy for a directory, which uses huge pages if its file system supports them. */
     static PageAdvice in(final Path directory) throws IOException {
         return new PageAdvice(hasLargePages(
                 Files.getFileStore(directory).type(), System.getProperty("os.name"), System.getProperty("os.version")));
@@ -60,8 +60,8 @@ final class PageAdvice {
     }
 
     /**
-     * Applies the advice to the preallocated part of a mapped block, because faulting in a huge page needs disk blocks
-     * for all of it. Failures are ignored.
+     * Disables read-ahead for a mapped block, and requests huge pages if supported. It covers only the preallocated
+     * part, because faulting in a huge page needs disk blocks for all of it. Failures are ignored.
      */
     void apply(final BytesStore<?, ?> block, final long preallocatedEnd) {
         final long end = Math.min(preallocatedEnd, block.realCapacity());

@@ -13,12 +13,18 @@ public final class ReserveFile {
 
     private long heldBytes;
 
-    /** Creates a reserve at the given path, where a file may remain from an earlier run. */
+    /**
+     * Sets the path of the file that reserves disk space, without allocating any yet. The file may remain from an
+     * earlier process.
+     */
     public ReserveFile(final Path file) {
         this.file = file;
     }
 
-    /** Grows the reserve to this size. */
+    /**
+     * Preallocates disk blocks until this many bytes are reserved, if the file system supports it. Never shrinks the
+     * reserve.
+     */
     public void hold(final long bytes) throws IOException {
         if (bytes > heldBytes) {
             if (!Files.exists(file)) {

@@ -10,8 +10,8 @@ public enum SyncLevel {
     PROCESS,
 
     /**
-     * The batch also survives a power loss, if the drive honours flushes. Each commit flushes the cycle file, and a new
-     * file's directory, before it returns.
+     * The batch also survives a power loss, if the drive honours flushes. Each commit flushes the journal file, and a
+     * new file's directory, before it returns.
      */
     BATCH
 }

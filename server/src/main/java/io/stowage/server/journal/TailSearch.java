@@ -3,7 +3,7 @@ package io.stowage.server.journal;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Searches a cycle file for valid batches after the last good one, to distinguish a torn tail (none follows) from
+ * Searches a journal file for valid batches after the last good one, to distinguish a torn tail (none follows) from
  * damage (one does). It tries every aligned offset, and trusts no unverified length.
  */
 final class TailSearch {
@@ -16,7 +16,7 @@ final class TailSearch {
     }
 
     /**
-     * Searches the rest of the file.
+     * Searches the rest of a journal file for a valid batch, and for the end of its non-zero data.
      *
      * @param goodEnd the offset after the last good batch. The data from there to the cursor appeared to be Chronicle's
      *     metadata, and is searched too.

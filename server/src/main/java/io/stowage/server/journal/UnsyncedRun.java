@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code journal/unsynced}, which exists from the start of a run with {@link SyncLevel#PROCESS} until all of that run is synced. It
- * lets recovery distinguish the holes of a power cut from damage to durable data, whatever the next run's setting.
+ * The marker file {@code journal/unsynced}, which exists from when a server starts to write without flushing
+ * ({@link SyncLevel#PROCESS}) until all of that is flushed. It lets recovery distinguish the holes of a power cut from
+ * damage to durable data, whatever the setting at the next start.
  *
- * @param position where the run began; everything before is durable.
- * @param bootId   of the kernel whose page cache held the rest; empty if the system has none.
+ * @param position the log position where unflushed writing began; everything before is durable.
+ * @param bootId the boot ID of the kernel whose page cache held the rest; empty if the system has none.
  */
 record UnsyncedRun(long position, String bootId) {
     private static final Pattern CONTENT = Pattern.compile("(\\d{1,18}) (\\S*)\n");
@@ -35,7 +36,10 @@ record UnsyncedRun(long position, String bootId) {
         DurableFiles.replace(file(directory), position + " " + currentBootId() + "\n");
     }
 
-    /** Deletes the file. Call only when the whole journal is flushed. */
+    /**
+     * Deletes the marker that says that the journal may have unflushed data. Call only when the whole journal is
+     * flushed.
+     */
     static void end(final Path directory) {
         try {
             if (Files.deleteIfExists(file(directory))) {
@@ -47,8 +51,8 @@ record UnsyncedRun(long position, String bootId) {
     }
 
     /**
-     * Returns whether the machine has rebooted since the run began, so that its last entries may be lost without a
-     * trace.
+     * Returns whether the machine has rebooted since unflushed writing began, so that the last entries may be lost
+     * without a trace.
      */
     boolean isOfEarlierBoot() {
         return !bootId.equals(currentBootId());

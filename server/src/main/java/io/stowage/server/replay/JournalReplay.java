@@ -29,7 +29,7 @@ public final class JournalReplay {
     public record Result(long entries, long position, long timestampMs) {}
 
     /**
-     * Applies the whole journal.
+     * Applies the journal's entries from the engine's current position to the end.
      *
      * @throws io.stowage.server.journal.JournalException if the journal is damaged or cannot be read.
      */

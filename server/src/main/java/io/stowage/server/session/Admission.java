@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which clients get a session, for all listeners. A listener parses the frames, tracks its handshakes, and
- * delivers the result: a {@link Refusal}, or null to proceed. The checks are version, cluster, role, proof and session
- * limit. A new listener should use {@link #onRequest} and {@link #onProof}, as the standalone server does; the other
- * three need a different order:
+ * delivers the result: a {@link Refusal}, or null to proceed. The checks are protocol version, cluster ID, role, proof
+ * of the secret, and session limit. A new listener should use {@link #onRequest} and {@link #onProof}, as the
+ * standalone server does; the other three split the checks differently between the two steps of a handshake:
  *
  * <pre>
  *  listener            first                           then
@@ -275,7 +275,8 @@ public final class Admission {
     }
 
     /**
-     * Returns whether a client may take any role without a proof, as local clients may if no secrets are configured.
+     * Returns whether a client may take any role without authenticating, as local clients may if no secrets are
+     * configured.
      */
     private boolean needsNoProof(final boolean isLocal) {
         return isLocal && settings.secrets().isEmpty();

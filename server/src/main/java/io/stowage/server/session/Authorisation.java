@@ -57,7 +57,9 @@ public final class Authorisation {
         SetMemberListDecoder.TEMPLATE_ID
     };
 
-    /** All commands that are not specific to extent managers or chunks. */
+    /**
+     * The template IDs of the commands that operators may send: all that are not specific to extent managers or chunks.
+     */
     private static final int[] OF_OPERATORS = of(templateId -> Templates.isCommand(templateId)
             && !Templates.isOfExtentManagers(templateId)
             && templateId != KeepAliveDecoder.TEMPLATE_ID
@@ -76,10 +78,16 @@ public final class Authorisation {
         MemberCredentialStatusDecoder.TEMPLATE_ID
     };
 
-    /** Chunks may not query: they run on many machines, and need to know only their own space. */
+    /**
+     * The template IDs of all queries. Chunks may not send them: they run on many machines, and need to know only their
+     * own space.
+     */
     private static final int[] QUERIES = of(Templates::isQuery);
 
-    /** Every role that may query may also run a stop check. The engine grants the stop lock only to operators. */
+    /**
+     * The command that checks whether nodes can safely be stopped. Every role that may query may send it, but only
+     * operators get the lock for stopping them.
+     */
     private static final int[] STOP_CHECKS = {CheckStopDecoder.TEMPLATE_ID};
 
     private final Map<Role, boolean[]> allowed = new EnumMap<>(Role.class);

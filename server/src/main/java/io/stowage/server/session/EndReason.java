@@ -14,7 +14,7 @@ public enum EndReason {
     /** The client closed the session. */
     CLOSED_BY_CLIENT(ResultCode.OK, Reason.NONE, "closed as asked"),
 
-    /** The client sent a new connect request on the same image. */
+    /** The client sent a new connect request on the same stream, which replaces this session. */
     SUPERSEDED(ResultCode.CONFLICT, Reason.NONE, "a new connect request replaced it"),
 
     /** No frame arrived for the session timeout. */

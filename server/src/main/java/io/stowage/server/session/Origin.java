@@ -6,8 +6,8 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the images of one ingress subscription to client sessions. Each subscription needs its own map, because Aeron's
- * session IDs are unique only within it.
+ * Maps the incoming streams (Aeron images) of one subscription to client sessions. Each subscription needs its own map,
+ * because Aeron's session IDs are unique only within it.
  */
 public final class Origin {
     private final String name;
@@ -17,7 +17,7 @@ public final class Origin {
         this.name = name;
     }
 
-    /** Returns the session on an image, or null if it has none. */
+    /** Returns the client session that uses the given Aeron stream, or null if there is none. */
     public @Nullable Session sessionOf(final int aeronSessionId) {
         return sessionByImage.get(aeronSessionId);
     }

@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Refusals {
     /**
-     * The limit on lockouts, so that they fit into one reply with the engine's faults. The least recently refused is
-     * evicted.
+     * The most clients remembered as refused for their secret, so that they fit into one reply with the engine's
+     * faults. The least recently refused is evicted.
      */
     public static final int MAX_LOCKOUTS = 48;
 
-    /** How long a lockout is kept. It is long because a refused daemon stops retrying. */
+    /**
+     * How long a client that was refused for its secret stays in health reports. It is long because a refused daemon
+     * stops retrying.
+     */
     private static final long KEPT_NS = TimeUnit.HOURS.toNanos(1);
 
     /**
@@ -36,8 +39,8 @@ public final class Refusals {
     public record Lockout(Role role, int sender, String address, Reason reason, long count, long lastNs) {}
 
     /**
-     * Identifies a lockout. A machine has one secret per role, so its clients of that role share an entry, and one
-     * address cannot fill the table.
+     * Identifies a client that was refused for its secret. A machine has one secret per role, so its clients of that
+     * role share an entry, and one address cannot fill the table.
      */
     private record Key(Role role, String address, int sender) {
         static Key of(final ClientClaim claim, final String address) {
@@ -68,10 +71,10 @@ public final class Refusals {
     }
 
     /**
-     * Records the outcome of a handshake.
+     * Records the outcome of a handshake, for counters, the log and health reports.
      *
      * @param address the source address without the port, or an empty string if unknown.
-     * @param refusal null if the client was accepted, which clears its lockout.
+     * @param refusal null if the client was accepted, which removes it from the list of refused clients.
      */
     public synchronized void note(final ClientClaim claim, final String address, final @Nullable Refusal refusal) {
         final Key key = Key.of(claim, address);

@@ -5,22 +5,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A bounded queue of frames for a slow client, stored in a ring buffer that grows on demand. Each record has this
- * format:
+ * A bounded queue of frames for a slow client, stored in a ring buffer that grows on demand. Each record has these
+ * fields, by byte offset:
  *
  * <pre>
- *   0                   1                   2                   3
- *   0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1
- *  +---------------------------------------------------------------+
- *  |                 Length of the frame; -1: wrap                  |
- *  +---------------------------------------------------------------+
- *  |                            Reserved                            |
- *  +---------------------------------------------------------------+
- *  |                         Frame, padded to 8                    ...
- *  +---------------------------------------------------------------+
+ *  0  length of the frame, or -1 if the queue continues at the start of the buffer
+ *  4  unused
+ *  8  the frame, padded to a multiple of 8 bytes
  * </pre>
  *
- * <p>A frame is never split, so it can be offered in place. The queue of a client that keeps up has no buffer.
+ * <p>A frame is never split, so it can be sent in place. The queue of a client that keeps up has no buffer.
  */
 final class ReplyQueue {
     static final int HEADER_LENGTH = 8;

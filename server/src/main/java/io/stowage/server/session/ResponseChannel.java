@@ -55,7 +55,7 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
         return new ResponseChannel("aeron:udp?endpoint=" + target, host, address.isLoopbackAddress());
     }
 
-    /** Returns the channel URI with the given term length. */
+    /** Returns the channel URI with the given Aeron term buffer length, in bytes. */
     public String withTermLength(final int termBufferLength) {
         return uri + (host.isEmpty() ? '?' : '|') + "term-length=" + termBufferLength;
     }

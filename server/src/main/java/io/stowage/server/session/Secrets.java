@@ -25,7 +25,7 @@ public final class Secrets {
     /** Shortest secret that is accepted, bytes. */
     public static final int MIN_LENGTH = SecretsReader.MIN_LENGTH;
 
-    /** The prefix of a single member's owner name, which is followed by the member ID. */
+    /** The prefix of the key under which one member's own secret is stored. The member ID follows it. */
     static final String OF_MEMBER = SecretsReader.OF_MEMBER;
 
     private final Map<String, List<byte[]>> byOwner = new TreeMap<>();
@@ -121,7 +121,10 @@ public final class Secrets {
         return null;
     }
 
-    /** Returns a member's sender ID. It is never 0, which means an unspecified member. */
+    /**
+     * Returns the sender ID that a member uses in messages: its member ID plus one, because 0 means an unspecified
+     * member.
+     */
     public static int senderOf(final int member) {
         return member + 1;
     }

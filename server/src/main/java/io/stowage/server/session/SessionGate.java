@@ -61,7 +61,10 @@ final class SessionGate {
         return true;
     }
 
-    /** Opens the session if the proof is right, else refuses it. */
+    /**
+     * Opens a challenged session, or refuses it if the response is wrong or the session limit is reached. Ignores
+     * sessions in other states.
+     */
     void onProof(final Session session, final ProofFrame answer, final long nowNs) {
         if (session.state() != SessionState.CHALLENGED) {
             return;

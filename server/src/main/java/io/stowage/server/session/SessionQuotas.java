@@ -40,7 +40,8 @@ public final class SessionQuotas {
     }
 
     /**
-     * Returns the limit plus the reserves of two of the three sharing roles, so that the third can use the whole limit.
+     * Returns the session limit plus two per-role reserves of a sixteenth each, so that extent managers, chunks or
+     * service managers can use the whole limit without locking out the other two.
      */
     private static int withReserves(final int maxSessions) {
         return maxSessions + (SHARING.length - 1) * (maxSessions / PARTS);

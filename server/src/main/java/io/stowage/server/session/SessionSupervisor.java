@@ -176,7 +176,8 @@ public final class SessionSupervisor {
     }
 
     /**
-     * Schedules the session on a lost image to be closed in the next duty cycle. May be called from Aeron's handlers.
+     * Schedules the session of an Aeron stream (image) that has ended to be closed in the next duty cycle. May be
+     * called from Aeron's handlers.
      */
     public void onImageLost(final Origin origin, final int aeronSessionId) {
         final Session session = origin.sessionOf(aeronSessionId);

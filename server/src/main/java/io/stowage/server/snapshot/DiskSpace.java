@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps free space on the disk of a data directory, by deleting history that a restart does not need. It deletes only as much as is missing from the
- * target, in this order: journals that a member has set aside, journal files that snapshots cover, and all snapshots but the newest. A member's log
- * retention makes up the rest. Thread-safe.
+ * Keeps free space on the disk of a data directory, by deleting history that a restart does not need. It deletes only
+ * as much as is missing from the target, in this order: journals that a member has set aside, journal files that
+ * snapshots cover, and all snapshots but the newest. A member's log retention makes up the rest. A member also
+ * preallocates a reserve of disk space for a restart. Thread-safe.
  *
  * <pre>
  *   free space below                                     effect
@@ -39,12 +40,15 @@ public final class DiskSpace {
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskSpace.class);
     private static final String RESERVE_FILE = "snapshot.reserve";
 
-    /** The upper limit of the margin, which absorbs the writes that occur while a snapshot is taken. */
+    /** The upper limit of the extra free space that is kept for the writes that occur while a snapshot is taken. */
     private static final long MAX_MARGIN_BYTES = 1L << 30;
 
     private static final int MARGINS_PER_DISK = 4;
 
-    /** In addition to two snapshots, the reserve holds {@code journal.reserve-bytes} divided by this, for the log. */
+    /**
+     * A member's preallocated emergency disk space is two snapshots, plus {@code journal.reserve-bytes} divided by this
+     * for the log.
+     */
     private static final int LOG_RESERVE_DIVISOR = 4;
 
     private final Path directory;
@@ -84,7 +88,10 @@ public final class DiskSpace {
         return missingBytes(minFreeBytes) > 0;
     }
 
-    /** Returns how far the free space is below the target, or 0 if it is not. */
+    /**
+     * Returns how far the free space is below its target (the configured minimum, a margin and two snapshots), or 0 if
+     * it is not.
+     */
     public long shortfallBytes() {
         return missingBytes(targetBytes());
     }
@@ -144,7 +151,10 @@ public final class DiskSpace {
         return Journal.setAside(lock, position);
     }
 
-    /** Deletes files until the target is reached, and returns the bytes that are still missing. */
+    /**
+     * Deletes old journal files and snapshots while free space is below its target, and returns the bytes still
+     * missing. On a member it also preallocates or releases the emergency reserve.
+     */
     public synchronized long reclaim() {
         try {
             if (shortfallBytes() > 0) {
@@ -193,7 +203,7 @@ public final class DiskSpace {
     }
 
     /**
-     * Deletes the files under a path in name order, which is oldest first, until the target is reached. Returns their
+     * Deletes the files under a path in name order, which is oldest first, until enough space is free. Returns their
      * number.
      */
     private int deleteWhileShort(final Path path) throws IOException {

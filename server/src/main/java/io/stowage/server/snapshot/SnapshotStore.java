@@ -132,7 +132,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Returns the log position from which the current limits apply, or 0 if they have never changed.
+     * Returns the log position from which the engine's current table size limits apply, or 0 if they have never
+     * changed.
      *
      * @throws SnapshotException if the directory cannot be read.
      */
@@ -203,8 +204,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Throws if a replay from the position would cross the last change of limits. Requests for a position before that
-     * change, or for a point in time, are allowed.
+     * Throws if a replay from the position would cross the last change of the engine's table size limits. Requests for
+     * a position before that change, or for a point in time, are allowed.
      */
     private void requireSameLimits(
             final long position, final long maxPosition, final long maxTimestampMs, final List<String> warnings) {

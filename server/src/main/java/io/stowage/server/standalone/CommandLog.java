@@ -81,7 +81,9 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
         engine.speculate();
     }
 
-    /** Runs the pending state queries of other threads. Call between batches. */
+    /**
+     * Answers the pending state query of another thread, if any, and returns the number answered. Call between batches.
+     */
     int answer(final StateQueries queries) {
         return queries.answer(engine);
     }

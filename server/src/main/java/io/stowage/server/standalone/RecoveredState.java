@@ -188,8 +188,9 @@ record RecoveredState(
     }
 
     /**
-     * Returns the first chunk ID for a restart from an empty state. A held feature level accepts returning chunks only
-     * with IDs below this one, so there it must increase with each restart and cannot be random.
+     * Returns the first ID for new chunks after a restart from an empty state: clock-based, plus a random jump unless
+     * {@code upgrade.level} is hold. An old feature level accepts returning chunks only with IDs below this one, so
+     * there it must increase with each restart.
      */
     private static long firstChunkAfresh(final StandaloneServer.Context ctx, final Engine engine) {
         return ctx.upgradePolicy() == UpgradePolicy.HOLD

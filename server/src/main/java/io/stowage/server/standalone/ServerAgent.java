@@ -203,7 +203,10 @@ final class ServerAgent implements Agent {
         return ended || failure != null;
     }
 
-    /** Makes the loop stop at its next slow tick, because another component has failed. Thread-safe. */
+    /**
+     * Makes the main loop stop at its next periodic check, every 100 ms, because another component has failed.
+     * Thread-safe.
+     */
     void end(final Throwable why) {
         fault = why;
     }

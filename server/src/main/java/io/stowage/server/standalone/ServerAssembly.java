@@ -65,7 +65,10 @@ public final class ServerAssembly implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ServerAssembly.class);
     private static final long EXTERNAL_DRIVER_CHECK_INTERVAL_MS = 2_000;
     private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Long enough to avoid interrupting the server thread, which would close the journal's file channel. */
+    /**
+     * How long to wait for the server thread to stop. It is long to avoid interrupting the thread, which would close
+     * the journal's file channel.
+     */
     private static final int THREAD_CLOSE_TIMEOUT_MS = 60_000;
 
     private final StandaloneServer.Context ctx;

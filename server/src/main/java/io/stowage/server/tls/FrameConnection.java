@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameConnection extends ChannelInboundHandlerAdapter {
     /**
-     * The frame limit before authentication. It is enough for a handshake, and bounds the memory that an
-     * unauthenticated client can use.
+     * The maximum frame length in bytes before authentication. It is enough for a handshake, and bounds the memory that
+     * an unauthenticated client can use.
      */
     static final int MAX_UNAUTHENTICATED_FRAME = 1 << 10;
 

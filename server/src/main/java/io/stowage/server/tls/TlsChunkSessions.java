@@ -20,7 +20,10 @@ import org.agrona.concurrent.MessageHandler;
 final class TlsChunkSessions implements MessageHandler {
     private static final int POLL_LIMIT = 256;
 
-    /** The same limit as for a datagram, because the ring buffer cannot carry arbitrarily long frames. */
+    /**
+     * The maximum length in bytes of a chunk's frame. It is the same as for a datagram, because the ring buffer cannot
+     * carry arbitrarily long frames.
+     */
     private static final int MAX_FRAME_LENGTH = 64 << 10;
 
     private final DatagramLink link;

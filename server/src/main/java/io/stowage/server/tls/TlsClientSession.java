@@ -31,7 +31,7 @@ final class TlsClientSession {
     /** The nonce of the outstanding challenge, or null. */
     byte @Nullable [] nonce;
 
-    /** Null until the session is authenticated. */
+    /** Forwards this session's frames to the engine; null until the session is authenticated. */
     @Nullable
     Upstream upstream;
 

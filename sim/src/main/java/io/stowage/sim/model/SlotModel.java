@@ -4,34 +4,35 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Reference model of the slots that repositions hold. For simplicity, it lists every running reposition and keeps no
- * totals.
+ * Reference model of the slots that limit concurrent segment copies (repositions) on each chunk. For simplicity, it
+ * lists every running copy and keeps no totals.
  */
 public final class SlotModel {
-    /** A running reposition, which holds one slot on each of its chunks. */
+    /** A running segment copy, which counts against the concurrency limit of each of its chunks. */
     private record Running(int em, long version, List<Integer> chunks) {}
 
     private final TreeMap<Long, Running> running = new TreeMap<>();
 
-    /** Creates a model in which no slot is held. */
+    /** Creates a model with no running copies. */
     public SlotModel() {}
 
-    /** Returns the number of slots held on a chunk. */
+    /** Returns the number of running segment copies that read from or write to a chunk. */
     public long held(final int chunk) {
         return running.values().stream()
                 .filter(each -> each.chunks.contains(chunk))
                 .count();
     }
 
-    /** Records a granted reposition, which takes one slot on each of the chunks. */
+    /** Records a granted segment copy, which counts against the concurrency limit of each of the chunks. */
     public void granted(final long number, final int em, final long version, final List<Integer> chunks) {
         running.put(number, new Running(em, version, List.copyOf(chunks)));
     }
 
     /**
-     * Frees the slots of an extent manager's repositions numbered {@code first} to {@code last}, inclusive.
+     * Ends an extent manager's segment copies numbered {@code first} to {@code last}, inclusive, which frees their
+     * slots.
      *
-     * @param below only repositions granted at a lower space version end; 0 for no such limit.
+     * @param below only copies granted under a lower space report version end; 0 for no such limit.
      */
     public void ended(final int em, final long first, final long last, final long below) {
         running.subMap(first, true, last, true)
@@ -39,7 +40,7 @@ public final class SlotModel {
                 .removeIf(each -> each.em == em && (below == 0 || each.version < below));
     }
 
-    /** Frees all slots of an extent manager that was removed or was unresponsive for too long. */
+    /** Drops all running copies of an extent manager that was removed or was unresponsive for too long. */
     public void forget(final int em) {
         running.values().removeIf(each -> each.em == em);
     }

@@ -19,8 +19,8 @@ public final class WidthModel {
     private record Key(int em, int pool, Tier tier) {}
 
     /**
-     * The widths that remained after the last report, and those granted since, keyed by the space version of the
-     * request.
+     * The extent widths (segments per extent) that remained after the last space report, and those granted since, keyed
+     * by the report version that their request carried.
      */
     private static final class KnownWidths {
         private final Set<Integer> reported = new TreeSet<>();
@@ -38,7 +38,7 @@ public final class WidthModel {
     /** Creates a cluster without extents. */
     public WidthModel() {}
 
-    /** Records a grant of extents of the given width. */
+    /** Records a grant of extents with {@code width} segments each. */
     public void granted(final int em, final long version, final int pool, final Tier tier, final int width) {
         known(new Key(em, pool, tier))
                 .granted
@@ -83,12 +83,14 @@ public final class WidthModel {
         return known.isEmpty() ? reportedWidths : known;
     }
 
-    /** Drops all widths of a removed extent manager. */
+    /** Drops the recorded extent widths (segments per extent) of a removed extent manager. */
     public void forget(final int em) {
         places.keySet().removeIf(place -> place.em == em);
     }
 
-    /** Returns the extent widths in use in a tier of a pool; empty if no extent is known there. */
+    /**
+     * Returns the extent widths (segments per extent) in use in a tier of a pool; empty if no extent is known there.
+     */
     public Set<Integer> inUse(final int pool, final Tier tier) {
         final Set<Integer> widths = new TreeSet<>();
         places.forEach((place, known) -> {

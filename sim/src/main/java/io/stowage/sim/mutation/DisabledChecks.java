@@ -5,9 +5,10 @@ import java.util.List;
 
 /**
  * Disables checks of the simulator, so that a single invariant has to detect a fault. Otherwise the comparison with the
- * reference model, which covers every accounting term, nearly always detects it first.
+ * reference model, which covers every space counter, nearly always detects it first.
  *
- * <p>S6, S7 and the engine's own assertions stay enabled, because they never mask another invariant.
+ * <p>S6 (determinism), S7 (fencing) and the engine's own assertions stay enabled, because they never mask another
+ * invariant.
  */
 final class DisabledChecks {
     private static final String SIMULATION = "io.stowage.sim.simulation.";

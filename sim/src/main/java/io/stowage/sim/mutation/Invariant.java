@@ -39,31 +39,50 @@ public enum Invariant {
     S11,
     /** Survival: Stowage never claims that the data survives more failures than it really does. */
     S13,
-    /** Stops: no stop check wrongly approves a stop, and an approval stays valid while its stop lock is held. */
+    /**
+     * Stops: nodes are never approved for shutdown if that would make data unreadable, and an approval stays valid
+     * while the operator holds the stop lock.
+     */
     S14,
     /** Disk health: each disk's score follows from its reported measurements. */
     S15,
-    /** Moves: spread repair, locality and balance never undo each other, and replicas follow their volumes. */
+    /**
+     * Moves: moves for failure-domain spread, for locality and for balance never undo each other, and a replica follows
+     * its volume to the node where it is attached.
+     */
     S16,
-    /** Tiers: modes follow each pool's fill, and conversions keep to their limits. */
+    /**
+     * Tiers: each pool's modes, which control how data moves between tiers, match how full it is, and those moves keep
+     * to their limits.
+     */
     S17,
     /** Durability: no acknowledged write is lost, and the extent tables, disks and server eventually agree. */
     S18,
     /** Exceptions: an exception from the application never leaves an extent stuck. */
     S19,
-    /** Valid stock: a prefetched placement is one that the server would grant now. */
+    /**
+     * Valid prefetching: a placement that a client reserved in advance is one that the server would still grant now.
+     */
     S20,
-    /** Used stock: no allocation waits while a prefetched placement could serve it. */
+    /** Effective prefetching: no allocation waits while a placement reserved in advance could serve it. */
     S21,
     /** Redundancy first: an extent that cannot be repaired in its tier goes to another. */
     S22,
-    /** Usable space: the modes follow the space that extents can use. */
+    /**
+     * Usable space: the pool modes that control moves between tiers are based on the space that extents can really use.
+     */
     S23,
-    /** Urgency: work that is not urgent never lowers the spread, and yields to repair. */
+    /**
+     * Urgency: data movement that is not urgent never reduces an extent's spread over failure domains, and yields to
+     * repair.
+     */
     S24,
-    /** Findings: whatever keeps failing is reported. */
+    /** Findings: an operation that keeps failing in an extent manager appears in the health report. */
     S25,
-    /** Restores: no space is granted on totals that are known to be outdated. */
+    /**
+     * Restores: after the server's state is restored from a backup, no space is granted based on usage totals that are
+     * known to be outdated.
+     */
     S26;
 
     /** Returns whether this invariant is checked by {@code SafetySimulation} instead of {@code Simulation}. */

@@ -9,7 +9,6 @@ import java.util.function.BiFunction;
  * from another class loader.
  */
 public final class LoadedRun implements BiFunction<Long, Integer, String> {
-    /** Creates a runner. */
     public LoadedRun() {}
 
     @Override

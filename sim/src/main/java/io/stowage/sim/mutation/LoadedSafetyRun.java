@@ -5,7 +5,6 @@ import java.util.function.BiFunction;
 
 /** Like {@link LoadedRun}, for a {@link SafetySimulation} of at most its default length. */
 public final class LoadedSafetyRun implements BiFunction<Long, Integer, String> {
-    /** Creates a runner. */
     public LoadedSafetyRun() {}
 
     @Override

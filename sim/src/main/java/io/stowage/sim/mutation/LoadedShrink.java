@@ -19,7 +19,6 @@ public final class LoadedShrink implements BiFunction<List<Long>, Consumer<Strin
     private static final int NOTE = 2;
     private static final int SCENARIO = 3;
 
-    /** Creates a shrinker. */
     public LoadedShrink() {}
 
     @Override

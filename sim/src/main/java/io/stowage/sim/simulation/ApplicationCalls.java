@@ -21,11 +21,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects faults into the calls that one keeper process makes to its extent table and disks. Any call may throw or
- * fail, and a disk operation may hang.
+ * Injects random faults into the calls that one {@code ExtentKeeper} makes to its extent table and disks. Some calls
+ * throw or fail, and some disk operations are delayed by up to 15 s.
  */
 final class ApplicationCalls implements ExtentTable, TieredDisks {
-    /** Longer than the keeper takes to retry a call of the table. */
+    /**
+     * How long after a failed call the outcome of a save may still be unknown. It exceeds the keeper's retry interval
+     * for extent table calls.
+     */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
 
     enum Call {
@@ -40,7 +43,10 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         LIST(5),
         DELETE(20);
 
-        /** The chance of each kind of fault. Frequent calls have a lower one, so that work still gets done. */
+        /**
+         * The probability, per thousand calls, of each kind of injected fault. Frequent calls have a lower one, so that
+         * work still gets done.
+         */
         private final int perMille;
 
         Call(final int perMille) {
@@ -91,7 +97,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         copyDelayMs = ms;
     }
 
-    /** Makes one call throw every time; null for none. */
+    /** Makes every call of the given kind throw; null ends this. */
     void failAlways(final @Nullable Call call) {
         alwaysFailing = call;
         failures = 0;
@@ -203,7 +209,10 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         }
     }
 
-    /** Starts a disk operation, which may be made to hang or fail either before or after it takes effect. */
+    /**
+     * Starts a disk operation, sometimes with an injected failure or a delay of up to 15 s, either before or after it
+     * takes effect.
+     */
     private <T> CompletableFuture<T> start(final Call call, final Supplier<CompletableFuture<T>> operation) {
         mayThrow(call);
         if (injectFault("application call failed", call)) {

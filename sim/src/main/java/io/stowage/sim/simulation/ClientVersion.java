@@ -11,11 +11,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The generation of a simulated extent manager, which determines what it reports about the redundancy of its data. An
- * older client is simulated by a keeper without policies whose outgoing frames are filtered.
+ * The SDK version of a simulated extent manager, which determines what it reports about the redundancy of its data. An
+ * older client is simulated by disabling placement policies and filtering its outgoing frames.
  */
 enum ClientVersion {
-    /** Sends spread reports. */
+    /** The current SDK, which reports how many failures its extents can survive. */
     CURRENT,
     /** Reports the number of stale segments in each heartbeat. */
     STALE_COUNTS,

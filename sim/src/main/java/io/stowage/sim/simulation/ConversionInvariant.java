@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks S24: a conversion that is not urgent never lowers the spread, and yields to repair. Also checks the part of
- * S17 that requires extents to follow their policies.
+ * Checks S24: a conversion (an extent's change of tier or layout) that is not urgent never reduces the spread over
+ * failure domains, and yields to repair. Also checks the part of S17 that requires extents to follow their policies.
  */
 final class ConversionInvariant {
     /** The time that a keeper gets to learn of a change and act on it. */
@@ -142,7 +142,10 @@ final class ConversionInvariant {
         return extent.kind().tier() == Tier.CAPACITY ? policy.capacity() : policy.performance();
     }
 
-    /** Even with free space, critical hosts may force a layout that would lower the spread. */
+    /**
+     * Returns whether the extent manager reports that it cannot apply a tier policy. That can happen even with free
+     * space, if the only permitted layout would span fewer failure domains.
+     */
     private boolean reportsObstacle(final ExtentApplication em, final ExtentPolicy policy) {
         return policy.isPinned()
                 ? em.keeper.policyStatus().refusedPins() > 0
@@ -150,7 +153,10 @@ final class ConversionInvariant {
                         .anyMatch(row -> row.subject() == em.id && row.kind() == TroubleKind.POLICY_NOT_APPLIED);
     }
 
-    /** An extent that differs from its policy without a finding, although all chunks have space for the conversion; null if there is none. */
+    /**
+     * Describes an extent whose tier or pinning differs from its policy, although all chunks have space to convert it
+     * and no obstacle is reported. Returns null if there is none.
+     */
     @Nullable
     String unconverted(final List<SpaceRow> space, final FleetOracle oracle) {
         for (final ExtentApplication em : ems) {

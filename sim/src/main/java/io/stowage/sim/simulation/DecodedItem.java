@@ -65,8 +65,8 @@ record DecodedItem(
     }
 
     /**
-     * Decodes a reposition item. Its destination must be in the pool of the replaced segment, and apart from that
-     * segment's siblings.
+     * Decodes a request item for a segment's move or rebuild. The destination must be in the pool of the replaced
+     * segment, and apart from the extent's other segments.
      */
     static DecodedItem of(
             final ReserveForRepositionDecoder.ItemsDecoder item,
@@ -108,8 +108,8 @@ record DecodedItem(
     }
 
     /**
-     * Returns whether the item must leave the rebuild headroom free. New data must; temporary replicas and repositions
-     * need not.
+     * Returns whether the item must leave free the space that is kept for rebuilds. New data must; temporary replicas,
+     * moves and rebuilds need not.
      */
     boolean leavesHeadroom() {
         return !protects && !isRx;
@@ -135,7 +135,7 @@ record DecodedItem(
                 existing);
     }
 
-    /** Returns the extent's width once the requested segments are added. */
+    /** Returns the extent's number of segments once the requested ones are added. */
     int resultingWidth() {
         return existing.size() + segments;
     }

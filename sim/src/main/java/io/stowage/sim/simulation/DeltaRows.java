@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
  * {@code RemoveExtents}) into uniform rows.
  */
 final class DeltaRows {
-    /** A signed change to one row of an extent manager's space totals. */
+    /** A signed change to an extent manager's usage of one chunk and space class. */
     record Row(int em, RowKey key, Amount change) {}
 
     private DeltaRows() {}

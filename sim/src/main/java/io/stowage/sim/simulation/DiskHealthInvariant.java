@@ -23,7 +23,10 @@ final class DiskHealthInvariant {
     private static final long PERIOD_MS = 10_000;
     private static final int BAD_PERIODS = 3;
 
-    /** Latency is sampled once per period, so a slow disk may be detected one period later. */
+    /**
+     * The number of periods within which a slow disk must be detected. It is one more than for a failing disk, because
+     * latency is sampled only once per period.
+     */
     private static final int SLOW_PERIODS = BAD_PERIODS + 1;
 
     private static final int MIN_PEERS = 3;
@@ -66,7 +69,10 @@ final class DiskHealthInvariant {
         }
     }
 
-    /** Skips the time of a server pause or clock step, which must not end a period. */
+    /**
+     * Advances the recorded time of the last tick by a server pause or clock step, so that the gap does not count as
+     * the end of a scoring period.
+     */
     void onPause(final long pausedMs) {
         lastTickMs += lastTickMs == 0 ? 0 : pausedMs;
     }

@@ -50,7 +50,7 @@ public final class DiskSimulation implements AutoCloseable {
     }
 
     /**
-     * Runs one history.
+     * Runs one simulation.
      *
      * @param options only the seed, steps, chunks and disabled faults are used.
      * @return the result; a violated invariant is listed there, not thrown.

@@ -47,7 +47,7 @@ final class EngineView {
         }
     }
 
-    /** One row of the chunk list. */
+    /** A chunk's node, pool, state and disk health score, according to the engine. */
     record ChunkRow(int node, int pool, AdminState adminState, Health health, Isolation isolation, int score) {
         boolean ready() {
             return adminState == AdminState.IN_USE && health == Health.HEALTHY && isolation == Isolation.NONE;
@@ -85,14 +85,14 @@ final class EngineView {
         this.query = query;
     }
 
-    /** Returns the space rows of all chunks. */
+    /** Returns the space usage of all chunks, with one row per chunk and tier. */
     List<SpaceRow> space() {
         return space(0);
     }
 
     /**
-     * Returns a row for each tier that the chunk offers or has space counted in; none if the chunk is unknown. Chunk 0
-     * selects all chunks.
+     * Returns a chunk's space usage, with a row for each tier that it offers or has space counted in; none if the chunk
+     * is unknown. Chunk 0 selects all chunks.
      */
     List<SpaceRow> space(final int chunk) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
@@ -136,7 +136,7 @@ final class EngineView {
         return List.copyOf(rows);
     }
 
-    /** Returns the space rows of all chunks, grouped by chunk ID. */
+    /** Returns the space usage of each tier of each chunk, grouped by chunk ID. */
     Map<Integer, List<SpaceRow>> spaceByChunk() {
         final Map<Integer, List<SpaceRow>> rows = new TreeMap<>();
         space().forEach(row ->
@@ -157,7 +157,7 @@ final class EngineView {
         return null;
     }
 
-    /** Returns the accounting terms for a tier and priority from a chunk's rows; all zero if the tier has no row. */
+    /** Returns a chunk's space counters for one tier and priority; all zero if the tier is not among {@code rows}. */
     static Terms of(final List<SpaceRow> rows, final Tier tier, final Priority priority) {
         final SpaceRow row = of(rows, tier);
         return row == null ? NOTHING : row.of(priority);
@@ -183,7 +183,10 @@ final class EngineView {
         return addresses;
     }
 
-    /** Returns the disk health scores that are lowered, or would be if the engine's budget allowed it, by chunk ID. */
+    /**
+     * Returns, by chunk ID, the health scores of degraded disks, including those not yet lowered because only a limited
+     * number may be.
+     */
     private Map<Integer, Integer> scores() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final DisksQueryEncoder encoder = Blank.message(new DisksQueryEncoder(), buffer, messageHeader);

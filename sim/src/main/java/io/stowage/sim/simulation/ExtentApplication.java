@@ -38,7 +38,7 @@ final class ExtentApplication {
     /** A save that has changed the kind or the segments of an extent. */
     record Change(ExtentRecord before, ExtentRecord after) {}
 
-    /** A call of {@code allocate}. */
+    /** An allocation requested from the {@code ExtentKeeper}, with its pending result. */
     record Request(long extent, ExtentPolicy policy, CompletableFuture<Extent> result) {}
 
     final int id;
@@ -254,7 +254,10 @@ final class ExtentApplication {
         }
     }
 
-    /** A keeper stops before the server's limits, but other clients need not. The keeper releases a grant that it has not asked for. */
+    /**
+     * Requests space to move an extent to the performance tier or pin it there, bypassing the keeper's own checks so
+     * that the server's limits are tested. The keeper releases any resulting grant, because it did not ask for it.
+     */
     private void requestConversion(final ExtentRecord extent) {
         final boolean pins = extent.kind().tier() == Tier.PERFORMANCE;
         final ReserveRequest request = new ReserveRequest()

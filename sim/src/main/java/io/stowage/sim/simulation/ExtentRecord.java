@@ -24,7 +24,7 @@ record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int 
     static final class Part {
         final int chunk;
 
-        /** The first incarnation of the chunk in which the segment was missing, or 0 if it is present. */
+        /** The chunk's incarnation (restart count) in which the segment was first missing, or 0 if it is present. */
         long wipedIn;
 
         Part(final int chunk) {

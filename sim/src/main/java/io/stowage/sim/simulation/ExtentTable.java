@@ -95,7 +95,8 @@ final class ExtentTable {
     }
 
     /**
-     * Marks the segments that a report covers, those granted below its space version, as counted by the engine again.
+     * Marks the segments that a space report includes, those granted under a lower report version, as counted by the
+     * engine again.
      */
     void reported(final long version) {
         for (final Segment segment : segments) {

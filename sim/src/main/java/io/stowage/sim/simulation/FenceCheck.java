@@ -13,8 +13,9 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Checks S7: the engine refuses commands from another cluster, from an older incarnation, and from a session older than
- * the newest one that the incarnation has used. It must fence no other command.
+ * Checks S7 (fencing): the engine refuses commands from another cluster, from a client's earlier incarnation (before a
+ * restart), and from a session older than the newest one that the incarnation has used. It must refuse no other command
+ * as {@code FENCED}.
  */
 final class FenceCheck {
     private static final long NO_SESSION = 0;

@@ -51,7 +51,7 @@ final class FleetOracle {
         }
     }
 
-    /** Indexed by chunk ID minus 1. */
+    /** The location and state of each chunk, indexed by chunk ID minus 1. */
     private final List<ChunkFacts> chunks;
 
     private final IdentityHashMap<ExtentRecord, int[]> survival = new IdentityHashMap<>();
@@ -134,8 +134,9 @@ final class FleetOracle {
     }
 
     /**
-     * Rates how moving a segment changes the spread. Returns -1 if it would share a failure domain with more siblings
-     * at any level, otherwise 1 if with fewer at some level, otherwise 0.
+     * Rates how moving a segment changes its extent's spread over failure domains. Returns -1 if it would share a
+     * domain with more of the extent's other segments at any level, otherwise 1 if with fewer at some level, otherwise
+     * 0.
      */
     int gain(final List<Integer> siblings, final int source, final int destination) {
         int gain = 0;
@@ -151,8 +152,8 @@ final class FleetOracle {
     }
 
     /**
-     * Like {@link #gain(List, int, int)}, but while the preferred zone has too few of the siblings, entering it is
-     * always a gain and leaving it a loss.
+     * Rates a segment move as 1 (better), 0 or -1 (worse), like {@link #gain(List, int, int)}. While the preferred zone
+     * has too few of the extent's other segments, entering that zone is always better and leaving it worse.
      */
     int gain(final List<Integer> siblings, final int source, final int destination, final int zone, final int width) {
         final boolean isShort =
@@ -179,7 +180,10 @@ final class FleetOracle {
         return Integer.bitCount(copies(extent)) - extent.kind().needed();
     }
 
-    /** Returns how many of the siblings are in the chunk's failure domain at the level. */
+    /**
+     * Returns how many of the chunks in {@code siblings} share a failure domain with {@code chunk} at the given level,
+     * such as the rack.
+     */
     int siblingsInDomain(final List<Integer> siblings, final int chunk, final int level) {
         return (int) siblings.stream()
                 .filter(sibling -> shareDomain(sibling, chunk, level))

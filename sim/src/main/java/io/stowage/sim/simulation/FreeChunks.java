@@ -22,7 +22,7 @@ record FreeChunks(List<ChunkFacts> chunks) {
                 .toList());
     }
 
-    /** Returns the space rows with capacity in the kind's pool and tier. */
+    /** Returns the usage rows of the chunks that have capacity in the pool and tier of an extent kind. */
     static List<SpaceRow> rows(final ExtentKind kind, final List<SpaceRow> space, final FleetOracle oracle) {
         return space.stream()
                 .filter(row -> row.capacity() > 0

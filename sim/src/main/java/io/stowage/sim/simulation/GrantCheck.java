@@ -41,8 +41,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class GrantCheck {
     /**
-     * Tolerance in bytes. The engine divides bytes among segments in a different order than {@link HeadroomRules}, so
-     * the two round differently.
+     * The tolerance, in bytes, when checking the space kept free for rebuilds. The engine divides bytes among segments
+     * in a different order than {@link HeadroomRules}, so the two round differently.
      */
     private static final long ROUNDING = 64;
 
@@ -149,7 +149,7 @@ final class GrantCheck {
         }
     }
 
-    /** Checks each item of the reply to a reposition request, and records the grants in the model. */
+    /** Checks each item of the reply to a request to move or rebuild segments, and records the grants in the model. */
     void onReposition(final byte[] frame, final byte[] reply, final Map<Integer, EngineView.ChunkRow> chunks) {
         if (FrameFields.templateId(reply) != ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
             return;
@@ -222,8 +222,8 @@ final class GrantCheck {
     }
 
     /**
-     * Checks a {@code NO_SLOT} refusal: at least one chunk must be full. For a move, any held slot counts as full,
-     * because moves yield to waiting rebuilds, which the model does not track.
+     * Checks a {@code NO_SLOT} refusal: at least one chunk must be at its limit of concurrent copies. For a move, any
+     * running copy is enough, because moves yield to waiting rebuilds, which the model does not track.
      */
     private static void requireFull(
             final DecodedItem wanted, final Map<Integer, EngineView.ChunkRow> chunks, final Predicate<Integer> isFull) {
@@ -303,8 +303,8 @@ final class GrantCheck {
     }
 
     /**
-     * Returns how many bytes the item may still take without using the rebuild headroom. The item's own width counts as
-     * in use.
+     * Returns how many bytes the item may still take without using the space kept for rebuilds; unlimited if it may use
+     * that space. The item's own number of segments per extent counts as in use in the pool.
      */
     private long headroomLeft(final DecodedItem wanted, final Cluster cluster) {
         if (!wanted.leavesHeadroom()) {

@@ -28,7 +28,10 @@ final class GroundTruth {
         checkNeverUnderCounted(chunk, neededOn(chunk), rows);
     }
 
-    /** Checks S1 for all chunks, recomputing the real usage from the extent tables. */
+    /**
+     * Checks for all chunks that the engine counts at least the real usage (S1), which is recomputed from the extent
+     * tables.
+     */
     void checkNeverUnderCounted(final Map<Integer, List<EngineView.SpaceRow>> rowsOfChunks) {
         final Map<Integer, RequiredBytes> needed = new HashMap<>();
         for (final SimulatedExtentManager em : ems) {

@@ -31,7 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * chunks is free, however many were lost, isolated or removed.
  */
 final class HeadroomInvariants {
-    /** The extent width assumed for a pool that has no known extents. */
+    /** The number of segments per extent assumed for a pool that has no known extents. */
     private static final int DEFAULT_WIDTH = 3;
 
     private final EngineView view;
@@ -59,8 +59,8 @@ final class HeadroomInvariants {
     }
 
     /**
-     * Returns the headroom rows of the tiers in which the keepalive raises the chunk's capacity, except where the chunk
-     * is overfull.
+     * Returns the space now available to new data in the tiers where the keepalive raises the chunk's capacity, except
+     * where the chunk is overfull.
      */
     private List<EngineView.HeadroomRow> headroomOfGrowingTiers(final KeepAliveDecoder keepAlive) {
         final int chunk = (int) keepAlive.chunk();
@@ -85,7 +85,10 @@ final class HeadroomInvariants {
         return terms.allocated() - terms.thickRx() - terms.thinRx() > model.capacity(chunk, tier);
     }
 
-    /** Checks S10 after a command that added capacity, and S11 after one that may have taken chunks out of service. */
+    /**
+     * Checks that a command that added capacity did not reduce the space for new data (S10), and that one that took
+     * chunks out of service does not block new data needlessly (S11).
+     */
     void after(final byte[] frame, final byte[] answer, final Map<Integer, EngineView.ChunkRow> chunks) {
         if (!before.isEmpty()) {
             requireNoLess(view.headroom());
@@ -120,8 +123,8 @@ final class HeadroomInvariants {
     }
 
     /**
-     * Checks that the engine's widest extent matches the model's, and that the headroom does not block new data
-     * needlessly (S11).
+     * Checks that engine and model agree on the largest number of segments per extent, and that the space kept for
+     * rebuilds does not block new data needlessly (S11).
      */
     void check(final Map<Integer, EngineView.ChunkRow> chunks) {
         for (final EngineView.HeadroomRow row : view.headroom()) {

@@ -45,7 +45,7 @@ final class HostileClient {
         }
     }
 
-    /** Returns the tracker of outdated space versions, which builds the stale requests. */
+    /** Returns the builder of requests that carry an outdated space report version. */
     StaleRequests stale() {
         return stale;
     }

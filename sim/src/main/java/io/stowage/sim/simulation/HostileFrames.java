@@ -28,7 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Builds invalid commands. Each has one random defect and is otherwise well-formed. */
 final class HostileFrames {
-    /** A space version that no extent manager has reached, and that is therefore never stale. */
+    /** A space report version so high that no extent manager has reached it, so it is never refused as outdated. */
     private static final long FAR_VERSION = 1L << 40;
 
     private static final long ABSURD_BYTES = 1L << 60;

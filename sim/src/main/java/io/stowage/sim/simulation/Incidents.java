@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * for invariants that give the keeper a deadline.
  */
 final class Incidents {
-    /** Longer than a dead chunk takes to be declared lost. */
+    /** The time to wait for a dead chunk to be declared lost, with a margin. */
     private static final long LOSS_MS = 7_000;
 
     /**
@@ -26,7 +26,7 @@ final class Incidents {
 
     private static final int FINDING_FAILURES = 5;
 
-    /** Long enough for a heartbeat to reach the server. */
+    /** The time to wait for an extent manager's heartbeat to reach the server. */
     private static final long REPORT_MS = 3_000;
 
     private final World world;
@@ -48,7 +48,7 @@ final class Incidents {
         this.simulation = simulation;
     }
 
-    /** Consecutive seeds take the incidents in turn. */
+    /** Runs the incident that the seed selects. Consecutive seeds cycle through all incidents. */
     void runFor(final long seed) {
         final ChunkFacts chunk = fleet.oracle().chunk(fleet.anyChunk());
         switch (Math.floorMod(seed, 9)) {
@@ -123,8 +123,8 @@ final class Incidents {
     }
 
     /**
-     * Puts the chunk's rack into maintenance. During it, extents become due to sink, and placements are prefetched
-     * without that rack.
+     * Puts the chunk's rack into maintenance. During it, extents become due to move to the capacity tier, and
+     * placements are prefetched without that rack.
      */
     private void maintainRack(final ChunkFacts member) {
         inDomain(member, FleetOracle.RACK)
@@ -155,7 +155,11 @@ final class Incidents {
         simulation.runFor(1_000, false);
     }
 
-    /** An operator asks for all nodes that an extent can spare, while another of its segments is wiped or moved. It is the only extent, so the answer is yes. */
+    /**
+     * Deletes all extents but one, then repeatedly requests to stop as many nodes as that extent can spare. Meanwhile,
+     * a segment that it still needs is wiped ({@code CHECK}) or moved ({@code HOLD}), which tests that the approval
+     * does not become unsafe.
+     */
     private void stopSpareNodes(final StopMode mode) {
         final ExtentApplication em = ems.get(world.below(ems.size()));
         final ExtentRecord extent = em.table().values().stream()
@@ -190,7 +194,10 @@ final class Incidents {
         }
     }
 
-    /** The operator dies before the answer. */
+    /**
+     * Requests the lock for stopping a chunk's node but never collects the answer, as if the operator had died. Then
+     * runs until the unconfirmed lock should have expired.
+     */
     private void abandonHold(final int chunk) {
         operator.request(StopMode.HOLD, 2 * StopInvariant.UNCONFIRMED_MS, List.of(chunk));
         simulation.runFor(StopInvariant.UNCONFIRMED_MS + REPORT_MS, false);

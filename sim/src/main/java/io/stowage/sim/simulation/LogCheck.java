@@ -50,8 +50,8 @@ public final class LogCheck implements AutoCloseable {
     }
 
     /**
-     * Replays a log, comparing the accounting terms after every entry. This is slow, but identifies the entry that
-     * causes a violation.
+     * Replays a log, comparing the engine's space counters with the reference model's after every entry. This is slow,
+     * but identifies the entry that causes a violation.
      *
      * @param log a simulation's log, starting with its ClusterStart; it is renumbered to close gaps.
      */
@@ -60,7 +60,7 @@ public final class LogCheck implements AutoCloseable {
     }
 
     /**
-     * Replays a log, comparing the accounting terms only at the end.
+     * Replays a log, comparing the engine's space counters with the reference model's only at the end.
      *
      * @param log a simulation's log, starting with its ClusterStart; it is renumbered to close gaps.
      */

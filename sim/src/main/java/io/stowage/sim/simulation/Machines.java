@@ -14,7 +14,9 @@ final class Machines {
     private static final int BAYS = 3;
     private static final int FIRST_PORT = 10_000;
 
-    /** Small, so that a machine often gets an address that another one has had. */
+    /**
+     * The number of unused IP addresses. It is small, so that a machine often gets an address that another one has had.
+     */
     private static final int SPARE_ADDRESSES = 2;
 
     private final World world;

@@ -5,7 +5,10 @@ public enum Mistake {
     /** All clients behave correctly. */
     NONE,
 
-    /** A chunk stamps a keepalive with the fence at the time of sending, instead of at the time of measuring. */
+    /**
+     * A chunk stamps a keepalive with the log position (fence) known when it sends, not when it measured, so its usage
+     * appears more recent than it is.
+     */
     FENCE_AT_SEND,
 
     /**

@@ -10,13 +10,13 @@ import io.stowage.sim.model.SlotModel;
 import java.util.List;
 
 /**
- * Checks moves against the {@link MoveRules} and their share of the slots. It does not check that the emptiest chunk
- * was chosen, because that depends on other moves that the model does not track.
+ * Checks segment moves against the {@link MoveRules} and the per-chunk limit on concurrent moves. It does not check
+ * that the emptiest chunk was chosen, because that depends on other moves that the model does not track.
  */
 record MoveCheck(SlotModel slots) {
     /**
-     * Checks a granted move: it may lower the spread only if the segment must leave its chunk and no destination would
-     * keep the spread.
+     * Checks a granted move: it may reduce the extent's spread over failure domains only if the segment must leave its
+     * chunk and no destination would keep the spread.
      */
     void checkGranted(final Cluster cluster, final Request request, final int source, final int destination) {
         final MoveRules rules = new MoveRules(cluster, request, cluster.chunk(source));
@@ -49,7 +49,8 @@ record MoveCheck(SlotModel slots) {
     }
 
     /**
-     * Checks a move refused because of fill or spread, which must not happen to a segment that has to leave its chunk.
+     * Checks a move that was refused because it would worsen the balance or the spread over failure domains. That must
+     * not happen to a segment that has to leave its chunk.
      */
     void checkRefused(final Cluster cluster, final Request request, final int source) {
         if (!cluster.chunk(source).isReady()) {
@@ -57,7 +58,10 @@ record MoveCheck(SlotModel slots) {
         }
     }
 
-    /** Checks that each of the chunks has a slot left for moves. Call this before the move takes its slots. */
+    /**
+     * Checks that each of the chunks runs fewer copies than the concurrency limit for moves. Call this before the new
+     * move is counted.
+     */
     void requireShare(final Settings settings, final List<Integer> ends) {
         for (final int chunk : ends) {
             if (slots.held(chunk) >= settings.value(ConfigKey.MOVE_SLOTS_PER_CHUNK)) {

@@ -25,8 +25,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks S16: spread repair, locality and balance never undo each other, and eventually each volume that can have a
- * local replica has one.
+ * Checks S16: moves for failure-domain spread, for locality and for balance never undo each other, and eventually each
+ * extent that can have a replica on its volume's node has one.
  */
 final class MoveInvariant {
     private static final int LOCALITY_PERCENT = 70;
@@ -34,10 +34,15 @@ final class MoveInvariant {
     private static final int HIGH_WATER_PERCENT = 90;
     private static final int FULL_PERCENT = 99;
 
-    /** Longer than a balance plan stays in force. */
+    /**
+     * How long a chunk still counts as blocking a drain after it last did. This exceeds the lifetime of a balance plan.
+     */
     private static final long PLAN_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Longer than the server expects a moved segment to leave its chunk. */
+    /**
+     * How long a granted move is remembered. This exceeds the time for which the server expects the segment to leave
+     * its source chunk.
+     */
     private static final long LEAVING_NS = TimeUnit.SECONDS.toNanos(20);
 
     private record Move(
@@ -201,7 +206,10 @@ final class MoveInvariant {
                 / row.capacity();
     }
 
-    /** Describes an extent that could still gain a local replica by a move, or returns null if there is none. */
+    /**
+     * Describes an extent that has no replica on the node where its volume is attached, although a move could put one
+     * there. Returns null if there is none.
+     */
     @Nullable
     String remoteExtent(final List<ExtentApplication> ems, final FleetOracle oracle) {
         final List<SpaceRow> space = server.space();

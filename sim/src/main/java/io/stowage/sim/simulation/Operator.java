@@ -14,14 +14,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the server.
  */
 final class Operator {
-    /** The limit on concurrent commands that need no reservation: sinks per chunk, and elevations per cluster. */
+    /**
+     * The limit on concurrent transfers between tiers: per chunk for those to the capacity tier (sinks), and per
+     * cluster for those to the performance tier (elevations).
+     */
     static final int COMMAND_LIMIT = 4;
 
     private static final String POOL = "second";
     private static final int POOLS = 2;
     /**
-     * With five members, one list may change two addresses: one member moves to a new host, and the previous one moves
-     * back.
+     * The number of server members in the generated member lists. With five, one list may change two addresses: one
+     * member moves to a new host, and the previous one moves back.
      */
     private static final int MEMBERS = 5;
 

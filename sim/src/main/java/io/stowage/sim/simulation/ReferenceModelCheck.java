@@ -48,7 +48,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds the commands that the engine accepted to the reference model, and compares the accounting terms of the two.
+ * Feeds the commands that the engine accepted to the reference model, and compares the space counters of the two.
  * Differences are reported under the check name "twin".
  */
 final class ReferenceModelCheck {
@@ -196,7 +196,10 @@ final class ReferenceModelCheck {
         }
     }
 
-    /** Returns the extent widths that a report lists; empty if the client does not report widths. */
+    /**
+     * Returns the extent widths (segments per extent) that a space report lists; empty if the client does not report
+     * widths.
+     */
     private static Set<Integer> reportedWidths(final ReportSpaceEndDecoder end) {
         final Set<Integer> reported = new TreeSet<>();
         for (int width = 1; width < Long.SIZE && end.widths() != ReportSpaceEndDecoder.widthsNullValue(); width++) {
@@ -207,7 +210,7 @@ final class ReferenceModelCheck {
         return reported;
     }
 
-    /** Returns, for each pool ID, the tiers in which the report has rows. */
+    /** Returns, for each pool ID, the tiers in which a space report lists any usage. */
     private static Map<Integer, Set<Tier>> tiersByPool(
             final Set<RowKey> rows, final Map<Integer, EngineView.ChunkRow> chunks) {
         final Map<Integer, Set<Tier>> held = new TreeMap<>();
@@ -250,7 +253,9 @@ final class ReferenceModelCheck {
         }
     }
 
-    /** Checks that every accounting term of a chunk, by tier and priority, equals the model's. */
+    /**
+     * Checks that each of the engine's space counters for a chunk, by tier and priority, equals the reference model's.
+     */
     void compare(final int chunk, final List<EngineView.SpaceRow> rows) {
         for (final Tier tier : EngineView.TIERS) {
             for (final Priority priority : PRIORITIES) {

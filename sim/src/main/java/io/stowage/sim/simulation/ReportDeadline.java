@@ -8,11 +8,15 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReportDeadline {
     /**
-     * Three round trips. Each way, a frame takes at most 80 ms and waits at most one step of 100 ms for its receiver.
+     * The longest time for three round trips on the reliable network. Each way, a frame takes at most 80 ms and waits
+     * at most one step of 100 ms for its receiver.
      */
     private static final long ROUND_TRIPS_NS = TimeUnit.MILLISECONDS.toNanos(3 * 2 * 180);
 
-    /** Longer than any frame delay, and than the timeout for a lost frame. */
+    /**
+     * How long the network must have been reliable before reports are expected on time. This exceeds any frame delay,
+     * and the timeout for a lost frame.
+     */
     private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(7);
 
     private final World world;

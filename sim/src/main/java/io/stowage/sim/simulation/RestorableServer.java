@@ -39,8 +39,8 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     private static final long EPOCH_2020_MS = 1_577_836_800_000L;
 
     /**
-     * The downtime before a restore or a start without state. New chunk IDs then start at the clock's seconds, so it
-     * must last more seconds than a history registers chunks.
+     * The downtime before a restore or a start without state. New chunk IDs then start at the current time in seconds,
+     * so its seconds must exceed the number of chunks that a run registers.
      */
     private static final long OUTAGE_MS = 600_000;
 

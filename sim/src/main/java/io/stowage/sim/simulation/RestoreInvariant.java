@@ -15,10 +15,15 @@ import java.util.TreeSet;
  * and must appear as a health finding.
  */
 final class RestoreInvariant {
-    /** The value of {@code RESTORE_WAIT_MS}, deliberately shorter than some extent managers take to reconnect. */
+    /**
+     * The configured {@code RESTORE_WAIT_MS}: how long a restored server waits for space reports before it grants
+     * space. It is deliberately shorter than some extent managers take to reconnect.
+     */
     static final long WAIT_MS = 6_000;
 
-    /** Tolerance, because the server measures the wait in ticks. */
+    /**
+     * The error allowed in the length of the server's wait after a restore, because the server measures it in ticks.
+     */
     private static final long TOLERANCE_MS = 1_200;
 
     private static final long NEVER = -1;
@@ -54,7 +59,10 @@ final class RestoreInvariant {
         }
     }
 
-    /** Checks the reply to a request for space. */
+    /**
+     * Checks the reply to a request for space: after a restore, the server must refuse with {@code NOT_READY} until all
+     * reports have arrived or its wait has expired, and no longer.
+     */
     void onReply(final byte[] reply) {
         final long waitedMs = firstContactMs == NEVER ? 0 : world.timestampMs() - firstContactMs;
         if (FrameFields.result(reply) == ResultCode.NOT_READY) {

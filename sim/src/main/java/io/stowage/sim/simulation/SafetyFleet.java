@@ -246,7 +246,10 @@ final class SafetyFleet {
         }
     }
 
-    /** Returns the oracle for the server's current state. */
+    /**
+     * Returns a {@link FleetOracle}, which computes the failures that an extent survives, for the current topology and
+     * chunk states.
+     */
     FleetOracle oracle() {
         if (oracleAtPosition == server.position()) {
             return oracle;

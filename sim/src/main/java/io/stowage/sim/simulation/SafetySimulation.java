@@ -100,9 +100,9 @@ public final class SafetySimulation implements AutoCloseable {
     }
 
     /**
-     * Runs one history.
+     * Runs one simulation.
      *
-     * @param options the options; the mistake is not supported.
+     * @param options the options; a deliberate client error ({@code mistake}) is not supported.
      * @return the result; a violated invariant is listed there, not thrown.
      */
     public static SimulationResult run(final SimulationOptions options) {

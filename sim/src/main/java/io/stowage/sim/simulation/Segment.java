@@ -45,13 +45,13 @@ final class Segment {
         isRx = source != null;
     }
 
-    /** Creates the destination segment of a reposition. */
+    /** Creates the destination segment of a move or rebuild. */
     static Segment destination(final int chunk, final int spaceClass, final long version, final Segment source) {
         return new Segment(chunk, spaceClass, source.width, source.bytes, version, source);
     }
 
     /**
-     * Records the number of the reposition that fills this segment, and the chunks that it reads. Returns this segment.
+     * Records the engine's ID for the copy that fills this segment, and the chunks that it reads. Returns this segment.
      */
     Segment startCopy(final long number, final List<Integer> sources) {
         reposition = number;
@@ -60,12 +60,18 @@ final class Segment {
         return this;
     }
 
-    /** Returns the number of the running reposition, or 0 if there is none whose slots the engine counts. */
+    /**
+     * Returns the engine's ID for the running copy into this segment, or 0 if there is none or the engine no longer
+     * tracks it.
+     */
     long reposition() {
         return isCounted ? number() : 0;
     }
 
-    /** Returns the number of the running reposition, even if the engine has forgotten it; 0 if none is running. */
+    /**
+     * Returns the engine's ID for the running copy into this segment, even if the engine no longer tracks it; 0 if none
+     * is running.
+     */
     long number() {
         return isRx ? reposition : 0;
     }
@@ -101,8 +107,8 @@ final class Segment {
     }
 
     /**
-     * Records that this prefetched segment entered the table at the given space version. Its reservation can no longer
-     * be released.
+     * Records that this prefetched segment entered the extent table under the given space report version. Its
+     * reservation can no longer be released.
      */
     void takenFromStock(final long currentVersion) {
         version = currentVersion;
@@ -110,7 +116,8 @@ final class Segment {
     }
 
     /**
-     * Returns whether the segment is unchanged since its grant: not made thin, filled by a copy, or taken from stock.
+     * Returns whether the segment is unchanged since its grant: not made thin, filled by a copy, or put to use after
+     * being prefetched.
      */
     boolean isAsReserved() {
         return !isAltered;
@@ -129,14 +136,17 @@ final class Segment {
     }
 
     /**
-     * Returns the space version of the segment's reservation, or 0 if an earlier incarnation of its extent manager made
-     * it.
+     * Returns the space report version under which the segment was reserved, or 0 if its extent manager has restarted
+     * since.
      */
     long version() {
         return version;
     }
 
-    /** Clears the space version, because the extent manager that reserved the segment has restarted. */
+    /**
+     * Clears the space report version of the segment's reservation, because the extent manager that made it has
+     * restarted.
+     */
     void markFromEarlierIncarnation() {
         version = 0;
     }
@@ -150,7 +160,8 @@ final class Segment {
     }
 
     /**
-     * Sets whether the engine has forgotten the segment. Once forgotten, the slots of its copy are never counted again.
+     * Sets whether the engine has discarded its record of the segment. Once it has, a copy into the segment never again
+     * counts against the concurrency limits.
      */
     void forgotten(final boolean value) {
         isForgotten = value;

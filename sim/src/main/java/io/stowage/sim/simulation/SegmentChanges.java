@@ -85,8 +85,9 @@ final class SegmentChanges {
     }
 
     /**
-     * Tries to release a segment's reservation. Returns false only if its space version has ended, so that it must be
-     * reported as removed; a release that cannot be sent now leaves the segment in place.
+     * Tries to release a segment's reservation. Returns false only if a later space report has superseded the
+     * reservation, so that the segment must be reported as removed; a release that cannot be sent now leaves the
+     * segment in place.
      */
     private boolean release(final Segment segment, final long nowNs) {
         final int[] chunks = {segment.chunk};

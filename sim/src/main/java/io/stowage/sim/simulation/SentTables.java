@@ -15,8 +15,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps copies of an extent manager's table from the moments at which it sent the last spread report, and the last
- * heartbeat, that the server accepted.
+ * Keeps copies of an extent manager's table as of the last heartbeat and the last spread report (which states how many
+ * failures its extents survive) that the server accepted.
  */
 final class SentTables {
     private final Map<ByteBuffer, Map<Long, ExtentRecord>> byFrame = new HashMap<>();

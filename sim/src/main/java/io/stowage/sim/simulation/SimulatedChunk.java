@@ -37,7 +37,10 @@ final class SimulatedChunk implements ChunkListener {
     private static final ChunkSettings SETTINGS =
             new ChunkSettings(400 * NS_PER_MS, 1_500 * NS_PER_MS, 200 * NS_PER_MS);
 
-    /** Far more than the number of keepalives that can be in flight. */
+    /**
+     * The number of sent measurements that are kept for matching with accepted keepalives. It is far more than can be
+     * in flight.
+     */
     private static final int KEPT_READINGS = 100;
 
     private final World world;

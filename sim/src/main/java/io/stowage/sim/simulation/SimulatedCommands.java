@@ -8,14 +8,17 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * Simulates an extent manager's sink and elevate commands, which need slots but no reservation. They run on the chunks,
- * so they survive its crashes.
+ * Simulates an extent manager's commands that transfer data between tiers (sink and elevate). They count against
+ * concurrency limits, but reserve no space. They run on the chunks, so they survive its crashes.
  *
  * <p>The engine loses track of them if its state is lost, the extent manager is removed, or two processes use its
  * identity. More commands may then run than are counted, until a new session has reported them.
  */
 final class SimulatedCommands {
-    /** Identifies a set of slots that all extent managers share. Chunk 0 means the whole cluster. */
+    /**
+     * Identifies a concurrency limit that all extent managers share: one kind of command on one chunk. Chunk 0 means
+     * the whole cluster.
+     */
     record Slots(CommandKind kind, int chunk) {}
 
     static final List<Slots> SHARED =
@@ -25,12 +28,12 @@ final class SimulatedCommands {
     private final int[] running = new int[SHARED.size()];
     private final int[] waiting = new int[SHARED.size()];
 
-    /** For each set of slots, how many of the running commands the engine may not know of. */
+    /** For each concurrency limit in {@link #SHARED}, how many of the running commands the engine may not know of. */
     private final int[] unknown = new int[SHARED.size()];
 
     /**
-     * For each set of slots, whether new commands may also be unknown to the engine, because they use an allowance that
-     * it has forgotten.
+     * For each concurrency limit in {@link #SHARED}, whether new commands may also be unknown to the engine, because
+     * they use a quota that it no longer records.
      */
     private final boolean[] isForgotten = new boolean[SHARED.size()];
 

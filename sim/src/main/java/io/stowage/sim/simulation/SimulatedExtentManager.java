@@ -38,16 +38,16 @@ final class SimulatedExtentManager implements ExtentListener {
     private final ReserveRequest request = new ReserveRequest();
     private final RepositionRequest reposition = new RepositionRequest();
 
-    /** The numbers of the repositions that the protocol has asked it to stop. */
+    /** The IDs of the segment copies that the SDK has asked this extent manager to stop. */
     private final Set<Long> toStop = new HashSet<>();
 
     /**
-     * Whether the client cannot know when its slots expire, because it has not connected since it started or since its
-     * clock jumped back.
+     * Whether the client cannot know when its permits to run copies (slots) expire, because it has not connected since
+     * it started or since its clock jumped back.
      */
     private boolean isExpiryUnknown = true;
 
-    /** Whether the slots expired at a time when the client could not know it. */
+    /** Whether the client's permits to run copies (slots) expired at a time when it could not know this. */
     private boolean isOverdue;
 
     private long incarnation;
@@ -109,7 +109,7 @@ final class SimulatedExtentManager implements ExtentListener {
         return table.segments();
     }
 
-    /** Returns the sink and elevate commands, which run without a reservation. */
+    /** Returns the commands that transfer data between tiers, which run without a space reservation. */
     SimulatedCommands commands() {
         return commands;
     }
@@ -261,7 +261,10 @@ final class SimulatedExtentManager implements ExtentListener {
         commands.markForgotten();
     }
 
-    /** Records that the engine has expired this extent manager's slots. */
+    /**
+     * Records that the engine has revoked this unresponsive extent manager's permits to run copies (slots). It has an
+     * effect only if the client could not know this.
+     */
     void onExpired() {
         if (isExpiryUnknown) {
             isOverdue = true;
@@ -269,7 +272,7 @@ final class SimulatedExtentManager implements ExtentListener {
         }
     }
 
-    /** Returns whether the engine must still count the slots of a running copy. */
+    /** Returns whether the engine must still count a running copy against its chunks' concurrency limits. */
     boolean mustHoldSlots(final Segment copy) {
         return !isOverdue && !toStop.contains(copy.reposition());
     }
@@ -383,7 +386,8 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /**
-     * Returns the extent widths in the table, or 0 if this client simulates an older version that does not report them.
+     * Returns a mask in which bit n is set if some extent has n segments, or 0 if this client simulates an older
+     * version that does not report this.
      */
     @Override
     public long extentWidths() {

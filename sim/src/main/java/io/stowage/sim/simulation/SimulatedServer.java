@@ -139,7 +139,10 @@ final class SimulatedServer implements AutoCloseable {
         return view;
     }
 
-    /** Returns the extent managers whose slots have expired since the previous call. */
+    /**
+     * Returns the unresponsive extent managers whose permits to run copies (slots) have expired since the previous
+     * call.
+     */
     List<Integer> takeExpired() {
         final List<Integer> taken = List.copyOf(expired);
         expired.clear();
@@ -231,7 +234,8 @@ final class SimulatedServer implements AutoCloseable {
     }
 
     /**
-     * Checks that the engine knows the extent widths, and that the rebuild headroom does not block new data needlessly.
+     * Checks that the engine knows the largest number of segments per extent, and that the space kept free for rebuilds
+     * does not block new data needlessly.
      */
     void checkHeadroom() {
         headroom.check(chunks());

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Runs one history in the simulator's default mode: steps of workload and faults, then a fault-free phase until the
  * state has converged.
  *
- * <p>Every step checks that the engine counts no less than the real usage (S1), that grants obey the limits (S2) and
- * hard rules (S5), that stale and foreign commands change nothing (S7), and that every accounting term equals the
- * reference model's. The engine's sums (S9) are checked periodically. At the end, the engine's totals must equal the
- * real usage (S3), and replaying the log must give the same state (S6).
+ * <p>Every step checks that the engine counts no less than the real usage (S1), that grants obey the space limits (S2)
+ * and hard placement rules (S5), that stale and foreign commands change nothing (S7), and that every space counter
+ * equals the reference model's. The engine's sums (S9) are checked periodically. At the end, the engine's totals must
+ * equal the real usage (S3), and replaying the log must give the same state (S6).
  */
 public final class Simulation implements AutoCloseable {
     private static final int VERIFY_INTERVAL = 50;
@@ -82,7 +82,10 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /** Runs a history; returns the violation that ended it, if any. */
+    /**
+     * Runs a simulation, and returns the invariant violation or exception that ended it, prefixed with its step; empty
+     * if there was none.
+     */
     static List<String> violations(final Runnable history, final IntSupplier step) {
         try {
             history.run();

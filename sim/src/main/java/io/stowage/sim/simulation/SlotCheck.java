@@ -10,12 +10,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks S4: for every running copy, the engine counts a slot at the destination and at each source. Copies are checked
- * one by one, because totals hide nearly every bug. An extent manager whose slots have expired must already have been
- * asked to stop its copies, or be asked as soon as it reconnects.
+ * Checks S4: the engine counts every running copy against the concurrency limit (slots) of its destination and of each
+ * source. Copies are checked one by one, because totals hide nearly every bug. An extent manager whose slots have
+ * expired must already have been asked to stop its copies, or be asked as soon as it reconnects.
  */
 final class SlotCheck {
-    /** A reposition as the engine counts it. */
+    /** The engine's record of a running segment copy: its extent manager and the chunks involved. */
     private record Held(int em, int destination, Set<Integer> sources) {}
 
     private SlotCheck() {}
@@ -32,8 +32,8 @@ final class SlotCheck {
     }
 
     /**
-     * Checks the commands that need no reservation: the allowances stay within the limit, and no extent manager runs
-     * more than the engine counts for it.
+     * Checks concurrent transfers between tiers: the extent managers' quotas add up to at most {@code limit}, and none
+     * runs more transfers than the engine counts for it.
      */
     static void checkCommands(
             final Engine engine, final List<SimulatedExtentManager> ems, final Set<Integer> chunks, final int limit) {
@@ -67,7 +67,7 @@ final class SlotCheck {
         }
     }
 
-    /** Checks that no reposition holds a slot after convergence. */
+    /** Checks that the engine counts no segment copy as running after convergence. */
     static void checkHealed(final Engine engine) {
         final Map<Long, Held> held = held(engine);
         if (!held.isEmpty()) {

@@ -16,9 +16,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the slots of an unresponsive extent manager are freed after the session timeout plus the copy deadline,
- * not earlier and not much later (S4). Two simple clocks bound the engine's: one counts all elapsed time, the other
- * only the time between ticks without a pause.
+ * Checks that an unresponsive extent manager's permits to run copies (slots) are freed after the session timeout plus
+ * the copy deadline, not earlier and not much later (S4). Two simple clocks bound the engine's: one counts all elapsed
+ * time, the other only the time between ticks without a pause.
  */
 final class SlotExpiryCheck {
     private static final int FIRST_EM_TEMPLATE_ID = 50;
@@ -43,7 +43,7 @@ final class SlotExpiryCheck {
         holders = isTick(frame) ? holders(engine) : Set.of();
     }
 
-    /** Checks an applied log entry, and returns the extent managers whose slots it expired. */
+    /** Checks an applied log entry, and returns the extent managers whose permits to run copies (slots) it expired. */
     Set<Integer> after(
             final Engine engine,
             final Settings settings,

@@ -8,7 +8,8 @@ import java.util.Map;
 /**
  * A difference between the engine's and the reference model's accounting for one tier of a chunk.
  *
- * @param expected the model's bytes for each term that differs, keyed by the term's name in the space query's reply.
+ * @param expected the model's bytes for each space counter that differs, keyed by the counter's name in the space
+ *     query's reply.
  */
 public record SpaceDifference(int chunk, Tier tier, Map<String, Long> expected) {
     static SpaceDifference of(final EngineView.SpaceRow row, final Terms normal, final Terms prioritized) {

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Builds requests with a space version that a report has already superseded. Sessions keep their order, so no correct
- * client sends such a request, but the engine must not rely on that.
+ * Builds requests with a version number that a space report has already superseded. Sessions keep their order, so no
+ * correct client sends such a request, but the engine must not rely on that.
  */
 final class StaleRequests {
     private static final int BUFFER_LENGTH = 256;
@@ -29,7 +29,10 @@ final class StaleRequests {
         reported.remove(em);
     }
 
-    /** Returns whether the extent manager has a superseded space version. */
+    /**
+     * Returns whether the extent manager's last space report has a version above 1, so that a request with an outdated
+     * version can be built.
+     */
     boolean hasStaleVersion(final int em) {
         return reported.getOrDefault(em, 0L) > 1;
     }

@@ -40,7 +40,10 @@ final class StockInvariant {
         this.deadline = deadline;
     }
 
-    /** Checks the placements just taken from stock, and the waiting allocations. Called after each step. */
+    /**
+     * Checks that the prefetched placements just used are still valid, and that no allocation waits while one is
+     * available for it. Called after each step.
+     */
     void check() {
         for (final ExtentApplication em : ems) {
             if (!em.fromStock.isEmpty()

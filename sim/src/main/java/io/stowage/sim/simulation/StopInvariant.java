@@ -16,14 +16,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks S14: no stop check wrongly approves a stop, at most one approval is held at a time, a held approval stays
- * valid, and a hold leaves no node in maintenance when it ends.
+ * Checks S14: a request to stop nodes is never approved if data depends on them. It also checks holds, which keep the
+ * approved nodes in maintenance: at most one exists at a time, its approval stays valid, and it leaves no node in
+ * maintenance when it ends.
  */
 final class StopInvariant {
-    /** A hold that has not been approved is undone after this long without a request. */
+    /**
+     * The time without a repeated request after which the server drops a request to hold nodes in maintenance that it
+     * has not yet approved.
+     */
     static final long UNCONFIRMED_MS = 35_000;
 
-    /** Tolerance, because expired maintenance ends only with the next tick. */
+    /**
+     * How long a node may stay in maintenance after the end time, because maintenance ends only with the server's next
+     * tick.
+     */
     private static final long TICK_MS = 700;
 
     private record ExtentKey(int em, long extent) {}
@@ -35,10 +42,13 @@ final class StopInvariant {
         private boolean isConfirmed;
         private long untilMs;
 
-        /** Each extent's fault count as known at the last approval; -1 if the approval does not cover the extent. */
+        /**
+         * Each extent's fault count as known when stopping the nodes was last approved; -1 if that approval does not
+         * cover the extent.
+         */
         private final Map<ExtentKey, Integer> knownFaults = new HashMap<>();
 
-        /** The chunks that have been in service at some time since the last approval. */
+        /** The chunks that have been in service at some time since stopping the nodes was last approved. */
         private final Set<Integer> served = new HashSet<>();
 
         private Hold(final long owner, final Set<Integer> nodes) {
@@ -51,7 +61,7 @@ final class StopInvariant {
     private final List<ExtentApplication> ems;
     private final ReportDeadline deadline;
 
-    /** For each node, the end time of maintenance that an operator set directly, not through a hold. */
+    /** For each node, the end time of maintenance that an operator set directly, not through a stop request. */
     private final Map<Integer, Long> manualMaintenance = new HashMap<>();
 
     private @Nullable Hold hold;
@@ -71,7 +81,10 @@ final class StopInvariant {
         }
     }
 
-    /** Checks the result of a stop request that the server accepted, and updates the expected hold. */
+    /**
+     * Checks the server's answer to a request to stop nodes, and updates which nodes it is expected to hold in
+     * maintenance.
+     */
     void onResult(
             final StopRequest request, final Set<Integer> nodes, final StopResult result, final FleetOracle oracle) {
         final boolean isApproved = result.answer() == StopAnswer.YES;
@@ -153,8 +166,8 @@ final class StopInvariant {
     }
 
     /**
-     * Checks that exactly the expected nodes are in maintenance, and that a held approval is still valid. Called after
-     * each step.
+     * Checks that exactly the expected nodes are in maintenance, and that nodes approved and held for a stop are still
+     * safe to stop. Called after each step.
      */
     void check(final FleetOracle oracle) {
         final long nowMs = world.timestampMs();
@@ -176,7 +189,8 @@ final class StopInvariant {
     }
 
     /**
-     * Checks that no extent depends on the held nodes. Only extents that a fault has hit since the approval are exempt.
+     * Checks that no extent needs the nodes that are held in maintenance for an approved stop. Only extents that a
+     * fault has hit since the approval are exempt.
      */
     private void checkHeld(final Hold confirmed, final FleetOracle oracle) {
         for (final ChunkFacts chunk : oracle.chunks()) {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated operator that runs stop checks, locks and holds on random sets of nodes through the SDK. It may reboot
- * the held nodes, and then releases the lock or crashes.
+ * A simulated operator that asks through the SDK whether random sets of nodes may stop, sometimes taking the stop lock
+ * and holding the nodes in maintenance. It may reboot them, and then releases the lock or crashes.
  */
 final class StopOperator {
     private static final List<StopMode> MODES =
@@ -87,7 +87,7 @@ final class StopOperator {
         world.seen.add(what + value.name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
-    /** Sends or repeats a request for the nodes of some chunks. */
+    /** Sends or repeats a request to stop the nodes of the given chunks. */
     void request(final StopMode mode, final long durationMs, final List<Integer> chunks) {
         final List<Integer> nodes = chunks.stream().map(fleet::nodeOf).toList();
         send(new StopRequest(owner, mode, durationMs, "operator", 0, nodes), new TreeSet<>(nodes));

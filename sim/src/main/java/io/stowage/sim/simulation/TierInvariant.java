@@ -23,8 +23,9 @@ import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Checks S17: the modes of each pool follow its own fill, elevating and pinning stay within their limits, and both
- * layouts of a conversion count as used.
+ * Checks S17: each pool's modes, which control how data moves between tiers, match how full that pool is; promoting and
+ * pinning data to the performance tier stay within their limits; and an extent that is changing tier counts as used in
+ * both.
  */
 final class TierInvariant {
     private static final int SLOW_PERCENT = 30;
@@ -39,8 +40,8 @@ final class TierInvariant {
     private final BlockingQueries server;
 
     /**
-     * The pools that have had a lost or draining chunk since the last tick. Their limit for elevating is not checked,
-     * because the engine computed it at that tick.
+     * The pools that have had a lost or draining chunk since the last tick. Their limit for promoting data to the
+     * performance tier is not checked, because the engine computed it at that tick.
      */
     private final Set<Integer> reducedPools = new HashSet<>();
 
@@ -75,7 +76,10 @@ final class TierInvariant {
         }
     }
 
-    /** Returns the lowest sink mode that is acceptable at the pool's fill. */
+    /**
+     * Returns the least urgent mode of moving data down to the capacity tier that is acceptable, given how full the
+     * pool's performance tier is.
+     */
     static DrainMode minMode(final PoolTiersRow pool, final long usableBytes) {
         final double unpinned =
                 percent(pool.performanceAllocatedBytes() - pool.pinnedBytes(), usableBytes - pool.pinnedBytes());
@@ -93,7 +97,10 @@ final class TierInvariant {
                 .forEach(chunk -> reducedPools.add(chunk.pool()));
     }
 
-    /** Checks a granted allocation of one extent against the rules for pinning, elevating and reclassifying. */
+    /**
+     * Checks a granted allocation of one extent: pinning or promoting it to the performance tier must stay within the
+     * limits, and a change of its space class must keep its chunks.
+     */
     void onAllocation(final byte[] request, final byte[] reply, final FleetOracle oracle) {
         final ReserveForAllocationDecoder.ItemsDecoder item = new ReserveForAllocationDecoder()
                 .wrapAndApplyHeader(new UnsafeBuffer(request), 0, new MessageHeaderDecoder())
@@ -129,7 +136,10 @@ final class TierInvariant {
         require(2 * pinned <= row.capacity(), "more than half of chunk " + row.chunk() + " is pinned");
     }
 
-    /** Checks that the server counts all space that the keepers hold. Called after each step. */
+    /**
+     * Checks that the server counts all space that the extent managers hold. Called after each step, but runs only
+     * every tenth step unless an extent changed or a prefetched placement was used.
+     */
     void check(final List<ExtentApplication> ems) {
         if (++steps % STEPS_PER_CHECK != 0
                 && ems.stream().allMatch(em -> em.changes.isEmpty() && em.fromStock.isEmpty())) {

@@ -10,12 +10,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks S23: a pool's sink mode follows its usable space, which this class finds by placing extents until no more fit.
+ * Checks S23: how urgently a pool moves data down to the capacity tier depends on the usable space of its performance
+ * tier, which this class finds by placing extents until no more fit.
  */
 final class UsableSpaceInvariant {
     private UsableSpaceInvariant() {}
 
-    /** Checks the sink mode of each pool that has unpinned data in its PERFORMANCE tier. Called after each tick. */
+    /**
+     * Checks that each pool with unpinned data in its performance tier moves data down to the capacity tier urgently
+     * enough for its usable space. Called after each tick.
+     */
     static void check(final SafetyFleet fleet) {
         for (final PoolTiersRow pool : fleet.queries.poolTiers()) {
             if (pool.performanceAllocatedBytes() > pool.pinnedBytes()) {

@@ -11,7 +11,10 @@ import io.stowage.codecs.Tier;
 final class Volumes {
     private static final int COUNT = 4;
 
-    /** The redundancy schemes, as pairs of width and data shards (0 for replication). The first has no redundancy. */
+    /**
+     * The redundancy schemes, as pairs of segments per extent and data shards (0 for replication). The first has no
+     * redundancy.
+     */
     private static final int[][] CODES = {{1, 0}, {2, 0}, {2, 0}, {3, 0}, {3, 0}, {4, 0}, {3, 2}, {4, 2}, {6, 4}};
 
     private final World world;
@@ -36,7 +39,7 @@ final class Volumes {
         return policies[volumeOf(extent)];
     }
 
-    /** Returns when the kinds or the preferred zone in the extent's policy last changed. */
+    /** Returns when the tiers, redundancy or preferred zone in the extent's policy last changed. */
     long changedAtNs(final long extent) {
         return changedAtNs[volumeOf(extent)];
     }
@@ -69,7 +72,9 @@ final class Volumes {
         }
     }
 
-    /** Removes the PERFORMANCE kind from all tiered policies, so that their extents must sink. */
+    /**
+     * Removes the performance tier from all two-tier policies, so that their extents must move to the capacity tier.
+     */
     void keepOnlyCapacityKinds() {
         for (int volume = 0; volume < COUNT; volume++) {
             final ExtentPolicy was = policies[volume];

@@ -100,7 +100,10 @@ final class Workload {
         }
     }
 
-    /** Adds a random item, and returns the resulting width of its extents, or 0 for temporary replicas. */
+    /**
+     * Adds a random item to the request, and returns the resulting number of segments per extent, or 0 for temporary
+     * replicas.
+     */
     private int fillItem(final ReserveRequest request, final int spaceClass, final List<Segment> table) {
         final boolean isNew = world.chance(850);
         int width;

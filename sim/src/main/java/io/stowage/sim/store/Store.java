@@ -102,10 +102,10 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     /** Intercepts the frames of the keeper's session, and may change them. */
     public Tap tap = new Tap() {};
 
-    /** The number of reposition items that the keeper has requested, including retries. */
+    /** The number of segment moves and rebuilds that the keeper has requested, including retries. */
     public long requestedRepositions;
 
-    /** The number of requested reposition items that were for balance. */
+    /** The number of segment moves that the keeper has requested for rebalancing. */
     public long requestedForBalance;
 
     /** Whether allocation replies imitate a 0.2 server, which gives no reason for a refusal. */

@@ -12,8 +12,8 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@link MemoryDisks} that can also convert extents. The new segments are written one after another, so that a crash
- * may leave any number of them behind.
+ * {@link MemoryDisks} that can also convert extents to another tier or layout. The new segments are written one after
+ * another, so that a crash may leave any number of them behind.
  */
 public final class TieredMemoryDisks extends MemoryDisks implements TieredDisks {
     public final List<Conversion> conversions = new ArrayList<>();

@@ -17,13 +17,19 @@ import tools.jackson.databind.JsonNode;
 
 /** Sends the requests of the workload over one connection, and records them. */
 final class Client {
-    /** Cluster settings that accept any of the written values, and do not affect the workload. */
+    /**
+     * The cluster settings that serve as read/write registers for the linearizability check. They accept any of the
+     * written values, and do not affect the workload.
+     */
     static final List<String> REGISTERS =
             List.of("COPY_DEADLINE_MS", "MODE_STAY_MS", "MASS_FAILURE_HOLD_MS", "TOPOLOGY_STABLE_MS");
 
     static final long SEGMENT_BYTES = 256L << 20;
 
-    /** Register values and space versions: unique, increasing, and above the registers' defaults. */
+    /**
+     * The source of written setting values and of space report versions: unique, increasing, and above the settings'
+     * defaults.
+     */
     private static final AtomicLong SEQUENCE = new AtomicLong(2_000_000);
 
     private final String name;

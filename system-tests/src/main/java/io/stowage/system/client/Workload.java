@@ -105,7 +105,10 @@ public final class Workload implements AutoCloseable {
         }
     }
 
-    /** Waits for the requests in flight, so that the history is complete. */
+    /**
+     * Stops the clients, waits for their requests in flight so that the history is complete, and closes the
+     * connections.
+     */
     @Override
     public void close() {
         isRunning = false;

@@ -26,10 +26,10 @@ public record Operation(
     /** The request and, if it was acknowledged, its result. */
     public sealed interface Action {}
 
-    /** Sets a register to a value that no other write uses. */
+    /** A write that sets a register (a cluster setting used as a test variable) to a value that no other write uses. */
     public record Write(int register, long value) implements Action {}
 
-    /** Reads all registers. */
+    /** A read of all registers (the cluster settings used as test variables). */
     public record Read(List<Long> values) implements Action {}
 
     /** Reserves one segment on each of the listed chunks. The list is empty if there was no space. */

@@ -8,7 +8,10 @@ import java.util.Map;
  * contains it.
  */
 final class FlushDelay {
-    /** The size of the control file is the delay in milliseconds. */
+    /**
+     * The C source of the preloaded library. It delays each sync call by as many milliseconds as the control file has
+     * bytes.
+     */
     private static final String SOURCE = """
             #include <stdlib.h>
             #include <sys/stat.h>

@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 /** A bridge with one network namespace for each member. The clients and the name server use the address of the bridge. */
 public final class Network {
     public static final List<Integer> MEMBERS = List.of(0, 1, 2);
-    /** The host number of the clients. */
+    /**
+     * The host number of the machine that runs the clients, used in place of a member ID for addresses and partitions.
+     */
     public static final int CLIENTS = 99;
 
     public static final int TLS_PORT = 5709;

@@ -35,7 +35,7 @@ public final class Supervisor {
         this.timeline = timeline;
     }
 
-    /** Sends SIGKILL, and keeps the member down until the repair. */
+    /** Sends SIGKILL, and keeps the member down until the returned action is run. */
     public synchronized Repair kill() {
         holds++;
         if (process != null) {

@@ -23,7 +23,7 @@ import tools.jackson.core.json.JsonFactory;
  *
  * @param dataIp the node's data IP; empty if none is chosen yet.
  * @param sites the node's chunks.
- * @param incarnation the incarnation of the agent that saved the state; 0 if none has.
+ * @param incarnation a number that increases with each start of the agent; 0 before the first.
  * @param formerPorts the ports of former chunks. They are never reused, so that no new chunk is mistaken for an old
  *     one.
  */

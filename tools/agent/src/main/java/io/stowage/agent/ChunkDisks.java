@@ -89,7 +89,10 @@ final class ChunkDisks {
                 .orElse(false);
     }
 
-    /** Writes the identity file, and returns the site updated with the chunk ID and the current mount point. */
+    /**
+     * Writes the file that identifies the chunk on its disk, and returns the chunk's configuration updated with its ID
+     * and current mount point.
+     */
     ChunkSite writeIdentity(final ChunkSite site, final ChunkIdentity identity) throws IOException {
         identity.write(site.directory());
         return site.withIdentity(
@@ -119,8 +122,9 @@ final class ChunkDisks {
     }
 
     /**
-     * Classifies a directory without an identity file. Versions before 0.3 wrote none, so a site without a chunk ID
-     * accepts any disk that is large enough for its reported capacity.
+     * Determines whether a directory without an identity file is on the chunk's own disk, an empty replacement or
+     * another disk. Versions before 0.3 wrote no such file, so a chunk without a saved ID accepts any disk that is
+     * large enough.
      */
     private CheckResult checkWithoutIdentity(final ChunkSite site) throws IOException {
         final Path directory = site.directory();

@@ -14,14 +14,14 @@ import java.nio.file.Path;
  * @param tier the tier that the chunk offers.
  */
 public record ChunkSite(int port, Path directory, long capacityBytes, int chunk, String mountPoint, Tier tier) {
-    /** Creates a site in the CAPACITY tier. */
+    /** Creates the configuration of a chunk in the CAPACITY tier. */
     public ChunkSite(
             final int port, final Path directory, final long capacityBytes, final int chunk, final String mountPoint) {
         this(port, directory, capacityBytes, chunk, mountPoint, Tier.CAPACITY);
     }
 
     /**
-     * Creates a site in the CAPACITY tier whose disk has no identity file yet.
+     * Creates the configuration of a chunk in the CAPACITY tier whose disk has no identity file yet.
      *
      * @param capacityBytes the last reported capacity; 0 if there is none yet.
      */

@@ -85,8 +85,8 @@ final class DiskMeter {
         measurement.ioErrors(timer.hasIoErrors());
         final Disk known = disk;
         if (known != null) {
-            // Vary the model by the number of sharers: the server compares latencies at a similar load, and chunks that
-            // share a disk each report only part of its load.
+            // Offset the model hash by the number of chunks on the disk. The server compares the latencies of equal
+            // models at a similar load, and chunks that share a disk each report only part of its load.
             new Disk(known.name(), known.model() + sharers - 1, known.smart()).addTo(measurement, timer.micros());
         }
     }

@@ -26,8 +26,8 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
     }
 
     /**
-     * Returns a site for each directory. Refuses to change a registered chunk's tier, because its segments would not be
-     * found in the other tier.
+     * Returns a chunk configuration for each directory. Refuses to change a registered chunk's tier, because its
+     * segments would not be found in the other tier.
      */
     List<ChunkSite> sites(final SitePlanner planner, final AgentState before, final int firstPort) {
         for (final ChunkSite site : before.sites()) {

@@ -20,7 +20,7 @@ final class NodePlan {
         this.state = state;
     }
 
-    /** Creates the plan, and saves its state in the data directory. */
+    /** Determines this node's address and chunk directories, and saves them in the data directory. */
     static NodePlan make(
             final AgentSettings settings,
             final Path dataDirectory,

@@ -44,9 +44,9 @@ final class SitePlanner {
     private record Candidate(String identity, Path parentDirectory, long availableBytes) {}
 
     /**
-     * Returns one site for each configured directory. A disk with an identity file remains that chunk wherever it is
-     * mounted, and gets a new port if it comes from another node. Otherwise, a known directory keeps its port and
-     * capacity even if its disk is absent.
+     * Returns a chunk configuration for each directory, creating new directories. A disk with an identity file remains
+     * that chunk wherever it is mounted, and gets a new port if it comes from another node. Otherwise, a known
+     * directory keeps its port and capacity even if its disk is absent.
      */
     List<ChunkSite> named(final List<Path> directories, final AgentState before, final int firstPort) {
         final List<Path> paths = directories.stream()
@@ -73,7 +73,7 @@ final class SitePlanner {
         return sites;
     }
 
-    /** Returns the sites for those paths that have an identity file. */
+    /** Returns the chunk configuration of each path that contains a chunk identity file. */
     private Map<Path, ChunkSite> identified(final List<Path> paths, final AgentState before, final int firstPort) {
         final Map<Path, ChunkIdentity> identities = identities(paths, before);
         final Map<Path, ChunkSite> identified = new HashMap<>();
@@ -113,7 +113,10 @@ final class SitePlanner {
         return identities;
     }
 
-    /** Returns the existing site of a disk on this node, or null if the disk comes from another node. */
+    /**
+     * Returns the configuration of this node's chunk that an identity file names, or null if the disk comes from
+     * another node.
+     */
     private static @Nullable ChunkSite existingSite(
             final AgentState before, final ChunkIdentity identity, final Path path) {
         final ChunkSite there = at(path, before.sites());
@@ -149,7 +152,10 @@ final class SitePlanner {
         }
     }
 
-    /** Returns the existing sites, plus as many new ones as are needed to reach {@code wanted}. */
+    /**
+     * Returns the configurations of the existing chunks, and creates as many new ones, with directories and ports, as
+     * are needed to reach {@code wanted}.
+     */
     List<ChunkSite> extend(final AgentState before, final int wanted, final int firstPort) {
         final List<ChunkSite> sites = new ArrayList<>(before.sites());
         if (sites.size() >= wanted) {

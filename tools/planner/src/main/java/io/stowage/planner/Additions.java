@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds racks, nodes and disks to a sandbox, and describes where they were put. */
+/** Adds racks, nodes and disks to the planner's simulated cluster, and describes where they were put. */
 final class Additions {
     /** The private IPv6 prefix of added nodes. It differs from the prefix of an inventory's nodes. */
     private static final long ADDRESS_PREFIX = 0xFD57_0002_0000_0000L;
@@ -45,6 +45,8 @@ final class Additions {
     }
 
     /**
+     * Prepares to add hardware to a simulated cluster.
+     *
      * @param leaving the drained or lost parts of the cluster, which receive no additions. The rack of a leaving node
      *     can still receive new nodes.
      */

@@ -149,9 +149,9 @@ final class FleetBuilder {
     }
 
     /**
-     * Records thick data on a chunk, to be sent by {@link #report}.
+     * Records thick-provisioned data on a chunk, to be sent by {@link #report}.
      *
-     * @param widths the widths of the pool's extents as a bit set (bit w means w segments), or 0 if unknown.
+     * @param widths a bit set in which bit w means that the pool has extents of w replicas or shards; 0 if unknown.
      */
     void addUsage(
             final Chunk chunk,
@@ -168,16 +168,17 @@ final class FleetBuilder {
     }
 
     /**
-     * Sends all recorded data as space reports; call it only once. A report's widths apply to all its pools, so each
-     * distinct set of widths gets its own extent manager, numbered from 1.
+     * Reports all usage recorded by {@link #addUsage} to the engine; call it only once. A report states one set of
+     * extent widths (segments per extent), so each distinct set is sent by its own simulated extent manager, numbered
+     * from 1.
      */
     void report() {
         report(1);
     }
 
     /**
-     * Sends all recorded data as space reports, numbering the extent managers from {@code firstId} because lower IDs
-     * have already reported.
+     * Reports all usage recorded by {@link #addUsage} to the engine, numbering the simulated extent managers from
+     * {@code firstId} because lower IDs have already reported.
      */
     void report(final int firstId) {
         int id = firstId;

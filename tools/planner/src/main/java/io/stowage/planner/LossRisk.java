@@ -44,7 +44,10 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
         CERTAIN
     }
 
-    /** The margin allowed for an inventory's totals, which never match a single redundancy scheme exactly. */
+    /**
+     * The factor by which the lost share may exceed what the redundancy tolerates before it counts as data loss. An
+     * inventory's totals never match one redundancy scheme exactly.
+     */
     private static final double TOLERANCE = 1.05;
 
     /**
@@ -114,8 +117,8 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
     }
 
     /**
-     * Returns the nodes of the given chunks, with one entry for each placement host: per node if {@code nodesApart},
-     * otherwise per chunk.
+     * Returns the nodes of the given chunks: each node once if {@code nodesApart}, otherwise once for each of its
+     * chunks.
      */
     private static List<NodeRow> hosts(final List<TargetRow> rows, final Fleet fleet, final boolean nodesApart) {
         final Stream<NodeRow> nodes =

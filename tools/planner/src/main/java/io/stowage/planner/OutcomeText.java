@@ -22,7 +22,10 @@ final class OutcomeText {
     /** Differences in fill up to this size are not explained in the output. */
     private static final int NOTABLE_DIFFERENCE_PPM = 20_000;
 
-    /** A difference in fill above this is more than balancing leaves by default on disks of typical size. */
+    /**
+     * A difference between the fullest and emptiest disk above this is explained in the output, because default
+     * balancing normally leaves less.
+     */
     private static final int LARGE_DIFFERENCE_PPM = 100_000;
 
     private final InventorySummary summary;

@@ -81,29 +81,35 @@ record PoolFigures(
         return pools;
     }
 
-    /** Returns the number of placement hosts in service: nodes, or disks if copies may share a node. */
+    /**
+     * Returns how many places in service can each hold one copy of an extent: nodes, or disks if copies may share a
+     * node.
+     */
     int hostCount() {
         return areNodesApart ? headroom.nodes() : headroom.chunks();
     }
 
-    /** Returns the noun for a placement host, such as {@code node} or {@code disk}. */
+    /** Returns the source system's word for "node", or for "disk" if copies may share a node. */
     String hostNoun(final Vocabulary words) {
         return areNodesApart ? words.node() : words.disk();
     }
 
-    /** Matches by pool name and tier, because pool IDs differ in a copied state. */
+    /**
+     * Returns a predicate that matches the same pool and tier. It compares pool names, because IDs differ in a copied
+     * state.
+     */
     private static Predicate<PoolSafety> sameAs(final HeadroomRow headroom) {
         return pool -> pool.name().equals(headroom.name()) && pool.row().tier() == headroom.tier();
     }
 
-    /** Returns whether a current spread report counts an extent that survives no failure. */
+    /** Returns whether the extent managers currently report an extent that would not survive a single failure. */
     boolean isUnprotected() {
         return reported != null && reported.isUnprotected();
     }
 
     /**
-     * Returns whether current spread reports count degraded or poorly spread extents, which a plan assumes do not
-     * exist.
+     * Returns whether the extent managers report extents that lack copies or span too few failure domains, which a plan
+     * assumes do not exist.
      */
     boolean contradictsAssumption() {
         return reported != null && reported.poorlySpread() + reported.row().degraded() > 0;

@@ -19,7 +19,7 @@ record PoolOutcome(
         @Nullable PoolFigures after,
         long seconds,
         @Nullable Long days) {
-    /** 100 years. No date is given for free space that lasts longer. */
+    /** The longest time until the pool is full, 100 years, for which a date is printed. */
     static final long MAX_DAYS = 36_525;
 
     @Nullable

@@ -23,7 +23,10 @@ final class PoolText {
 
     private PoolText() {}
 
-    /** Returns a heading and one paragraph each on fill, new data, survival, rebuilds and the assumed spread. */
+    /**
+     * Returns a pool's text: a heading, then paragraphs on its fill, space for new data, fault tolerance, space for
+     * rebuilds and assumed distribution of copies.
+     */
     static List<String> of(final PoolFigures pool, final InventorySummary summary, final int width) {
         final Vocabulary words = summary.words();
         final HeadroomRow headroom = pool.headroom();
@@ -136,8 +139,8 @@ final class PoolText {
     }
 
     /**
-     * Describes which failures the data survives, which is known only from spread reports. Returns an empty string if
-     * the pool has no data.
+     * Describes which failures the data survives, or says that this is unknown without reports from extent managers.
+     * Returns an empty string if the pool has no data.
      */
     static String survives(final PoolFigures pool) {
         final PoolSafety reported = pool.reported();

@@ -90,8 +90,8 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /**
-     * Returns the data safety from the original cluster's spread reports. It is empty for an inventory or a changed
-     * copy.
+     * Returns which failures the data survives, as reported in the original cluster. It is empty for an imported
+     * inventory or a changed copy.
      */
     DataSafety reported() {
         return reported;

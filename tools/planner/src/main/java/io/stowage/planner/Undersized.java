@@ -75,7 +75,7 @@ record Undersized(String pool, Redundancy redundancy, int heldCopies, long copyB
         return missingCopies() * copyBytes;
     }
 
-    /** Returns the number of chunks needed to model one missing copy. */
+    /** Returns the number of maximum-size chunks needed to simulate one missing copy of the pool's data. */
     int partCount() {
         return (int) Math.ceilDiv(copyBytes, Limits.MAX_BYTES);
     }

@@ -35,7 +35,6 @@ public final class Agent implements Runnable {
     @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
-    /** Instantiated by picocli. */
     public Agent() {}
 
     @Override

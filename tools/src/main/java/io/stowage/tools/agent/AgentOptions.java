@@ -59,7 +59,6 @@ public final class AgentOptions {
             description = "Storage pool of the chunks. Default: the default pool.")
     private @Nullable String pool;
 
-    /** Instantiated by picocli. */
     public AgentOptions() {}
 
     /** Starts an agent with these options applied over the configuration. */

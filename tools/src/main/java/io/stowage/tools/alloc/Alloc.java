@@ -100,7 +100,6 @@ public final class Alloc extends ClientCommand {
     private List<Integer> excluded = List.of();
     private List<Integer> held = List.of();
 
-    /** Instantiated by picocli. */
     public Alloc() {}
 
     @Override
@@ -150,7 +149,7 @@ public final class Alloc extends ClientCommand {
                         && reserved.extents().isEmpty()
                         && operator.emsThatOweReports().isEmpty()) {
                     awaitReportsAfterRestore(operator);
-                    // From the start, because a report may have raised the space version.
+                    // Start over, because a space report may have advanced the version number that requests must carry.
                     return run(operator);
                 }
                 if (allocation.items().isEmpty()) {
@@ -188,7 +187,10 @@ public final class Alloc extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** Unlike the wait after a start with an empty state, this one is bounded. */
+    /**
+     * Prints a notice and blocks while a server restored from a backup waits for the extent managers' space reports,
+     * which takes at most {@code RESTORE_WAIT_MS}.
+     */
     private void awaitReportsAfterRestore(final BlockingOperator operator) {
         terminal()
                 .error("the state was restored: waiting for the extent managers' reports, for at most RESTORE_WAIT_MS");

@@ -27,15 +27,17 @@ public final class EmOptions {
                     "Space version. Default: the newest with open reservations, else the one after the last report.")
     private @Nullable Long version;
 
-    /** Instantiated by picocli. */
     public EmOptions() {}
 
-    /** The extent manager ID, incarnation and space version with which a request is sent. */
+    /**
+     * Identifies a request's sender: the extent manager's ID, its incarnation (which increases with each restart), and
+     * the space version (the counter that tags its reservations).
+     */
     record Sender(int em, long incarnation, long version) {}
 
     /**
-     * Returns the sender for the extent manager, registering it if necessary. An existing one keeps its incarnation, so
-     * that its running process is not fenced.
+     * Returns the identity with which to send requests for the selected extent manager, registering it if necessary. An
+     * existing one keeps its incarnation number, because a higher one would lock out its running process.
      */
     Sender connect(final BlockingOperator operator) {
         final Optional<EmRow> known = find(operator);
@@ -49,7 +51,10 @@ public final class EmOptions {
         return sender(operator, known.get());
     }
 
-    /** Returns the sender for the extent manager, and throws if it is not registered. */
+    /**
+     * Returns the identity with which to send requests for the selected extent manager, and throws if it is not
+     * registered.
+     */
     Sender require(final BlockingOperator operator) {
         return sender(
                 operator,

@@ -50,7 +50,6 @@ public final class Free extends ClientCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public Free() {}
 
     @Override

@@ -50,7 +50,10 @@ record MissingChunks(
         return String.join("; ", clauses);
     }
 
-    /** Returns the suggested remedy. A version 0.2 server sends no reason, so it is then inferred from the funnel. */
+    /**
+     * Returns advice for a refused allocation. A version 0.2 server sends no reason, so it is then inferred from how
+     * many chunks passed each placement filter.
+     */
     String remedy(final Reason reason) {
         final boolean isReasonMissing = reason == Reason.NONE;
         final boolean isHeldBack = !heldBack().isEmpty();
@@ -74,8 +77,8 @@ record MissingChunks(
     }
 
     /**
-     * Describes how many nodes or chunks have enough free space. The funnel counts only chunks, so the number of nodes
-     * is known only if all usable chunks have the space.
+     * Describes how many nodes or chunks have enough free space. The server's reply counts only chunks, so the number
+     * of nodes is known only if all usable chunks have the space.
      */
     private String describeAvailable() {
         if (funnel.space() == 0 || (!nodesApart && funnel.space() < segments)) {

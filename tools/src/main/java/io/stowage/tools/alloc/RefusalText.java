@@ -150,8 +150,8 @@ record RefusalText(
     }
 
     /**
-     * Returns whether the refusal is due to too few eligible chunks. Invalid requests and rebuild headroom have their
-     * own reason codes instead.
+     * Returns whether the refusal is due to too few chunks passing the placement filters. Other refusals, such as for
+     * an invalid request, have their own reason codes.
      */
     private static boolean isExplainedByFunnel(final ResultCode result, final Reason reason) {
         return reason == Reason.NONE

@@ -21,7 +21,6 @@ public final class Resiliency {
     @ArgGroup
     private Choice choice = new Choice();
 
-    /** Instantiated by picocli. */
     public Resiliency() {}
 
     /** The mutually exclusive options {@code --replicas} and {@code --ec}. */

@@ -60,7 +60,6 @@ public final class SpaceClassOptions {
         }
     }
 
-    /** Instantiated by picocli. */
     public SpaceClassOptions() {}
 
     /** The mutually exclusive options {@code --thick} and {@code --thin}. */
@@ -84,7 +83,7 @@ public final class SpaceClassOptions {
         return one("--priority", priority, List.of(Priority.NORMAL, Priority.PRIORITIZED));
     }
 
-    /** Returns the numeric code of the space class. */
+    /** Returns the numeric code of the selected combination of tier, thick or thin provisioning, and priority. */
     int number() {
         return SpaceClass.of(tier(), provision(), priority());
     }

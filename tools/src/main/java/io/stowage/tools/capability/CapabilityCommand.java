@@ -32,7 +32,6 @@ import picocli.CommandLine.TypeConversionException;
             CapabilityCommand.Release.class
         })
 public final class CapabilityCommand extends Group {
-    /** Instantiated by picocli. */
     public CapabilityCommand() {}
 
     /** The state of one capability of chunks or of extent managers. */
@@ -45,7 +44,10 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** Lists every capability that is enabled, held, or supported by some client. */
+    /**
+     * Lists every optional client feature (capability) that is enabled, held back by an operator, or supported by some
+     * client.
+     */
     @Command(
             name = "list",
             description = "List all capabilities: whether they are enabled or held, and who lacks them.")
@@ -109,7 +111,7 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** The base of the commands that hold or release a capability. */
+    /** The base of the commands that prevent or allow the enabling of an optional client feature (capability). */
     abstract static class Change extends ActionCommand {
         @Parameters(
                 paramLabel = "CAPABILITY",
@@ -129,7 +131,7 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** Prevents a capability from being enabled. */
+    /** Prevents an optional client feature (capability) from being enabled, even when all clients support it. */
     @Command(name = "hold", description = "Prevent a capability from being enabled, even when all clients support it.")
     static final class Hold extends Change {
         @Override
@@ -138,7 +140,7 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** Allows a held capability to be enabled. */
+    /** Undoes {@code hold}, so that an optional client feature (capability) is enabled once all clients support it. */
     @Command(name = "release", description = "Allow a capability to be enabled as soon as all clients support it.")
     static final class Release extends Change {
         @Override

@@ -1,4 +1,7 @@
-/** {@code stowage capability}: lists, holds and releases the capabilities of chunks and extent managers. */
+/**
+ * {@code stowage capability}: lists the optional features of chunks and extent managers, and prevents or allows their
+ * enabling.
+ */
 @NullMarked
 package io.stowage.tools.capability;
 

@@ -54,7 +54,8 @@ final class ChunkActions {
         }
 
         /**
-         * Drains and unregisters the chunk, and returns the exit code.
+         * Starts moving all data off the chunk and, unless the options say not to wait, unregisters it once empty. A
+         * dry run only prints a preview. Returns the exit code.
          *
          * @param next supplies advice to append to the success message.
          */
@@ -270,7 +271,10 @@ final class ChunkActions {
         }
     }
 
-    /** Manually sets or clears a chunk's {@code SUBHEALTH} isolation. */
+    /**
+     * Manually excludes a chunk from the placement of new segments ({@code SUBHEALTH} isolation), or ends that
+     * exclusion.
+     */
     @Command(name = "isolate", description = "Exclude a chunk from placement, or end its isolation.")
     static final class Isolate extends OneChunk {
         @Parameters(

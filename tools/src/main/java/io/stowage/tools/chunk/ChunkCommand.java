@@ -25,6 +25,5 @@ import picocli.CommandLine.Command;
             ChunkActions.DeclareLost.class
         })
 public final class ChunkCommand extends Group {
-    /** Instantiated by picocli. */
     public ChunkCommand() {}
 }

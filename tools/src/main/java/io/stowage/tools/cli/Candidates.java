@@ -19,7 +19,6 @@ public abstract class Candidates implements Iterable<String> {
 
     /** Completes {@code on} and {@code off}. */
     public static final class Switch extends Candidates {
-        /** Instantiated by picocli. */
         public Switch() {
             super(List.of("on", "off"));
         }

@@ -17,7 +17,6 @@ public final class Confirmation {
             description = "Do not ask for confirmation.")
     private boolean yes;
 
-    /** Instantiated by picocli. */
     public Confirmation() {}
 
     /**

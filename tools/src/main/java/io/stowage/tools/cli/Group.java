@@ -9,7 +9,6 @@ public abstract class Group implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    /** Instantiated by picocli. */
     protected Group() {}
 
     @Override

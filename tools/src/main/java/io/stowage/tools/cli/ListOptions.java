@@ -63,7 +63,6 @@ public final class ListOptions {
     @Option(names = "--limit", paramLabel = "N", description = "Only the first N rows.")
     private @Nullable Integer limit;
 
-    /** Instantiated by picocli. */
     public ListOptions() {}
 
     /** Returns the listing filtered, sorted and limited. */

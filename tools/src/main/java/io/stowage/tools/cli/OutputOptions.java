@@ -31,7 +31,6 @@ public final class OutputOptions {
     @Option(names = "--wide", description = "Show all columns, even on a narrow terminal.")
     private boolean wide;
 
-    /** Instantiated by picocli. */
     public OutputOptions() {}
 
     /** Sets a default refresh interval for text output on a terminal. An explicit {@code --watch} takes precedence. */

@@ -8,7 +8,6 @@ import picocli.CommandLine.IVersionProvider;
 
 /** The version of this build. */
 public final class Version implements IVersionProvider {
-    /** Instantiated by picocli. */
     public Version() {}
 
     /** Returns the version number, such as {@code 0.1.0}. */

@@ -58,7 +58,10 @@ record AdoptedConfiguration(
         return values;
     }
 
-    /** The value of {@code client.connect} that reaches the new servers over TLS; empty if it does not change, or TLS is off. */
+    /**
+     * Returns the value of {@code client.connect} that reaches the new servers over TLS; empty if it does not change,
+     * or TLS is off.
+     */
     String tlsConnect() {
         if (hasSameMembers() || old.string(Key.TLS_ENDPOINT).isBlank()) {
             return "";

@@ -76,7 +76,10 @@ final class Adoption {
 
     /** The kind of source directory. */
     enum Source {
-        /** The current state. Its data directory is marked as handed over, and cannot be started again. */
+        /**
+         * The data directory of a stopped server or member, with the current state. It is marked as handed over, and
+         * cannot be started again.
+         */
         ORIGINAL,
         /** A backup of any age. It is left unchanged, and can be restored again. */
         BACKUP
@@ -299,8 +302,9 @@ final class Adoption {
     }
 
     /**
-     * Copies a server's state without its mark file. A server started on the result therefore detects that it is a
-     * copy, and skips far ahead when it assigns new chunk IDs.
+     * Copies a server's journal, snapshots and limits, but not the file that marks its directory as the original. A
+     * server started on the result therefore detects that it is a copy, and skips far ahead when it assigns new chunk
+     * IDs.
      */
     private Path copyOfServer(final Path copied) throws IOException {
         OwnerOnly.createDirectory(copied);

@@ -21,6 +21,5 @@ import picocli.CommandLine.Command;
             ClusterAdopt.class
         })
 public final class ClusterCommand extends Group {
-    /** Instantiated by picocli. */
     public ClusterCommand() {}
 }

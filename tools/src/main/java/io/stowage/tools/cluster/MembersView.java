@@ -60,9 +60,9 @@ record MembersView(int leader, boolean isFromLeader, List<Row> rows) {
             @Nullable Long position) {}
 
     /**
-     * Queries the members in the given directories, and returns null if none responds. The view of the leader with the
-     * newest term is preferred: a leader that is partitioned during a snapshot considers itself leader until it reaches
-     * the others again.
+     * Queries the local members in the given directories for all members' roles, and returns null if none responds. The
+     * reply of the leader with the newest election term is preferred, because a partitioned leader may not know that it
+     * was replaced.
      */
     static @Nullable MembersView queryLocal(final List<Path> directories) {
         MembersView best = null;
@@ -89,8 +89,8 @@ record MembersView(int leader, boolean isFromLeader, List<Row> rows) {
     }
 
     /**
-     * Builds the view from the members' replies to remote probes. Only a leader of the newest term counts, because a
-     * replaced leader may not know it yet.
+     * Derives the members' roles from their replies to remote probes. Only a leader of the newest election term counts,
+     * because a replaced leader may not know it yet.
      *
      * @param joining the members known to be joining, which do not reply to probes.
      */
@@ -158,7 +158,7 @@ record MembersView(int leader, boolean isFromLeader, List<Row> rows) {
                         .toList());
     }
 
-    /** Returns the newest term of any member, or -1 if none is known. */
+    /** Returns the highest Raft leadership term of any member, or -1 if none is known. */
     private long term() {
         return rows.stream()
                 .map(Row::term)
@@ -210,7 +210,7 @@ record MembersView(int leader, boolean isFromLeader, List<Row> rows) {
         return new MembersView(membership.leaderMemberId, isFromLeader, rows);
     }
 
-    /** Returns null for a negative value, which means that the member has never reported it. */
+    /** Returns the value, or null if it is negative, which means that the member has never reported it. */
     private static @Nullable Long known(final long value) {
         return value < 0 ? null : value;
     }

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemporaryMember {
     /**
-     * A member ID that no real member has, because a member list in the state may assign the real IDs to other hosts.
+     * The temporary member's ID. It avoids the usual IDs, because a member list in the loaded state may assign those to
+     * other hosts.
      */
     private static final int NUMBER = 99;
 

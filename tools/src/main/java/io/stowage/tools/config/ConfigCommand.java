@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
         description = "Configuration: show, describe, set, reset.",
         subcommands = {ShowConfig.class, DescribeConfig.class, ConfigCommand.SetKey.class, ConfigCommand.Reset.class})
 public final class ConfigCommand extends Group {
-    /** Instantiated by picocli. */
     public ConfigCommand() {}
 
     /** The base of the commands that change one cluster setting. */

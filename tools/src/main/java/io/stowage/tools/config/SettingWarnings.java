@@ -185,8 +185,8 @@ final class SettingWarnings {
     }
 
     /**
-     * Warns about two likely mistakes in the rebuild headroom limit: 0 intended as "none", and the share to fill, such
-     * as 90 %, given instead of the share to keep free.
+     * Warns about two likely mistakes in the limit on space reserved for rebuilds: 0 intended as "none" (it means
+     * automatic), and the share to fill, such as 90 %, given instead of the share to keep free.
      */
     private static void addHeadroomLimit(final List<String> warnings, final String text, final long value) {
         if (value == 0 && text.chars().anyMatch(Character::isDigit)) {

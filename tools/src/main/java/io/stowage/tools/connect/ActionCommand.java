@@ -16,7 +16,6 @@ public abstract class ActionCommand extends ClientCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     protected ActionCommand() {}
 
     /**

@@ -32,7 +32,6 @@ public abstract class ClientCommand implements Callable<Integer> {
     private @Nullable ServerConnection opened;
     private boolean hasWarned;
 
-    /** Instantiated by picocli. */
     protected ClientCommand() {}
 
     @Override

@@ -62,7 +62,6 @@ public final class ConnectOptions {
             description = "How long to wait for a session and for each answer. Default: 5.")
     private double timeoutSeconds = 5;
 
-    /** Instantiated by picocli. */
     public ConnectOptions() {}
 
     /** Returns the options that select the local data directory. */

@@ -5,12 +5,13 @@ import io.stowage.client.blocking.RulesStatus;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.FeatureLevel;
 
-/** Checks that a server's feature level is high enough for a command. */
+/** Checks that a server's feature level (the version of its rules and formats) is high enough for a command. */
 public final class FeatureLevelChecks {
     private FeatureLevelChecks() {}
 
     /**
-     * Throws below feature level 3, which balancing, drains of chunk sets and the stop check require.
+     * Throws unless the cluster runs at feature level 3 (version 0.3) or later, which balancing, drains of several
+     * chunks and {@code node may-stop} require.
      *
      * @param what the feature's name for the error message, such as {@code balance}.
      */
@@ -26,7 +27,10 @@ public final class FeatureLevelChecks {
         }
     }
 
-    /** Throws below feature level 4, which the stop lock requires. */
+    /**
+     * Throws unless the cluster runs at feature level 4 or later, which adds the lock that lets only one operator at a
+     * time stop nodes.
+     */
     public static void requireStopLock(final BlockingQueries state, final String what) {
         final int level = state.rules().level();
         if (level < FeatureLevel.V0_4) {

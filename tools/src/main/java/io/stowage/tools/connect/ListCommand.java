@@ -11,7 +11,6 @@ public abstract class ListCommand extends ClientCommand {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    /** Instantiated by picocli. */
     protected ListCommand() {}
 
     @Override

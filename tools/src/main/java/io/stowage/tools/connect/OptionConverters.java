@@ -26,7 +26,6 @@ public final class OptionConverters {
 
     /** Parses a duration into whole seconds, rounding up. */
     public static final class WholeSeconds implements ITypeConverter<Integer> {
-        /** Instantiated by picocli. */
         public WholeSeconds() {}
 
         @Override
@@ -37,7 +36,6 @@ public final class OptionConverters {
 
     /** Parses a duration into minutes, which is also the default unit. */
     public static final class Minutes implements ITypeConverter<Double> {
-        /** Instantiated by picocli. */
         public Minutes() {}
 
         @Override

@@ -11,7 +11,6 @@ public abstract class TableCommand extends ListCommand {
     @Mixin
     private ListOptions chosen = new ListOptions();
 
-    /** Instantiated by picocli. */
     protected TableCommand() {}
 
     @Override

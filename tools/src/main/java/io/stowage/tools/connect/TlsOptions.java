@@ -39,7 +39,6 @@ public final class TlsOptions {
             description = "Private key of the client certificate, unless it is in the same file.")
     private @Nullable Path key;
 
-    /** Instantiated by picocli. */
     public TlsOptions() {}
 
     /**

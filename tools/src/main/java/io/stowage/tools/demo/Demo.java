@@ -59,7 +59,6 @@ public final class Demo implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public Demo() {}
 
     @Override

@@ -16,7 +16,10 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Runs the demo's extent managers on the calling thread, with the oracle's checks between their steps. */
+/**
+ * Runs the demo's simulated extent managers on the calling thread, and checks the server's space accounting between
+ * their steps.
+ */
 final class EmFleet implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);

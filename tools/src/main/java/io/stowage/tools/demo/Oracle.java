@@ -53,10 +53,9 @@ final class Oracle {
     }
 
     /**
-     * Returns a lower bound on the promised space: the actual usage, or all thick space if that is more. The server's
-     * allocated bytes cannot be used, because a thin segment counts both as measured and as nominal until a report and
-     * a fence prove that the measurement covers it. That conservative figure may exceed the limit; promised space must
-     * not.
+     * Returns a lower bound on the bytes promised on a chunk's tier: the actual usage, or all thick-provisioned space
+     * if that is more. The server's allocated bytes cannot be used, because they count a new thin segment twice until a
+     * measurement is known to include it. They may therefore exceed the limit; promised space must not.
      */
     private static long promised(final SpaceRow row, final long leastBytes) {
         return Math.max(leastBytes, row.thick() + row.thickPending() + row.thickRx());

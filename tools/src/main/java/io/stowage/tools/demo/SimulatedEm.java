@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * An extent manager that randomly allocates, writes and frees extents. It uses the real client and its ledger, and
- * keeps its own extent table. Confined to the extent managers' thread.
+ * A simulated extent manager that randomly allocates, writes and frees extents. It uses the real SDK client, and keeps
+ * its own extent table. Confined to the extent managers' thread.
  */
 final class SimulatedEm implements AutoCloseable {
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);

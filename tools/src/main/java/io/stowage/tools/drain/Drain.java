@@ -53,7 +53,11 @@ public final class Drain {
     private List<?> holders = List.of();
     private List<?> blockers = List.of();
 
-    /** @param unregisters whether to unregister each chunk once it is empty; otherwise the chunks stay REMOVING. */
+    /**
+     * Prepares to move all data off the chunks, and queries whether it fits elsewhere. Changes nothing yet.
+     *
+     * @param unregisters whether to unregister each chunk once it is empty; otherwise the chunks stay REMOVING.
+     */
     public Drain(
             final BlockingOperator operator,
             final Terminal terminal,

@@ -67,8 +67,8 @@ public final class NodeChoice {
     }
 
     /**
-     * Returns the selected nodes for a stop check. A single rack or zone is sent by its domain ID, and so may have any
-     * number of nodes.
+     * Returns the selected nodes, for asking the server whether they may be stopped. A single rack or zone is sent by
+     * its domain ID, and so may have any number of nodes.
      */
     public StopSet stopSet(final BlockingQueries state) {
         final List<NodeRow> nodes = nodes(Fleet.of(state));

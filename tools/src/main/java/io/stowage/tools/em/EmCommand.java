@@ -35,10 +35,12 @@ import picocli.CommandLine.Parameters;
         description = "Extent managers: list, show, slots, remove.",
         subcommands = {EmCommand.ListEms.class, EmCommand.Show.class, EmCommand.Slots.class, EmCommand.Remove.class})
 public final class EmCommand extends Group {
-    /** Instantiated by picocli. */
     public EmCommand() {}
 
-    /** Returns the state of each extent manager's spread report, by ID. The map is empty below feature level 4. */
+    /**
+     * Returns, by extent manager ID, the status and age of its report on how many failures its extents survive. The map
+     * is empty below feature level 4.
+     */
     private static Map<Integer, SpreadReporterRow> spreadReports(final BlockingQueries operator) {
         return DataSafety.reporters(operator).stream()
                 .collect(Collectors.toMap(SpreadReporterRow::em, report -> report));
@@ -123,7 +125,10 @@ public final class EmCommand extends Group {
         }
     }
 
-    /** Lists each extent manager's running copies, and those that wait for a slot or for space. */
+    /**
+     * Lists each extent manager's running segment copies, and those that wait for free space or because a chunk is at
+     * its limit of concurrent copies.
+     */
     @Command(
             name = "slots",
             description = "Show what each extent manager runs on the chunks, and what waits for a free slot there.")

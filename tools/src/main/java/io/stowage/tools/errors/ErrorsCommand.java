@@ -40,7 +40,6 @@ public final class ErrorsCommand implements Runnable {
     @Option(names = "--previous", description = "List the errors of the previous run.")
     private boolean previous;
 
-    /** Instantiated by picocli. */
     public ErrorsCommand() {}
 
     /**

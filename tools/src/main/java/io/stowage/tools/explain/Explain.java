@@ -95,7 +95,6 @@ public final class Explain implements Runnable {
     @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public Explain() {}
 
     @Override
@@ -144,7 +143,7 @@ public final class Explain implements Runnable {
                 : choice(found, history.results(found));
     }
 
-    /** One of several requests with the same space version, and its result. */
+    /** One of several reservation requests that match {@code --em} and {@code --space-version}, and its result. */
     private record Choice(Reservation request, ResultCode result) {}
 
     private static Page choice(final List<Reservation> found, final List<ResultCode> results) {

@@ -131,7 +131,8 @@ final class ExplanationText {
 
     private String result(final Item item) {
         final long requested = item.asked().extents();
-        // The elevation limit refuses an extent before it is placed.
+        // The limit on moving data up to the PERFORMANCE tier refuses an extent before placement, so the trace lacks
+        // that extent.
         final int tried = item.extents().size() + (item.reason() == Reason.ELEVATE_LOAD_EXCEEDED ? 1 : 0);
         return switch (item.result()) {
             case OK -> "OK: granted" + (requested == 1 ? "" : ", all " + Text.count(requested, "extent"));

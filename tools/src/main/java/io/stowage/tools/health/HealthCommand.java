@@ -62,7 +62,6 @@ public final class HealthCommand extends ClientCommand {
 
     private Level level = Level.OK;
 
-    /** Instantiated by picocli. */
     public HealthCommand() {}
 
     @Override

@@ -87,7 +87,6 @@ public final class Init implements Runnable {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public Init() {}
 
     @Override

@@ -26,6 +26,5 @@ import picocli.CommandLine.Command;
             ExportSnapshot.class
         })
 public final class JournalCommand extends Group {
-    /** Instantiated by picocli. */
     public JournalCommand() {}
 }

@@ -22,7 +22,6 @@ import picocli.CommandLine.Command;
         description = "The licence's limits and expiry: show, set.",
         subcommands = {LicenceCommand.Show.class, SetLicence.class})
 public final class LicenceCommand extends Group {
-    /** Instantiated by picocli. */
     public LicenceCommand() {}
 
     /** Shows the licence. */

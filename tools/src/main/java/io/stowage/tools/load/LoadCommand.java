@@ -53,7 +53,6 @@ public final class LoadCommand extends TableCommand {
             description = "One row for each: ${COMPLETION-CANDIDATES}. Default: cluster.")
     private Level level = Level.CLUSTER;
 
-    /** Instantiated by picocli. */
     public LoadCommand() {}
 
     @Override

@@ -57,7 +57,6 @@ public final class NodeCommand extends Group {
     private static final String NONE =
             "no nodes yet; start 'stowage agent' on the storage nodes, or 'stowage node register'";
 
-    /** Instantiated by picocli. */
     public NodeCommand() {}
 
     private static Listing<NodeRow> listing(final List<NodeRow> rows, final List<ChunkRow> chunks) {

@@ -70,7 +70,6 @@ public final class HintOptions {
     @Option(names = "--decimal", paramLabel = "point|comma", description = "Table: the decimal separator.")
     Hints.@Nullable DecimalMark decimal;
 
-    /** Instantiated by picocli. */
     public HintOptions() {}
 
     /** Returns the values of these options. */
@@ -80,7 +79,6 @@ public final class HintOptions {
 
     /** Reads {@code --redundancy}. */
     public static final class RedundancyConverter implements ITypeConverter<Redundancy> {
-        /** Instantiated by picocli. */
         public RedundancyConverter() {}
 
         @Override
@@ -98,7 +96,6 @@ public final class HintOptions {
      * because it could be a fraction.
      */
     public static final class FillConverter implements ITypeConverter<Long> {
-        /** Instantiated by picocli. */
         public FillConverter() {}
 
         @Override

@@ -103,7 +103,6 @@ public final class Plan implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON, with exact bytes and every disk that was read.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public Plan() {}
 
     @Override

@@ -61,7 +61,6 @@ public final class WhatIfOptions {
     @Nullable
     String speed;
 
-    /** Instantiated by picocli. */
     public WhatIfOptions() {}
 
     WhatIf whatIf() {
@@ -70,7 +69,6 @@ public final class WhatIfOptions {
 
     /** Joins the arguments up to the next option or directory path into one value, so that a phrase needs no quotes. */
     public static final class Phrase implements IParameterConsumer {
-        /** Instantiated by picocli. */
         public Phrase() {}
 
         @Override

@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
         description = "Storage pools: list, create, remove.",
         subcommands = {PoolCommand.ListPools.class, PoolCommand.Create.class, PoolCommand.Remove.class})
 public final class PoolCommand extends Group {
-    /** Instantiated by picocli. */
     public PoolCommand() {}
 
     /** Lists all pools. */

@@ -57,7 +57,8 @@ final class Advisor {
         };
     }
 
-    // "madvise" is enough: the journal requests huge pages itself, and the tables gain nothing from them.
+    // Advises against transparent huge pages set to "always". "madvise" is enough: the journal requests huge pages
+    // itself, and the engine's tables gain nothing from them.
     private Advice hugePages(final Reading<String> mode) {
         if (mode instanceof Reading.Unavailable<String>(String reason)) {
             return Advice.unknown(HUGE_PAGES, reason);

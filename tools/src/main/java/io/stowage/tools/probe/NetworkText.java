@@ -75,7 +75,8 @@ final class NetworkText {
                         false);
     }
 
-    // Hides the hundreds of virtual devices on a container or VM host, which the host's own traffic does not use.
+    // Shows only physical cards, devices with members (such as bonds) and devices with a routable address. A container
+    // or VM host has hundreds of others.
     private static boolean isShown(final NetworkCardReport card) {
         return card.kind().equals(NetworkCardReport.HARDWARE)
                 || !card.members().isEmpty()

@@ -90,7 +90,6 @@ public final class Probe implements Runnable {
     // Reused across --watch refreshes, so that a probe whose disk still hangs does not start another thread.
     private final Map<Path, DirectReadLatency> latencyProbes = new HashMap<>();
 
-    /** Instantiated by picocli. */
     public Probe() {}
 
     /** The read latency measured in a directory. Public because it is serialised to JSON by reflection. */

@@ -71,7 +71,8 @@ public final class BalancePreview {
                                 row.tier(),
                                 widest,
                                 targets.stream().collect(Collectors.toMap(TargetRow::chunk, TargetRow::targetBytes)));
-        // Balancing does not repair spread, so the limits from the current spread reports still apply afterwards.
+        // Balancing does not spread extents over more failure domains, so today's limits on survivable failures still
+        // apply afterwards.
         afterwards = balanced == null
                 ? null
                 : safety.pool(row.pool(), row.tier())

@@ -14,7 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A zone, rack or node whose target fill differs from its pool's because of the spread constraints.
+ * A zone, rack or node that balancing cannot bring to its pool's mean fill, because the segments of an extent must stay
+ * in separate failure domains.
  *
  * @param domain a label such as {@code rack z1/r4}.
  */

@@ -49,7 +49,6 @@ import picocli.CommandLine.Parameters;
 public final class RebalanceCommand extends Group {
     private static final String SUBJECT = "balance";
 
-    /** Instantiated by picocli. */
     public RebalanceCommand() {}
 
     /** Shows the state and progress of balancing. */
@@ -81,7 +80,10 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** Pauses balancing, spread repair and locality moves. */
+    /**
+     * Pauses the data moves that balance fill, spread extents over more failure domains, or bring replicas to their
+     * volume's node. Drains and rebuilds continue.
+     */
     @Command(
             name = "pause",
             description = "Start no new moves for balance, spread repair or locality. Drains and rebuilds continue.")
@@ -97,7 +99,7 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** Resumes the paused moves. */
+    /** Resumes the data moves that {@code rebalance pause} stopped. */
     @Command(name = "resume", description = "End a pause.")
     static final class Resume extends ActionCommand {
         @Override

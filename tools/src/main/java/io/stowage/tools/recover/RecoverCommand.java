@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
         description = "Recovery: status.",
         subcommands = {RecoverCommand.Status.class})
 public final class RecoverCommand extends Group {
-    /** Instantiated by picocli. */
     public RecoverCommand() {}
 
     /** Shows the progress of rebuilds, and what delays them. */

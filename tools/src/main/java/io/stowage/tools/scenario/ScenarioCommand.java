@@ -49,7 +49,6 @@ public final class ScenarioCommand implements Runnable {
             description = "Scenario file; '-' reads standard input and answers each line immediately.")
     private String file = STANDARD_INPUT;
 
-    /** Instantiated by picocli. */
     public ScenarioCommand() {}
 
     @Override

@@ -57,7 +57,6 @@ public final class Serve implements Runnable {
             description = "Member number of this server. Default: cluster.member in the configuration.")
     private @Nullable Integer member;
 
-    /** Instantiated by picocli. */
     public Serve() {}
 
     @Override

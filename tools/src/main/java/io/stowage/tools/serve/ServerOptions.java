@@ -34,7 +34,6 @@ public final class ServerOptions {
     @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
-    /** Instantiated by picocli. */
     public ServerOptions() {}
 
     /** Returns the options that select the data directory. */

@@ -137,7 +137,10 @@ public final class ClusterSetting {
                 : "";
     }
 
-    /** Returns a setting's typical value: its default, or 10 % for the headroom limit, whose default is AUTO. */
+    /**
+     * Returns a setting's typical value: its default, or 10 % for {@code REBUILD_HEADROOM_MAX_PPM}, whose default is
+     * AUTO.
+     */
     private static long typicalValue(final Setting setting) {
         return setting == Setting.REBUILD_HEADROOM_MAX_PPM ? TENTH_PPM : setting.defaultValue();
     }

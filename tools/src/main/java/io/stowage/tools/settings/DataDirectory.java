@@ -37,7 +37,6 @@ public final class DataDirectory {
             description = "Configuration file. Default: " + Settings.FILE + " in the data directory, if it exists.")
     private @Nullable Path configuration;
 
-    /** Instantiated by picocli. */
     public DataDirectory() {}
 
     /**

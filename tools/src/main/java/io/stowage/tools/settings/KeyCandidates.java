@@ -5,7 +5,6 @@ import java.util.Iterator;
 
 /** Shell completion for {@code -D}: the keys of the configuration file, each followed by an equals sign. */
 public final class KeyCandidates implements Iterable<String> {
-    /** Instantiated by picocli. */
     public KeyCandidates() {}
 
     @Override

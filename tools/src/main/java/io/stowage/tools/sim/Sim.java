@@ -136,7 +136,6 @@ public final class Sim implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public Sim() {}
 
     @Override

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs simulations and prints their results as text or JSON. */
 final class SimReport {
-    /** The expected seed count of a run that is limited by time instead. */
+    /** The sentinel passed as the expected number of seeds when simulations run until a time limit. */
     static final long TIME_LIMITED = -1;
 
     private static final int BAR_WIDTH = 30;

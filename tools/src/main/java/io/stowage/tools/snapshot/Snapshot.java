@@ -39,7 +39,6 @@ public final class Snapshot implements Runnable {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public Snapshot() {}
 
     @Override

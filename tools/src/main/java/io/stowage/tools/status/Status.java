@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 /** {@code stowage status}: prints a summary of the cluster's health and space. */
 @Command(name = "status", description = "Health and space of the cluster at a glance.")
 public final class Status extends ListCommand {
-    /** Instantiated by picocli. */
     public Status() {}
 
     @Override

@@ -44,7 +44,6 @@ public final class Top extends ClientCommand {
     private @Nullable Recovery recovery;
     private long observedNs;
 
-    /** Instantiated by picocli. */
     public Top() {}
 
     @Override

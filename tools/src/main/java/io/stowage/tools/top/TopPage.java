@@ -127,7 +127,10 @@ public record TopPage(Observation observation, Rates rates, ClusterStatus status
                 truncate("recovery  " + recovery.brief(), style));
     }
 
-    /** Adds the survival and rebuild lines of one pool. The screen has space only for the least protected one. */
+    /**
+     * Adds two lines for a pool: which failures its data survives, and which its free space could rebuild. The screen
+     * has space only for the least protected pool.
+     */
     private void addSafety(final List<String> lines, final PoolSafety pool, final OutputStyle style) {
         final Tier tier = pool.row().tier();
         final String label =

@@ -36,7 +36,6 @@ import picocli.CommandLine.Option;
         description = "Topology: show.",
         subcommands = {TopologyCommand.Show.class})
 public final class TopologyCommand extends Group {
-    /** Instantiated by picocli. */
     public TopologyCommand() {}
 
     /** Prints the tree of zones, racks, bricks, nodes and chunks. */

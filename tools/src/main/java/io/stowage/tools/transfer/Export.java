@@ -27,8 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code stowage export}: prints the state as scenario lines, from which {@code stowage import} can create a data
- * directory.
+ * {@code stowage export}: prints settings, topology and space usage as JSON commands, one per line, from which
+ * {@code stowage import} can create a data directory.
  */
 @Command(
         name = "export",
@@ -46,7 +46,6 @@ public final class Export implements Runnable {
     @Mixin
     private JournalSource source = new JournalSource();
 
-    /** Instantiated by picocli. */
     public Export() {}
 
     @Override

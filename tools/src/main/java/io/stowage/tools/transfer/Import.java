@@ -79,7 +79,6 @@ public final class Import implements Runnable {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public Import() {}
 
     @Override

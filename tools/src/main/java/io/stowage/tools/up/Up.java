@@ -55,7 +55,6 @@ public final class Up implements Runnable {
     @Option(names = "--no-view", description = "Print only startup and shutdown messages, without the live view.")
     private boolean noView;
 
-    /** Instantiated by picocli. */
     public Up() {}
 
     @Override

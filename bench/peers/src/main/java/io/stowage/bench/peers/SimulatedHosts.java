@@ -6,10 +6,12 @@ import org.apache.hadoop.net.NetworkTopology;
 
 /**
  * Generates addresses for simulated DataNodes, and resolves them to racks. The addresses are on loopback, although the
- * services never contact them. They also serve as host names, which avoids DNS lookups.
+ * services never contact them. They also serve as host names, which avoids DNS lookups. The IPv4 layout is:
  *
  * <pre>
- *  127 | 1 + rack, 7 bits | index of the node, 17 bits
+ *  bits 31-24  127
+ *  bits 23-17  rack index + 1
+ *  bits 16-0   node index
  * </pre>
  */
 final class SimulatedHosts implements DNSToSwitchMapping {

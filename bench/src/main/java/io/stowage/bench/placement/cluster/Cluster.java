@@ -9,14 +9,14 @@ import java.util.SplittableRandom;
 public record Cluster(List<ClusterChunk> chunks) {
     private static final int PERCENT = 100;
 
-    /** Makes defensive copies. */
+    /** Makes an immutable copy of the chunk list. */
     public Cluster {
         chunks = List.copyOf(chunks);
     }
 
     /**
-     * Generates a cluster with the {@link FleetShape} topology. Ranks are random, so any percentage of full chunks is
-     * scattered over racks and sizes.
+     * Generates a cluster with the {@link FleetShape} topology. The order in which chunks count as full is random, so
+     * full chunks are scattered over racks and sizes.
      */
     public static Cluster generate(final int count, final long seed) {
         final FleetShape shape = new FleetShape(count);

@@ -15,7 +15,7 @@ public final class ClusterFile {
 
     private ClusterFile() {}
 
-    /** Writes a cluster. */
+    /** Writes a cluster as tab-separated text. */
     public static void write(final Cluster cluster, final Path file) {
         final List<String> lines = new ArrayList<>(cluster.size() + 1);
         lines.add(HEADER);

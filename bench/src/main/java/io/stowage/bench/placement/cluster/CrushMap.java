@@ -18,7 +18,10 @@ import java.util.Map;
  * so the host level is omitted, which saves CRUSH some work.
  */
 public final class CrushMap {
-    /** CRUSH weights are 16.16 fixed-point numbers, and the root's weight is the sum of all. */
+    /**
+     * The largest weight that CRUSH's 16.16 fixed-point format holds. It limits the root's weight, which is the sum of
+     * all others.
+     */
     private static final double MAX_WEIGHT = 65_535;
 
     private static final List<String> HEAD = List.of(
@@ -51,7 +54,7 @@ public final class CrushMap {
         this.scale = scale(cluster);
     }
 
-    /** Writes a cluster. */
+    /** Writes a cluster as the source text of a CRUSH map. */
     public static void write(final Cluster cluster, final Path file) {
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             for (final String line : new CrushMap(cluster).lines()) {

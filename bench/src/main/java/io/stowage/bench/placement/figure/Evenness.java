@@ -9,7 +9,7 @@ import java.util.Arrays;
  * @param overfull the number of chunks above 1.
  */
 public record Evenness(double mean, double max, double min, double stddev, long overfull) {
-    /** Computes the statistics. */
+    /** Computes the statistics of the chunks' used fractions. */
     public static Evenness of(final double[] utilisations) {
         final double mean = Arrays.stream(utilisations).average().orElse(0);
         double max = 0;

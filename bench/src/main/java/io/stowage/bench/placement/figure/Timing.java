@@ -30,10 +30,13 @@ public record Timing(
         double cpuNsPerDecision,
         double bytesPerDecision,
         List<Double> batches) {
-    /** The allocation figure of a policy that does not run in a JVM. */
+    /**
+     * The value of {@code bytesPerDecision} for a policy that does not run in a JVM, and so has no measurable heap
+     * allocation.
+     */
     public static final double NOT_MEASURED = -1;
 
-    /** Makes defensive copies. */
+    /** Makes an immutable copy of the batch times. */
     public Timing {
         batches = List.copyOf(batches);
     }

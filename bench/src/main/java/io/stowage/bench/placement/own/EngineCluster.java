@@ -107,7 +107,7 @@ final class EngineCluster implements AutoCloseable {
         fleet.configure(key, value);
     }
 
-    /** Isolates a chunk, or ends its isolation. */
+    /** Excludes a chunk from placement, or includes it again. */
     void isolate(final int index, final boolean on) {
         local.require(local.isolate(fleet.as(0), ids[index], on));
     }

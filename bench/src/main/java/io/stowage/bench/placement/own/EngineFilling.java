@@ -46,7 +46,7 @@ public final class EngineFilling {
     }
 
     /**
-     * Runs the measurement.
+     * Fills a cluster to the fraction {@code share}, replaces some chunks, and returns how evenly the chunks are used.
      *
      * @param segmentsPerUnit the minimum number of segments that fit on the smallest chunk.
      */
@@ -135,7 +135,7 @@ public final class EngineFilling {
         }
     }
 
-    /** Relocates one replica, taking its remaining siblings into account. */
+    /** Relocates one replica, taking into account where the extent's other replicas are. */
     private void replace(final int slot, final int[] existing, final boolean[] isRemoved) {
         final int start = slot - slot % REPLICAS;
         int count = 0;

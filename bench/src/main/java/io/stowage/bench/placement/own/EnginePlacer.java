@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Places extents on a site with Stowage's engine, one per request. */
+/** Places extents on a small test cluster with Stowage's engine, one per request. */
 public final class EnginePlacer implements Placer {
     private static final long SEGMENT_BYTES = 256L << 20;
 

@@ -19,8 +19,8 @@ final class EngineTiming {
     private static final double DRIFT_SHARE = 0.02;
 
     /**
-     * The maximum decisions per chunk before reservations are dropped. It keeps the segments per reservation row
-     * independent of the cluster size.
+     * The maximum decisions per chunk before reservations are dropped. It keeps the number of reserved segments per
+     * chunk independent of the cluster size.
      */
     private static final long DECISIONS_PER_CHUNK = 10;
 
@@ -28,7 +28,10 @@ final class EngineTiming {
     private static final long WARM_UP_NS = 3_000_000_000L;
     private static final long MAX_BATCH_NS = 3_000_000_000L;
 
-    /** About the batch duration of the faster peers. Shorter batches would be dominated by noise. */
+    /**
+     * The minimum duration of a timed batch, about that of the faster competing policies. Shorter batches would be
+     * dominated by noise.
+     */
     private static final long MIN_BATCH_NS = 100_000_000L;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -132,7 +135,7 @@ final class EngineTiming {
         own.dropReserved();
     }
 
-    /** Requests one slice of extents, and returns how many were granted. */
+    /** Requests the {@code slice} extents of one timed interval, and returns how many were granted. */
     private int decide() {
         int segments = 0;
         for (int done = 0; done < slice; done += shape.extentsPerRequest()) {

@@ -10,13 +10,13 @@ package io.stowage.bench.placement.own;
  * @param segmentBytes the nominal segment size, or 0 to derive it from the extent size and coding.
  */
 public record RequestShape(String name, int replicas, int data, int parity, long segmentBytes, int extentsPerRequest) {
-    /** The row for three replicas with 64 extents per request. */
+    /** The name in reports for requests of 64 extents with three replicas. */
     public static final String BATCHED = "stowage";
 
-    /** The row for three replicas with one extent per request. */
+    /** The name in reports for requests of one extent with three replicas. */
     public static final String SINGLE = "stowage-single";
 
-    /** The row for EC 8+3 with 64 extents per request. */
+    /** The name in reports for requests of 64 extents with 8+3 erasure coding. */
     public static final String CODED = "stowage-ec-8-3";
 
     private static final int BATCH = 64;
@@ -25,7 +25,10 @@ public record RequestShape(String name, int replicas, int data, int parity, long
     private static final int PARITY = 3;
     private static final long EXTENT_BYTES = 256L << 20;
 
-    /** Returns the request shape for a row name. */
+    /**
+     * Returns the request shape named {@link #BATCHED}, {@link #SINGLE} or {@link #CODED}, and throws for any other
+     * name.
+     */
     public static RequestShape named(final String name) {
         return switch (name) {
             case BATCHED -> replicas(name, REPLICAS, EXTENT_BYTES, BATCH);

@@ -26,7 +26,9 @@ public final class Crush implements TimedPolicy {
     private static final String TOOL = "crushtool";
     private static final long SECONDS = 600;
     private static final int REPLICAS = 3;
-    /** With fewer objects, the difference between two runs is mostly noise. */
+    /**
+     * The minimum number of objects to map in a timed run. With fewer, the difference between two runs is mostly noise.
+     */
     private static final int FEWEST_OBJECTS = 10_000;
 
     /** No new batch starts after this time. With 90,000 devices marked out, one run takes over half a minute. */

@@ -13,7 +13,7 @@ import java.util.List;
 public record Peers(JavaProgram program, List<Peer> all, long seed) {
     private static final String MAIN = "io.stowage.bench.peers.PeerMain";
 
-    /** Makes defensive copies. */
+    /** Makes an immutable copy of the policy list. */
     public Peers {
         all = List.copyOf(all);
     }

@@ -22,9 +22,9 @@ public final class ModelPlacer implements Placer {
     private int lost = NONE;
 
     /**
-     * Starts on an empty site.
+     * Creates a placer for an empty cluster.
      *
-     * @param keepsHeadroom whether new data stops at the full ratio.
+     * @param keepsHeadroom whether a node stops accepting new data when it is 95 % full.
      */
     public ModelPlacer(final Rule rule, final Site site, final boolean keepsHeadroom) {
         this.rule = rule;

@@ -1,6 +1,6 @@
 package io.stowage.bench.placement.site;
 
-/** A placement policy applied to one site. Nodes are identified by index. */
+/** A placement policy applied to one small test cluster. Nodes are identified by index. */
 public interface Placer extends AutoCloseable {
     /** Places an extent, and returns the nodes of its segments, or an empty array if it is refused. */
     int[] place();

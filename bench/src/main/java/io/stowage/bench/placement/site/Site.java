@@ -21,7 +21,7 @@ public record Site(List<Integer> capacities, int zones, int data, int parity) {
     private static final int MIN_CAPACITY = 50;
     private static final int MAX_CAPACITY = 4 * MIN_CAPACITY;
 
-    /** Makes defensive copies. */
+    /** Makes an immutable copy of the capacities. */
     public Site {
         capacities = List.copyOf(capacities);
     }

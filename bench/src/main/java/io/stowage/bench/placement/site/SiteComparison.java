@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Fills sites until the first refusal, once without and once with the policy's rebuild headroom. It then fails each
- * node in turn, and tries to rebuild that node's segments.
+ * Fills small test clusters until the first refusal, once without and once with the free space that the policy keeps
+ * for rebuilds. It then fails each node in turn, and tries to rebuild that node's segments.
  */
 public final class SiteComparison {
     private static final double NEARLY_ALL = 0.99;

@@ -39,8 +39,8 @@ public final class CriticalHosts {
     }
 
     /**
-     * Returns false for an extent of one segment, and if strict spread has too few hosts, so that segments must share
-     * them.
+     * Returns whether the critical-host rule applies. It does not for an extent of one segment, or if strict spread has
+     * so few hosts that segments must share them.
      */
     private boolean applies() {
         final long hosts = cluster.inPool(request.pool()).stream()

@@ -42,8 +42,9 @@ public record LocalityRules(Cluster cluster, Request request, Chunk source, int 
     }
 
     /**
-     * Returns whether balance must leave the replica in place: it is the only local one, its chunk is not degraded, and
-     * the move would take that chunk below {@code LOCALITY_LOAD_PPM + BALANCE_START_PPM}.
+     * Returns whether balance must leave the replica in place: it is the only one on the node where its volume is
+     * attached, its chunk is not degraded, and the move would take that chunk's fill ratio below
+     * {@code LOCALITY_LOAD_PPM + BALANCE_START_PPM}.
      */
     public boolean isKept() {
         final Settings settings = cluster.settings();

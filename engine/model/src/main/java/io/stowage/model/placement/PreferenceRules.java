@@ -24,7 +24,8 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /**
-     * Applies all steps, and returns the chunks from which one is chosen by random sampling and {@link LoadRules load}.
+     * Narrows the feasible chunks by all placement preferences. One of the returned chunks is then chosen by random
+     * sampling and {@link LoadRules load}.
      */
     public List<Chunk> candidates(final List<Chunk> feasible) {
         if (isRebuiltOnPreferredChunk(feasible)) {

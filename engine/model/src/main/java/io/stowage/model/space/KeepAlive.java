@@ -4,10 +4,10 @@ import io.stowage.codecs.Tier;
 import java.util.Map;
 
 /**
- * A keepalive that the engine accepted.
+ * A chunk's periodic status message that the engine accepted.
  *
  * @param position the log position after it.
- * @param fence the fence that the chunk echoed; negative for none.
+ * @param fence the log position that the chunk echoed to show how recent its measurements are; negative for none.
  * @param tiers the tiers that the chunk offers, with their measurements.
  */
 public record KeepAlive(int chunk, long position, long fence, Map<Tier, TierReading> tiers) {

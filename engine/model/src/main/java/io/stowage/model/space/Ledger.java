@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The rows of one extent manager's last space report and of its reservations since. */
+/** The space that one extent manager last reported, and has reserved since, by chunk and space class. */
 final class Ledger {
     private final Map<RowKey, Amount> reported = new HashMap<>();
     private final NavigableMap<Long, Map<RowKey, Amount>> pending = new TreeMap<>();
@@ -14,25 +14,30 @@ final class Ledger {
 
     Ledger() {}
 
-    /** Returns the rows of the last report, with later deltas applied. */
+    /** Returns the space totals of the last report, with later corrections applied. */
     Map<RowKey, Amount> reported() {
         return reported;
     }
 
-    /** Returns the mutable rows reserved under a space version. */
+    /**
+     * Returns the mutable map of the reservations made under a space version (the extent manager's report counter),
+     * creating it if absent.
+     */
     Map<RowKey, Amount> pending(final long version) {
         return pending.computeIfAbsent(version, absent -> new HashMap<>());
     }
 
-    /** Returns the reserved rows by space version, omitting versions without rows. */
+    /**
+     * Returns the open reservations by space version (the extent manager's report counter), omitting empty versions.
+     */
     NavigableMap<Long, Map<RowKey, Amount>> pending() {
         pending.values().removeIf(Map::isEmpty);
         return pending;
     }
 
     /**
-     * Records a connection. Reservations of earlier incarnations move to the lowest possible space versions, so that
-     * the next report covers them regardless of its version.
+     * Records a connection. If the extent manager has restarted, its earlier reservations move to the lowest possible
+     * space versions, so that its next report replaces them regardless of that report's version.
      */
     void connected(final long newIncarnation) {
         if (newIncarnation > incarnation) {
@@ -43,7 +48,10 @@ final class Ledger {
         }
     }
 
-    /** Removes all reservations below a space version and returns their sums. */
+    /**
+     * Removes all reservations made under a lower space version (the extent manager's report counter), and returns
+     * their sums.
+     */
     Map<RowKey, Amount> dropBelow(final long version) {
         final NavigableMap<Long, Map<RowKey, Amount>> below = pending.headMap(version, false);
         final Map<RowKey, Amount> dropped = new HashMap<>();

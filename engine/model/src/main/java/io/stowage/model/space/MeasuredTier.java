@@ -32,7 +32,7 @@ final class MeasuredTier {
             aging[priority] = (isCovered ? 0 : aging[priority]) + fresh[priority];
             fresh[priority] = 0;
         }
-        // The aging bytes keep their fence position if none were added to them.
+        // The log position that a measurement must reach to cover the aging bytes stays the same if none were added.
         if (isCovered || hasFreshBytes) {
             sealedAt = position;
         }

@@ -16,7 +16,7 @@ public record RowKey(int chunk, Tier tier, Provision provision, Priority priorit
         return new SegmentKind(tier, provision, priority);
     }
 
-    /** Returns a copy with another provision. */
+    /** Returns a copy with a different provisioning type, thick or thin. */
     public RowKey with(final Provision other) {
         return new RowKey(chunk, tier, other, priority);
     }

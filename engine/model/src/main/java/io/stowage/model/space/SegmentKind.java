@@ -4,7 +4,7 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 
-/** The space class of a segment. */
+/** The space class of a segment: its tier, thick or thin provisioning, and priority. */
 public record SegmentKind(Tier tier, Provision provision, Priority priority) {
     public boolean isThin() {
         return provision == Provision.THIN;

@@ -16,10 +16,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The reference model of space accounting, which computes each accounting term from rows in plain collections.
+ * A simple second implementation of space accounting, against which tests check the engine. It computes each chunk's
+ * used space from reports and reservations kept in plain collections.
  *
  * <p>Callers pass only the commands that the engine accepted: the model does not validate sessions, incarnations or
- * versions. It keeps running sums for each key, which {@link #verify} checks against the rows.
+ * versions. It keeps running sums for each key, which {@link #verify} recomputes.
  */
 public final class SpaceModel {
     static final List<Priority> PRIORITIES = List.of(Priority.NORMAL, Priority.PRIORITIZED);
@@ -121,7 +122,7 @@ public final class SpaceModel {
     }
 
     /**
-     * Applies one row of a delta.
+     * Applies a correction to one entry of an extent manager's last space report.
      *
      * @throws IllegalStateException if it subtracts more than was reported.
      */
@@ -217,12 +218,12 @@ public final class SpaceModel {
                 terms.thickRx() + terms.thinRx());
     }
 
-    /** Returns the accounting terms of a chunk and tier, summed over both priorities. */
+    /** Returns the breakdown of used space on a chunk's tier, summed over both priorities. */
     public Terms terms(final int chunk, final Tier tier) {
         return terms(chunk, tier, Priority.NORMAL).plus(terms(chunk, tier, Priority.PRIORITIZED));
     }
 
-    /** Returns the accounting terms of a chunk, tier and priority. */
+    /** Returns the breakdown of used space for a chunk, tier and priority. */
     public Terms terms(final int chunk, final Tier tier, final Priority priority) {
         final RowKey thick = new RowKey(chunk, tier, Provision.THICK, priority);
         final RowKey thin = new RowKey(chunk, tier, Provision.THIN, priority);
@@ -245,9 +246,9 @@ public final class SpaceModel {
     }
 
     /**
-     * Returns the bytes that may have become live with a report. These are the covered reservations and prefetched
-     * placements that are not in stock now, finished reposition destinations, and thick segments that may have become
-     * thin; or the row's growth, if that is larger.
+     * Returns the bytes of segments that may have come into use with a report. These are the covered reservations and
+     * prefetched placements that are not held as prefetched now, finished incoming copies, and thick segments that may
+     * have become thin; or the growth in reported bytes, if that is larger.
      */
     private static long liveAfterReport(final Amount old, final Amount dropped, final Amount now, final long madeThin) {
         final long rxEnded = Math.max(0, old.rxBytes() + dropped.rxBytes() - now.rxBytes());

@@ -45,8 +45,8 @@ public final class Renumbering {
     }
 
     /**
-     * Returns the keepalive frame with its fence mapped to the new positions. A fence outside the log so far is left
-     * unchanged.
+     * Returns the keepalive frame with its fence (the log position that it echoes) mapped to the new positions. A fence
+     * outside the log so far is left unchanged.
      */
     private static DirectBuffer withRemappedFence(final DirectBuffer frame, final NavigableMap<Long, Long> moved) {
         final long fence = new KeepAliveDecoder()

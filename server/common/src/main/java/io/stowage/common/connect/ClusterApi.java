@@ -116,7 +116,10 @@ public final class ClusterApi {
         return sendToLeader("POST", "backup", null).json();
     }
 
-    /** Downloads the next piece of the backup that was just made. */
+    /**
+     * Downloads one piece, starting at byte {@code offset}, of the backup that was made at log position
+     * {@code position}.
+     */
     public byte[] readBackup(final long position, final long offset) {
         return sendToLeader("GET", "backup", "position=" + position + "&offset=" + offset)
                 .body();

@@ -196,8 +196,8 @@ public final class ServerConnection implements AutoCloseable {
     }
 
     /**
-     * Returns the channels on which a chunk can reach the server, best first: datagrams, which are very cheap, then a
-     * dedicated stream, which servers of version 0.1 require.
+     * Returns the channels on which a chunk (a disk's storage daemon) can reach the server, best first: cheap UDP
+     * datagrams if available, then the regular session channel, which servers of version 0.1 require.
      */
     public List<String> chunkChannels() {
         final String datagrams = target.datagramChannel();

@@ -19,7 +19,10 @@ import javax.net.ssl.X509TrustManager;
  * handshake at the server's certificate, and trusts none.
  */
 final class TlsProbe implements X509TrustManager {
-    /** Short, because a firewall may drop the connection attempt while the user waits for the error message. */
+    /**
+     * The TCP connect timeout. It is short, because a firewall may drop the attempt while the user waits for the error
+     * message.
+     */
     private static final int CONNECT_TIMEOUT_MS = 500;
 
     private static final int HANDSHAKE_TIMEOUT_MS = 5_000;

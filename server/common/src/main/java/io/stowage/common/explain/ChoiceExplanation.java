@@ -59,8 +59,8 @@ public final class ChoiceExplanation {
     }
 
     /**
-     * Returns a note for each degraded candidate, which explains why its load exceeds its fill and why it is sampled
-     * less often.
+     * Returns a note for each candidate chunk with a reduced disk health score, stating the percentage of its capacity
+     * that placement counts.
      */
     private static List<String> degradedNotes(final Segment segment) {
         return Stream.of(Stream.ofNullable(segment.chosen()), segment.drawn().stream(), segment.others().stream())
@@ -92,8 +92,8 @@ public final class ChoiceExplanation {
     }
 
     /**
-     * Returns a note that no unused domain of the next larger level had a candidate, or an empty string if that does
-     * not apply.
+     * Returns a note, such as "no other rack has a candidate", if placement failed to find an unused failure domain one
+     * level larger than it settled for; otherwise an empty string.
      */
     private static String exhaustedLevelNote(final Segment segment, final Step step) {
         int exhaustedLevel = -1;

@@ -45,7 +45,10 @@ public final class ExplanationJson {
         return page(items);
     }
 
-    /** Returns only the selected item, with its remedies but without its extents, which can take megabytes. */
+    /**
+     * Returns the JSON for only the selected request item, with its remedies but without the per-extent traces, which
+     * can take megabytes.
+     */
     Map<String, @Nullable Object> brief() {
         return page(
                 explanation.items().isEmpty()

@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds reservation requests in a journal, by extent manager and space version or by log position. Read-only. */
+/**
+ * Finds reservation requests in a journal, by log position or by extent manager and space version (the counter with
+ * which it tags its requests). Read-only.
+ */
 public final class History {
     private final Path directory;
     private final Limits limits;
@@ -159,8 +162,8 @@ public final class History {
     }
 
     /**
-     * Returns an extent manager's reservations under a space version, in log order. Throws {@link ToolException} if
-     * there are none.
+     * Returns, in log order, the reservation requests that an extent manager tagged with this space version number.
+     * Throws {@link ToolException} if there are none.
      */
     public List<Reservation> find(final int em, final long version) {
         final List<Reservation> found = new ArrayList<>();

@@ -25,9 +25,9 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the most recently refused reservations. Replies are not stored, so it replays the journal from the latest
- * snapshot, and from the previous one if that finds none. NO_SLOT does not count as a refusal, because every rebuild
- * causes thousands.
+ * Finds the most recently refused space reservations. Replies are not stored, so it replays the journal from the latest
+ * snapshot, and from the previous one if that finds none. NO_SLOT (too many concurrent copies) is ignored, because
+ * every rebuild causes thousands.
  */
 public final class LastRefusals {
     /**

@@ -123,7 +123,10 @@ public final class Phrases {
         return level.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Names a chunk's failure domain at the level that the rebuild headroom protects. */
+    /**
+     * Returns the display name of the failure domain (chunk, node, brick or rack, as {@code level} selects) that
+     * contains a chunk.
+     */
     static String domain(final RebuildHeadroom.Level level, final Place place) {
         return switch (level) {
             case NONE -> "nothing";
@@ -136,8 +139,8 @@ public final class Phrases {
     }
 
     /**
-     * Describes the effect of losing the largest domain, as in {@code ; if chunk 7 is lost, all of it can be rebuilt}.
-     * Empty if nothing is stored.
+     * Describes how much data could be rebuilt after losing the largest failure domain, as in
+     * {@code ; if chunk 7 is lost, all of it can be rebuilt}. Empty if nothing is stored.
      */
     public static String loss(final Headroom headroom) {
         final Place largest = headroom.largest();

@@ -83,7 +83,10 @@ public final class RefusalExplanation {
         };
     }
 
-    /** Returns the explanation specific to a reclassification, or an empty string if the general one applies. */
+    /**
+     * Explains a refused request to change the space class of existing segments in place, for example from thin to
+     * thick. Returns an empty string if the general explanation applies.
+     */
     private static String reclassifying(final Item item) {
         final Asked request = item.asked();
         return switch (item.reason()) {
@@ -98,7 +101,10 @@ public final class RefusalExplanation {
         };
     }
 
-    /** Explains a transient refusal. A nonzero {@code found} value means that the rebuild headroom caused it. */
+    /**
+     * Returns the sentences that explain a transient refusal. If the item's {@code found} value is nonzero, the request
+     * would have used free space that is reserved for rebuilds.
+     */
     private static List<String> transientRefusal(final Explanation explanation, final Item item) {
         final List<String> lines = new ArrayList<>(item.found() > 0 ? headroom(item) : missing(explanation, item));
         lines.add(ResultText.of(item.result(), item.reason(), 0, 0));
@@ -123,7 +129,10 @@ public final class RefusalExplanation {
                                 + " is responsive; bring one of them back as a source");
     }
 
-    /** Explains NO_SLOT, after which the requester waits to be notified of a free slot. */
+    /**
+     * Returns the sentences that explain NO_SLOT: the source or destination chunks already run their maximum number of
+     * concurrent copies.
+     */
     private static List<String> noSlot(final Item item) {
         final Slots slots = Objects.requireNonNull(item.slots(), "it takes slots");
         final String sources = slots.sources().stream()

@@ -55,16 +55,16 @@ public final class Remedies {
     public record Remedy(String text, String command) {}
 
     /**
-     * Returns the remedies for the item with the given index, at most one of each kind; none unless it lacked space,
-     * failure domains or slots.
+     * Returns changes with which the refused request item would have been granted; empty unless {@link #mayHelp} is
+     * true for it.
      */
     public static List<Remedy> of(final Explanation explanation, final int itemIndex, final Trial trial) {
         return new Remedies(explanation, itemIndex, trial).all();
     }
 
     /**
-     * Returns whether an item may have a remedy: it lacked space, failure domains or slots, for a reason that is not
-     * transient.
+     * Returns whether a refused request item may have a remedy: it lacked space or failure domains, or hit the limit on
+     * concurrent copies, for a reason that is not transient.
      */
     public static boolean mayHelp(final Item item) {
         if (Refusals.passes(item.reason())) {
@@ -130,7 +130,10 @@ public final class Remedies {
         }
     }
 
-    /** Tries fewer parity shards of the same size, and then fewer but larger data shards with the requested parity. */
+    /**
+     * Suggests narrower erasure codes with which the request is granted: one with fewer parity shards, and one with
+     * fewer but larger data shards.
+     */
     private void fewerShards() {
         for (int parity = request.parity() - 1; parity > 0; parity--) {
             if (trial.grants(shards(request.data(), parity, request.segmentBytes()), explanation, itemIndex)) {
@@ -305,8 +308,8 @@ public final class Remedies {
     }
 
     /**
-     * Returns the topology level at which added chunks get separate domains, so that they satisfy strict spread and
-     * enlarge no domain for which headroom is reserved.
+     * Returns the topology level (such as node or rack) at which each suggested new chunk gets a failure domain of its
+     * own, so that it satisfies the spread requirement without increasing the space reserved for rebuilds.
      */
     private int levelOfAddedChunks() {
         if (item.reason() == Reason.REBUILD_HEADROOM

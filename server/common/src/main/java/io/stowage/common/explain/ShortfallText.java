@@ -28,7 +28,8 @@ public final class ShortfallText {
     }
 
     /**
-     * Describes a request that exceeds the rebuild headroom, as in {@code needs 768 MiB, but new data may use no more}.
+     * Describes a request that would use free space reserved for rebuilds, as in
+     * {@code needs 768 MiB, but new data may use no more}.
      */
     public static String beyondHeadroom(final long neededBytes, final long leftBytes) {
         return "needs " + Text.bytes(neededBytes) + ", but new data may use "

@@ -100,12 +100,14 @@ public final class Trial implements AutoCloseable {
         return item < results.size() && results.get(item) == ResultCode.OK;
     }
 
-    /** Changes a setting of the cluster. */
+    /** Changes a cluster setting in the trial's copy of the state. */
     void configure(final ConfigKey key, final long value) {
         copy.configure(operator, key, value);
     }
 
-    /** Ends a chunk's maintenance, isolation and removal, which are the exclusions that an operator can lift. */
+    /**
+     * Returns a chunk to service in the trial's copy of the state, by ending its maintenance, isolation and removal.
+     */
     void release(final HeldBack held) {
         if (held.isMaintenance()) {
             copy.maintenance(operator, held.node(), false);
@@ -118,7 +120,7 @@ public final class Trial implements AutoCloseable {
         }
     }
 
-    /** Adds an empty chunk on a node of its own. */
+    /** Adds an empty chunk on a new node to the trial's copy of the state. */
     void addChunk(
             final int number,
             final String zone,

@@ -37,7 +37,10 @@ public final class CommandSchema {
         return tokens == null ? UNKNOWN : name(tokens);
     }
 
-    /** Throws {@link ToolException} unless the name is that of a command or host entry. */
+    /**
+     * Throws {@link ToolException} unless the name is that of a message that can appear in a journal: a client command,
+     * or an entry that the server writes itself.
+     */
     public void require(final String name) {
         final List<String> names = ir.messages().stream()
                 .filter(CommandSchema::isLogged)

@@ -28,7 +28,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status page that shows the progress of balance, spread repair and drains, and what blocks them. */
+/**
+ * Builds the status page that shows the progress of data moves and what blocks them: rebalancing, spreading extents
+ * over more failure domains, and draining chunks.
+ */
 public final class BalancePage {
     private static final long WHOLE_PPM = 1_000_000;
 

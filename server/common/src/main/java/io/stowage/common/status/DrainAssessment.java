@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's assessment of draining a set of chunks: its feasibility, its progress, and the free space and spread
- * that would remain.
+ * The server's assessment of moving all data off a set of chunks: whether it fits elsewhere, the progress, and the free
+ * space and fault tolerance that would remain.
  */
 public final class DrainAssessment {
     private static final long WHOLE_PPM = 1_000_000;
@@ -64,8 +64,8 @@ public final class DrainAssessment {
     }
 
     /**
-     * Queries the assessment for the given chunks. Below feature level 3 only the shortfall is known, estimated from
-     * totals.
+     * Queries the assessment of draining the given chunks. Servers below feature level 3 have no such query, so for
+     * them only a lack of free space is estimated, from totals.
      */
     public static DrainAssessment of(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks) {
         return new DrainAssessment(state, fleet, chunks, false);
@@ -131,7 +131,10 @@ public final class DrainAssessment {
         return shortfall.isPresent() ? "blocked until there is free space" : MoveText.range(soonestMs(), latestMs());
     }
 
-    /** Returns a warning for each pool and tier in which the drain is feasible but reduces spread. */
+    /**
+     * Returns a warning for each pool and tier in which the drain is feasible but leaves extents on fewer racks or
+     * zones.
+     */
     public List<String> warnings() {
         return rows.stream()
                 .filter(row -> row.feasible() && row.lessSpread() && row.leftBytes() > 0)

@@ -43,7 +43,10 @@ public final class DrainBlockers {
         blockers = Blockers.of(state);
     }
 
-    /** Returns whether a tier of a chunk has any segments, reservations or prefetched placements. */
+    /**
+     * Returns whether a tier of a chunk has any stored segments or reserved space, including space reserved in advance
+     * for future extents.
+     */
     public static boolean holdsAnything(final SpaceRow row) {
         return row.segments() + row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() + row.prefetched()
                 > 0;

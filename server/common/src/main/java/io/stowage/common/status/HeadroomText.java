@@ -23,15 +23,15 @@ public final class HeadroomText {
     /**
      * Describes the raw bytes that new data may still use.
      *
-     * @param loss the worst possible loss; null if the server is too old to report it.
+     * @param loss the effect of losing the pool's largest failure domain; null if the server is too old to report it.
      */
     static String rawFree(final HeadroomRow row, final @Nullable WorstLoss loss) {
         return loss == null ? legacyHeadroom(row) : PoolFreeSpace.availableText(row);
     }
 
     /**
-     * Describes the losses that the free space could rebuild, and the effect of the worst loss if it cannot be rebuilt
-     * in full.
+     * Describes how many failed chunks, nodes or racks the pool's free space suffices to rebuild, and the effect of the
+     * worst single failure if that cannot be rebuilt in full.
      */
     public static List<String> rebuild(final HeadroomRow row, final Observation observation) {
         return rebuild(
@@ -59,8 +59,8 @@ public final class HeadroomText {
     }
 
     /**
-     * Describes free space that is stranded on a node because other nodes lack space for the siblings; empty if there
-     * is none.
+     * Describes free space on a node that is unusable because other nodes lack space for an extent's other replicas or
+     * shards; empty if there is none.
      */
     static String stranded(final UsableRoomRow row, final String node) {
         return row.strandedNode() == 0
@@ -135,7 +135,10 @@ public final class HeadroomText {
         return joined.toString();
     }
 
-    /** Describes the headroom of an older server, which reserves either the space for a whole domain or nothing. */
+    /**
+     * Describes the free space that is reserved for rebuilds and left for new data on an older server, which reserves
+     * either enough for a whole failure domain or nothing.
+     */
     private static String legacyHeadroom(final HeadroomRow row) {
         final String left = Text.bytes(row.newBytes()) + " raw for new data";
         if (row.kept() != FailureDomain.NONE) {

@@ -10,7 +10,10 @@ import java.util.List;
 
 /** Formats health findings for a terminal. */
 public final class HealthText {
-    /** The limit that lists every affected component, and also the details of consequences. */
+    /**
+     * The value of the {@code named} argument that lists every affected component, including those of a problem's
+     * consequences.
+     */
     public static final int ALL = Integer.MAX_VALUE;
 
     private static final String INDENT = "    ";

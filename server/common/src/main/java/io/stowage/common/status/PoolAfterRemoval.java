@@ -112,8 +112,8 @@ public final class PoolAfterRemoval {
     }
 
     /**
-     * Returns the tier's headroom if the remaining chunks held the given bytes, by chunk ID; null if there are too few
-     * nodes for an extent.
+     * Simulates the remaining chunks holding {@code heldBytes} (by chunk ID), and returns the tier's free space for new
+     * data and rebuilds. Returns null if an extent of {@code widest} segments cannot be placed.
      */
     public @Nullable HeadroomRow headroom(final Tier tier, final int widest, final Map<Integer, Long> heldBytes) {
         final int count = Math.max(Limits.small().chunks(), remaining.size());

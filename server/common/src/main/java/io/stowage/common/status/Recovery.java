@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param ems the missing segments that each extent manager reports.
  * @param obstacles the extent managers that have lost data or are unresponsive.
  * @param known all missing segments, including those that no extent manager has reported.
- * @param steering the number and average duration of the running repositions.
- * @param slots the total copy slots of all healthy chunks.
+ * @param steering the number and average duration of the running segment copies.
+ * @param slots the limit on concurrent copies, summed over all healthy chunks.
  */
 public record Recovery(
         List<RecoveryRow> ems,
@@ -36,12 +36,15 @@ public record Recovery(
         long slots,
         long held) {
     /**
-     * The ratio of actual to ideal rebuild time in the worst measured scenario. The ideal time assumes that no slot is
-     * ever idle.
+     * The ratio of actual to ideal rebuild time in the worst measured scenario. Ideally, every chunk always runs its
+     * maximum number of copies.
      */
     private static final double WORST_CASE_FACTOR = 1.2;
 
-    /** Builds the status from an observation, and queries the slots and settings that it lacks. */
+    /**
+     * Builds the rebuild progress from previously queried cluster state, and additionally queries each chunk's running
+     * copies and their limit.
+     */
     public static Recovery of(final BlockingQueries operator, final Observation observation) {
         final List<Integer> alive = observation.withFleet(operator).fleet().chunks().stream()
                 .filter(chunk -> chunk.health() == Health.HEALTHY)
@@ -62,7 +65,7 @@ public record Recovery(
                 alive.stream().mapToLong(chunk -> slots.getOrDefault(chunk, 0)).sum());
     }
 
-    /** Summarises the missing segments, running repositions and time left in one line. */
+    /** Summarises the missing segments, running segment copies and time left in one line. */
     public String brief() {
         return (missing() == 0 ? "nothing missing" : Text.count(missing(), "segment") + " missing") + ", "
                 + Text.count(steering.repositions(), "reposition") + " running"
@@ -77,7 +80,10 @@ public record Recovery(
         return known.segments();
     }
 
-    /** Returns the lower estimate of the time left, which assumes that no slot is ever idle; 0 if unknown. */
+    /**
+     * Returns the lower estimate of the rebuild time left, assuming that every healthy chunk always runs its maximum
+     * number of copies; 0 if unknown.
+     */
     long leastMs() {
         return slots == 0 || missing() == 0
                 ? 0

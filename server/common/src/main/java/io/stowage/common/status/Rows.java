@@ -198,7 +198,10 @@ public final class Rows {
                 "versions", e.versions());
     }
 
-    /** Converts the open reservations of one space version. */
+    /**
+     * Converts to JSON the totals of the outstanding reservations that an extent manager made under one space version
+     * number.
+     */
     public static Map<String, @Nullable Object> reservation(final ReservationRow r) {
         return Json.object(
                 "version", r.version(),

@@ -38,8 +38,8 @@ public final class SafetyJson {
     }
 
     /**
-     * Converts one tier of a pool. {@code survives} is null if it is unknown; the counts cover only current spread
-     * reports.
+     * Converts the fault tolerance of one tier of a pool to JSON. {@code survives} is null if it is unknown; the counts
+     * cover only extent managers with an up-to-date report.
      */
     public static Map<String, @Nullable Object> pool(final PoolSafety pool) {
         final SpreadRow row = pool.row();

@@ -87,8 +87,8 @@ public final class StatusPage {
     }
 
     /**
-     * Describes the stranded free space for each row, in order; an empty string for a row that has none worth
-     * reporting.
+     * Describes, for each pool and tier in {@code usable}, the free space on one node that is unusable because the
+     * other nodes are too full; an empty string where there is none to report.
      */
     private static List<String> stranded(final BlockingQueries operator, final List<UsableRoomRow> usable) {
         final List<NodeRow> nodes =
@@ -187,7 +187,10 @@ public final class StatusPage {
         }
     }
 
-    /** Adds the tiering and locality lines; none for a cluster without a PERFORMANCE tier or attached volumes. */
+    /**
+     * Adds lines on each tier's fill and data movement, and on how many extents have a replica on the node that uses
+     * them. Adds none for a cluster without a PERFORMANCE tier or attached volumes.
+     */
     private static void addTiers(final List<String> lines, final List<TierState> tiers) {
         for (final TierState tier : tiers) {
             if (tier.isTiered()) {
@@ -227,8 +230,8 @@ public final class StatusPage {
     }
 
     /**
-     * Describes the feature level, and what keeps it from rising: a member with an older version, or
-     * {@code upgrade.level = hold}.
+     * Describes the feature level (the version of the rules and formats in use), and what keeps it from rising: a
+     * member with an older version, or {@code upgrade.level = hold}.
      */
     private static String featureLevelText(final RulesStatus features) {
         final String level = "level " + features.level();

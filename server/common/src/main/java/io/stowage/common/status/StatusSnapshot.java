@@ -41,8 +41,8 @@ public final class StatusSnapshot {
     private final Observation withFleet;
 
     /**
-     * Observes the cluster. The members' responses are passed in, because the engine does not know which members are
-     * running.
+     * Queries the cluster's current state. The members' responses are passed in, because the engine does not know which
+     * members are running.
      */
     public StatusSnapshot(final BlockingQueries state, final List<MemberAnswer> members) {
         this.state = state;
@@ -129,7 +129,10 @@ public final class StatusSnapshot {
                 safety.map(SafetyJson::pool).orElse(null));
     }
 
-    /** Returns the fill and mode of each tier of the pools that have a PERFORMANCE tier. */
+    /**
+     * Returns a gauge for each tier of the pools that have a PERFORMANCE tier: its fill, and how urgently it currently
+     * moves data.
+     */
     public List<Map<String, @Nullable Object>> tiers() {
         return observation.tiers().stream()
                 .filter(TierState::isTiered)
@@ -143,7 +146,10 @@ public final class StatusSnapshot {
                 .toList();
     }
 
-    /** Returns the share of local replicas in each tier with attached volumes. */
+    /**
+     * Returns a gauge for each tier with attached volumes: the share of their extents that have a replica on the node
+     * where the volume is attached.
+     */
     public List<Map<String, @Nullable Object>> locality() {
         return observation.tiers().stream()
                 .filter(tier -> tier.attached() > 0)
@@ -180,7 +186,10 @@ public final class StatusSnapshot {
                 .sum();
     }
 
-    /** Returns a progress row for each rebuild, drain, spread repair and balance that has work left. */
+    /**
+     * Returns a progress row for each unfinished data movement: rebuilding, draining, spreading extents over more
+     * failure domains, and rebalancing.
+     */
     public List<Map<String, @Nullable Object>> moves() {
         final List<Map<String, @Nullable Object>> moves = new ArrayList<>();
         if (MissingSegments.of(observation).segments() > 0) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders the fill, modes and locality of tiers as JSON. Counts from extent managers are null unless all their reports
- * are current.
+ * Renders each tier's fill, data movement mode and counts of node-local replicas as JSON. Counts from extent managers
+ * are null unless all their reports are current.
  */
 public final class TierJson {
     private TierJson() {}

@@ -31,7 +31,8 @@ final class AgreedLevels {
     }
 
     /**
-     * Returns the highest level that all members accept, or level 1 if their last reports are for different positions.
+     * Returns the highest feature level that all members accept, or level 1 if their last reports are for different log
+     * positions.
      */
     int commonLevel() {
         return Arrays.stream(positions).distinct().count() == 1
@@ -39,7 +40,7 @@ final class AgreedLevels {
                 : FeatureLevel.V0_1;
     }
 
-    /** Returns a bit mask, by index, of the members that have not accepted this release's newest level. */
+    /** Returns a bit mask, by index, of the members that have not accepted this release's newest feature level. */
     long heldBy() {
         long members = 0;
         for (int i = 0; i < levels.length; i++) {

@@ -62,8 +62,8 @@ public final class CredentialReports {
     }
 
     /**
-     * Sends this member's status if it has changed or a warning is due again. Sends nothing below feature level 4,
-     * where the leader may not know the message.
+     * Publishes the status of this member's certificates and secrets if it has changed or a warning is due again. Sends
+     * nothing below feature level 4, where the leader may not know the message.
      */
     public void work(final long nowNs) {
         if (nowNs - nextCheckNs < 0) {
@@ -79,8 +79,8 @@ public final class CredentialReports {
     }
 
     /**
-     * Handles a validated {@code MemberCredentialStatus}, attributing it to the member that the session authenticated
-     * as.
+     * Stores and acknowledges a member's report on its certificates and secrets, or refuses it if truncated. The report
+     * is attributed to the member that the session authenticated as.
      */
     public void onReport(final ClusterSession session, final DirectBuffer buffer, final int offset) {
         report.wrapAndApplyHeader(buffer, offset, header);

@@ -41,7 +41,7 @@ final class StateHashVotes {
     private long majorityHash;
     private long ownHash;
 
-    /** The hashes at one position. */
+    /** The state and settings hashes that the members have reported for one log position. */
     private static final class Ballot {
         private final boolean[] hasVoted;
         private final boolean[] hasReportedSettings;
@@ -113,8 +113,8 @@ final class StateHashVotes {
     }
 
     /**
-     * Opens the ballot for a position at which this member has computed its hash. That hash counts as a vote only when
-     * it arrives through the log, like the others.
+     * Starts to collect the members' state hashes for a log position, given this member's own. That hash counts as a
+     * vote only when it arrives through the log, like the others.
      */
     void open(final long position, final long hash) {
         ballots[nextBallot].begin(position, hash);

@@ -31,8 +31,8 @@ public final class StateHashes {
     private static final long POSITION_FACTOR = 0x9E37_79B9_7F4A_7C15L;
 
     /**
-     * The position in a vote that announces that a member has joined. No hash is taken there, and members of version
-     * 0.1 ignore the vote.
+     * A special log position in a state hash message, which announces that its sender has joined. No hash is taken
+     * there, and members of version 0.1 ignore the message.
      */
     private static final long JOINED = 0;
 
@@ -62,8 +62,8 @@ public final class StateHashes {
 
     private boolean isJoining;
     /**
-     * Whether the log has reached a vote from this member's current run. Settings mismatches before that are ignored,
-     * because they may have been corrected since.
+     * Whether the log has reached a state hash that this member sent since its last start. Settings mismatches before
+     * that are ignored, because they may have been corrected since.
      */
     private boolean hasSeenOwnVote;
 
@@ -84,7 +84,10 @@ public final class StateHashes {
         this.votes = new StateHashVotes(ctx.members().size(), ctx.members().indexOf(ctx.memberId()), ctx.rulesHash());
     }
 
-    /** Schedules a comparison at the first entry of a new term, so that a diverged member cannot lead for long. */
+    /**
+     * Schedules a comparison of state hashes at the first entry of a new leadership term, so that a diverged member
+     * cannot lead for long.
+     */
     public void beginTerm(final long position) {
         votes.beginTerm();
         if (ctx.members().size() > 1) {
@@ -121,7 +124,10 @@ public final class StateHashes {
         }
     }
 
-    /** Starts a comparison that is due, or continues the running one. Returns whether the hash is complete. */
+    /**
+     * Starts to compute the state hash that is due, or continues the one in progress. Returns whether the hash is
+     * complete.
+     */
     private boolean onDue(final long position) {
         if (isJoining) {
             isJoining = false;
@@ -140,7 +146,10 @@ public final class StateHashes {
         return ctx.upgradePolicy().agreedLevel(engine.level());
     }
 
-    /** Handles a validated {@code MemberStateHash}. */
+    /**
+     * Counts a member's reported state hash, and throws if this member has diverged from the majority. The leader also
+     * replies, and raises the feature level once all members accept a higher one.
+     */
     public void onVote(final ClusterSession session, final DirectBuffer buffer, final int offset) {
         header.wrap(buffer, offset);
         vote.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());

@@ -105,8 +105,8 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     /**
-     * Stops the listener, which outlives this feed, from serving. Otherwise it would issue session IDs that later
-     * leaders have superseded, and those chunks would be fenced.
+     * Stops the datagram listener, which outlives this object, from serving chunks, and drops its queued requests.
+     * Otherwise it would issue session IDs that later leaders have superseded, and those chunks would be fenced.
      */
     public void stopServing() {
         isServing = false;
@@ -115,8 +115,8 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     /**
-     * Runs one duty cycle, and returns the work count. No chunk is served below feature level 2, where older members
-     * would not understand the log entries.
+     * On the leader, reads chunk requests and forwards them to the log; returns the work count. No chunk is served
+     * below feature level 2, where older members would not understand the log entries.
      */
     public int work(final long nowNs) {
         if (!replies.isLeading() || !listener.hasDemand()) {

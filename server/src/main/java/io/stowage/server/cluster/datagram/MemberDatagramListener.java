@@ -99,7 +99,7 @@ public final class MemberDatagramListener implements DatagramHost, AutoCloseable
         return link;
     }
 
-    /** See {@link DatagramListener#overflowCount}. */
+    /** Returns the number of datagrams that the kernel dropped because the socket's receive buffer was full. */
     public long overflowCount() {
         return listener == null ? 0 : listener.overflowCount();
     }

@@ -35,7 +35,7 @@ final class ArchiveProbe implements AutoCloseable {
         task.start();
     }
 
-    /** Returns the last replies, by member ID. */
+    /** Returns the retained log range that each other member's archive last reported, by member ID. */
     Map<Integer, RecordedLog> logs() {
         return Map.copyOf(logs);
     }

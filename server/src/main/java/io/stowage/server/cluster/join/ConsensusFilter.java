@@ -63,7 +63,10 @@ final class ConsensusFilter implements DatagramFilter {
         return terms;
     }
 
-    /** Requires identity tags from feature level 5, at which every legitimate member runs a release that sends them. */
+    /**
+     * Sets whether consensus messages without a cluster identity tag are dropped. They are from feature level 5, at
+     * which every legitimate member sends the tag.
+     */
     void onFeatureLevel(final int level) {
         requiresTag = level >= FeatureLevel.V0_5;
     }

@@ -35,7 +35,7 @@ public final class JoinGate implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 60_000;
     private static final long LEADER_CHECK_INTERVAL_MS = 50;
 
-    /** Aeron reports a truncation only in this text. */
+    /** Matches Aeron's message that it has truncated the log, which is the only way in which it reports that. */
     private static final Pattern TRUNCATION =
             Pattern.compile("Truncating Cluster Log.* this\\.commitPosition=(\\d+).* newPosition=(\\d+)");
 
@@ -54,7 +54,10 @@ public final class JoinGate implements AutoCloseable {
     private volatile @Nullable PendingJoin pending;
     private @Nullable Aeron port;
 
-    /** Recovers the log. This must happen before the media driver starts and deletes the counters of the last run. */
+    /**
+     * Checks and repairs the member's log on disk. This must happen before the media driver starts and deletes the
+     * counters of the last run.
+     */
     public JoinGate(
             final ClusterMemberContext ctx,
             final MemberNameResolver names,
@@ -139,12 +142,17 @@ public final class JoinGate implements AutoCloseable {
         };
     }
 
-    /** Called after a consensus module has been started with an {@link #observer}. */
+    /**
+     * Gives the Raft safety checks access to the member log positions of a consensus module. Call after starting it
+     * with an {@link #observer}.
+     */
     public void onLaunch(final ConsensusModule module) {
         terms.onLaunch(ReportedPositions.of(module));
     }
 
-    /** Called after the consensus module has been closed. */
+    /**
+     * Records that the consensus module has been closed, so that this member reports itself to the others as starting.
+     */
     public void onLeft() {
         own.markStarting();
     }
@@ -172,7 +180,10 @@ public final class JoinGate implements AutoCloseable {
         }
     }
 
-    /** Makes the next start fetch the state, and returns the failure with which to stop. */
+    /**
+     * Marks the log as unusable, so that the next start fetches the state from the leader, and returns the exception
+     * with which to stop.
+     */
     static ServerException abandonLog(final LogFiles files, final String cause) throws IOException {
         files.markUnusable(cause);
         return new ServerException("this member cannot catch up, because " + cause

@@ -110,7 +110,8 @@ record JoinRules(
     }
 
     /**
-     * Returns the highest term of any known candidate. This member may have voted in it before it lost its directory.
+     * Returns the highest election term in which any known member of the cluster has voted. This member may have voted
+     * in it before it lost its directory.
      */
     long highestTerm(final ClusterIdentity identity) {
         return lastKnown.stream()
@@ -120,8 +121,8 @@ record JoinRules(
     }
 
     /**
-     * Returns whether this member, as leader of the term, needs a member that has voted in a later term for its
-     * majority.
+     * Returns whether this member, as leader of the given term, lacks a majority of followers while a leaderless member
+     * has voted in a later term.
      */
     boolean needsLaterVoter(final long term) {
         final List<PeerState> voters = peers.stream()
@@ -136,7 +137,7 @@ record JoinRules(
                         < majority();
     }
 
-    /** Returns the identity that a majority shares, if it differs from this member's. */
+    /** Returns the cluster identity that a majority of the members shares, if it differs from this member's. */
     Optional<ClusterIdentity> foreignMajority() {
         final List<PeerState> foreign =
                 peers.stream().filter(peer -> !own.isOfSameCluster(peer)).toList();

@@ -74,7 +74,9 @@ final class MembershipWatch implements AutoCloseable {
         return this;
     }
 
-    /** Returns the join rules for the latest replies. Thread-safe. */
+    /**
+     * Returns the rules for joining the cluster, bound to the states that the other members last reported. Thread-safe.
+     */
     JoinRules rules() {
         final Map<Integer, Boolean> earlier = new HashMap<>();
         archives.logs().forEach((id, log) -> earlier.put(id, log.recordingId() != RecordedLog.NO_RECORDING));
@@ -84,7 +86,10 @@ final class MembershipWatch implements AutoCloseable {
         return new JoinRules(ctx.members().size(), own.get(), current, lastKnown, earlier);
     }
 
-    /** Returns the latest result of {@link JoinRules#hasAllVoters}. Thread-safe. */
+    /**
+     * Returns whether, at the last check, the first election had no further voters to wait for: see
+     * {@link JoinRules#hasAllVoters}. Thread-safe.
+     */
     boolean hasAllVoters() {
         return hasAllVoters;
     }

@@ -62,7 +62,10 @@ final class OwnState {
         activity = Activity.STARTING;
     }
 
-    /** Updates the activity and terms from the consensus module, in each of its duty cycles. Does not allocate. */
+    /**
+     * Copies this member's election role and Raft terms from the consensus module, in each of its duty cycles. Does not
+     * allocate.
+     */
     void observe(final ConsensusModule.Context module) {
         final long step = module.electionStateCounter().getPlain();
         final boolean isElecting = step != ElectionState.CLOSED.code();

@@ -31,7 +31,10 @@ final class PeerProbe implements AutoCloseable {
     private final byte[] received = new byte[PeerMessage.MAX_LENGTH];
     private final Map<Integer, PeerMessage> replies = new ConcurrentHashMap<>();
 
-    /** A token is the time of its query plus this, so a delayed reply, or one meant for an earlier process, is never current. */
+    /**
+     * A random offset that is added to a query's send time to form its token, so that a delayed reply, or one meant for
+     * an earlier process, is recognised as stale.
+     */
     private final long tokenOffset = new SecureRandom().nextLong();
 
     /**

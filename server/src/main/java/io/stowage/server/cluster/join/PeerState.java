@@ -18,7 +18,7 @@ record PeerState(
         long term,
         long logEnd,
         long votedTerm) {
-    /** Members exchange the ordinals, so the order is fixed. */
+    /** A member's current role in consensus. Members exchange the ordinals, so the order is fixed. */
     enum Activity {
         /** The member may not vote yet. */
         WAITING,
@@ -51,7 +51,7 @@ record PeerState(
     }
 
     /**
-     * Returns whether both members belong to the same cluster. If either is empty, only the configured UUIDs can be
+     * Returns whether both members belong to the same cluster. If either has no log, only the configured UUIDs can be
      * compared.
      */
     boolean isOfSameCluster(final PeerState other) {

@@ -38,7 +38,7 @@ final class PendingJoin {
     private static final long SECRET_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOG_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** Nothing is published on this stream. */
+    /** The ID of an unused Aeron stream, subscribed to only in order to bind the consensus port. */
     private static final int PLACEHOLDER_STREAM = 5_791;
 
     private final ClusterMemberContext ctx;
@@ -86,7 +86,10 @@ final class PendingJoin {
         return awaited;
     }
 
-    /** Returns true once the member may vote, or false if the task was ended. */
+    /**
+     * Blocks until the member may vote, fetching the leader's state if necessary. Returns false if the task was ended
+     * first.
+     */
     boolean await(final PeriodicTask task) throws IOException {
         do {
             final JoinRules rules = watch.rules();
@@ -208,8 +211,9 @@ final class PendingJoin {
     }
 
     /**
-     * Deletes the member's own log if the disk cannot hold both it and the copy. This is safe: a majority confirms the
-     * leader without this member, so its log has nothing that the cluster needs.
+     * Deletes the member's own log if disk space runs low while the leader's is copied, or throws if the disk is full
+     * without it. This is safe: a majority confirms the leader without this member, so its log has nothing that the
+     * cluster needs.
      */
     private void makeSpace() throws IOException {
         final long freeBytes = ctx.directory().toFile().getUsableSpace();

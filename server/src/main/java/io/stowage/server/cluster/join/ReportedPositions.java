@@ -20,7 +20,10 @@ final class ReportedPositions {
         return new ReportedPositions((ClusterMember[]) field(field(module, "conductor"), "activeMembers"));
     }
 
-    /** Lowers the followers' positions from other terms to the start of the leader's term. Only on the module's thread. */
+    /**
+     * Caps the log positions that followers reported in other leadership terms at the start of the leader's term, so
+     * that they commit nothing. Call only on the consensus module's thread.
+     */
     void limit(final int leader, final long term, final long termStart) {
         for (final ClusterMember member : members) {
             if (member.id() != leader && member.leadershipTermId() != term && member.logPosition() > termStart) {

@@ -39,7 +39,10 @@ public final class StagedCopy {
         return LogCopy.start(staged.directory(), source);
     }
 
-    /** Installs the finished copy for a member that is not running, with the identity of the member that it came from. */
+    /**
+     * Replaces the log of a stopped member with the finished copy, and stores the cluster identity that the source
+     * member reports.
+     */
     public void install(
             final MemberEndpoints members, final int member, final int source, final MemberNameResolver names)
             throws IOException {
@@ -86,7 +89,7 @@ public final class StagedCopy {
         discard();
     }
 
-    /** Checks the finished copy. */
+    /** Runs log recovery on the finished copy, and returns its condition. */
     LogState recover() {
         return LogRecovery.run(staged.directory(), null);
     }

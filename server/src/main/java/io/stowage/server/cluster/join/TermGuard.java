@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class TermGuard {
-    /** No message has this template, so Aeron skips it. */
+    /** An unused SBE template ID, written into a message to make Aeron skip it. */
     private static final short IGNORED = 0;
 
     private static final long NONE = LogState.NO_TERM;
@@ -104,7 +104,10 @@ final class TermGuard {
         isElected = isClosed;
     }
 
-    /** Resolves a conflict between a leader and a member that has voted in a later term. */
+    /**
+     * Resolves a lasting conflict between a leader and a member that has voted in a later term: the member may follow a
+     * leader that a majority confirms, and a leader without a majority is made to step down.
+     */
     void review(final JoinRules rules, final long nowNs) {
         final long oldest = oldestTermToFollow.get();
         if (oldest != reviewedTerm) {
@@ -122,9 +125,11 @@ final class TermGuard {
     }
 
     /**
-     * Corrects the messages in a datagram of the consensus stream.
+     * Rewrites the consensus messages of a datagram in place: caps log positions from other terms, suppresses
+     * announcements of outdated leaders, and triggers a pending step-down.
      *
-     * @param leadersStepDown false while a leader may run an earlier release, which would wait for this member for ever.
+     * @param leadersStepDown whether to suppress those announcements; false while a leader may run an earlier release,
+     *     which would wait for this member for ever.
      */
     void correct(final UnsafeBuffer datagram, final int length, final boolean leadersStepDown) {
         int frame = 0;
@@ -178,8 +183,9 @@ final class TermGuard {
     }
 
     /**
-     * Aeron has no call to step down. An elected leader does so on a vote request, which has the layout of a canvass, and one that is
-     * still in its election on a canvass from a later term.
+     * Makes this leader step down, if it must, by rewriting an incoming canvass message; Aeron has no call for that. An
+     * elected leader steps down on a vote request, which has the same layout, and one that is still in its election on
+     * a canvass from a later term.
      */
     private void stepDownIfDue(final UnsafeBuffer canvass, final int templateOffset, final int body) {
         final long term = termToEnd;

@@ -33,7 +33,10 @@ public final class BallotBackoff {
         return time -> module.electionTimeoutNs(backoff.timeoutNs(ElectionState.get(module.electionStateCounter())));
     }
 
-    /** Returns the timeout to use in the given election state. */
+    /**
+     * Returns the candidate timeout for the given election state, after doubling it if a ballot has failed or resetting
+     * it if the election has ended.
+     */
     private long timeoutNs(final ElectionState step) {
         if (step == ElectionState.CLOSED) {
             timeoutNs = firstNs;

@@ -70,8 +70,8 @@ final class LeaderFitness {
     }
 
     /**
-     * Records a transfer, and doubles the backoff if a slow disk has recovered and relapsed. Otherwise, disks that are
-     * slow only under a leader's load would cause endless transfers.
+     * Records a leadership transfer. The minimum time between transfers for a slow disk doubles if the disk has
+     * recovered and relapsed. Otherwise, disks that are slow only under a leader's load would cause endless transfers.
      */
     void onTransfer(final Fault fault, final long nowNs) {
         isConfirming = false;

@@ -34,7 +34,9 @@ public final class LeadershipControl {
     private final ClusterReplies replies;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MemberControlDecoder control = new MemberControlDecoder();
-    /** Cached to avoid an allocation in each duty cycle. */
+    /**
+     * Tests whether a scheduled leadership transfer is still needed. Cached to avoid an allocation in each duty cycle.
+     */
     private final BooleanSupplier stillWanted = this::isStillWanted;
 
     private long requestSessionId = NO_SESSION;
@@ -57,7 +59,10 @@ public final class LeadershipControl {
         transfer.withdraw();
     }
 
-    /** Handles a validated {@code MemberControl}. Followers ignore it. */
+    /**
+     * Requests a leadership transfer on an operator's command, or refuses the command if it is malformed, names another
+     * member, or a transfer is in progress. Followers ignore it.
+     */
     public void onCommand(final ClusterSession session, final DirectBuffer buffer, final int offset) {
         if (!replies.isLeading()) {
             return;
@@ -121,8 +126,8 @@ public final class LeadershipControl {
     }
 
     /**
-     * Requests a scheduled transfer when due, and replies to the operator once the host has decided. Returns 1 if there
-     * was a decision, otherwise 0.
+     * Requests a scheduled leadership transfer when due, and replies to the operator once a transfer has been granted
+     * or refused. Returns 1 if there was such a decision, otherwise 0.
      */
     public int work(final long nowNs) {
         if (transfer.requestIfDue(nowNs, stillWanted)) {

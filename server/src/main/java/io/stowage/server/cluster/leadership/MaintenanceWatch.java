@@ -27,7 +27,10 @@ public final class MaintenanceWatch {
     private final CheckStopDecoder stop = new CheckStopDecoder();
     private boolean hasYielded;
 
-    /** The owner of the stop lock whose hold this member has already reacted to; 0: none. */
+    /**
+     * The owner ID of the last stop lock (an operator's lock for stopping nodes) that triggered a leadership transfer,
+     * or 0 if none.
+     */
     private long yieldedToOwner;
 
     /**
@@ -73,8 +76,8 @@ public final class MaintenanceWatch {
     }
 
     /**
-     * Returns whether a {@code CheckStop} newly holds this member's node in maintenance. The renewals that follow every
-     * few seconds do not count.
+     * Returns whether a {@code CheckStop} command, which precedes stopping nodes, has newly put this member's node into
+     * maintenance. The renewals that follow every few seconds do not count.
      */
     private boolean isNewHold(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
         header.wrap(buffer, offset);
@@ -92,7 +95,10 @@ public final class MaintenanceWatch {
         return isNew;
     }
 
-    /** Returns whether this newly elected member should transfer leadership. */
+    /**
+     * Returns whether this newly elected member should transfer leadership: its node is in maintenance, and was not at
+     * the member's previous election.
+     */
     public boolean shouldTransfer(final Engine engine) {
         if (!engine.isStarted()) {
             return false;

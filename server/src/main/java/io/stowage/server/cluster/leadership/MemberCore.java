@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only one thread at a time may join, leave or close. Any thread may call the getters.
  */
 public final class MemberCore implements AutoCloseable {
-    /** Starts the components of the core. */
+    /** Starts a member's engine, journal, service and consensus module. */
     @FunctionalInterface
     public interface Launcher {
         /** Opens the components and registers them for closing. Returns the consensus module, which is opened last. */

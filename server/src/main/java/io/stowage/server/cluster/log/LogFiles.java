@@ -39,7 +39,10 @@ public record LogFiles(Path directory) {
         return directory.resolve(LogCopy.ARCHIVE);
     }
 
-    /** Records how the log is written from now on. Call this before the archive starts. */
+    /**
+     * Records whether log writes are flushed from now on, for recovery after a crash, and creates any missing
+     * directories. Call this before the archive starts.
+     */
     public void beginRun(final SyncLevel level) throws IOException {
         if (!Files.exists(cluster()) || !Files.exists(archive())) {
             Files.createDirectories(cluster());
@@ -54,12 +57,17 @@ public record LogFiles(Path directory) {
         DurableFiles.forceDirectory(cluster());
     }
 
-    /** Makes the next start fetch the state. */
+    /**
+     * Writes a marker file that declares the log unusable, so that the next start fetches the state from the leader.
+     */
     public void markUnusable(final String cause) throws IOException {
         write(UNUSABLE, cause);
     }
 
-    /** Makes the next recovery keep whatever is readable. For a copy that is being restored. */
+    /**
+     * Deletes the marker and vote files that would make log recovery reject a damaged log, so that it keeps whatever is
+     * readable. Used when restoring a copy.
+     */
     public void allowSalvage() throws IOException {
         if (FLUSHED.equals(read(SYNC))) {
             Files.delete(cluster().resolve(SYNC));

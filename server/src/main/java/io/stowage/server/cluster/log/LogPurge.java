@@ -66,7 +66,7 @@ final class LogPurge {
             long snapshotBytes) {}
 
     /**
-     * Runs one purge pass.
+     * Deletes the snapshots and log files that are no longer needed.
      *
      * @param needed the position from which another member needs the log, or {@link #UNBOUNDED}.
      * @param shortfallBytes the space to free regardless of the retention policy, as far as the newest snapshot allows.

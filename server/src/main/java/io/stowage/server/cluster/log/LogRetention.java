@@ -36,7 +36,10 @@ public final class LogRetention implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 20_000;
     private static final long NEVER = -1;
 
-    /** While space is short, a pass runs each time the shortfall grows by the log's file length divided by this. */
+    /**
+     * While disk space is short, the log is purged again each time the shortfall grows by the length of a log file
+     * divided by this.
+     */
     private static final int PASSES_PER_SEGMENT = 16;
 
     private final ClusterMemberContext ctx;
@@ -83,9 +86,10 @@ public final class LogRetention implements AutoCloseable {
     }
 
     /**
-     * Frees the space that a start needs. To be called after the archive was checked, and before the consensus module starts.
+     * Deletes old log, snapshots and journal files if disk space is short at startup. Call after the archive was
+     * checked, and before the consensus module starts.
      *
-     * @throws ServerException if the disk stays full.
+     * @throws ServerException if there is still no space for a snapshot.
      */
     public void reclaimAtStart() {
         if (HostDirectory.hasClusterState(ctx.directory()) && disk.shortfallBytes() > 0) {

@@ -10,7 +10,7 @@ package io.stowage.server.cluster.log;
 public record LogState(Condition condition, long lastTerm, long end, String cause) {
     public static final long NO_TERM = -1;
 
-    /** Members exchange the ordinals, so the order is fixed. */
+    /** How far a member's log can be trusted. Members exchange the ordinals, so the order is fixed. */
     public enum Condition {
         /** The log has every entry that the member acknowledged. */
         INTACT,

@@ -19,7 +19,9 @@ public final class LossMarker {
 
     private LossMarker() {}
 
-    /** Records the current time durably, or throws a {@link ServerException}. */
+    /**
+     * Durably records the current time as that of a possible loss of log entries, or throws a {@link ServerException}.
+     */
     public static void write(final Path dataDirectory) {
         final Path file = dataDirectory.resolve(FILE);
         try {
@@ -29,7 +31,10 @@ public final class LossMarker {
         }
     }
 
-    /** Returns the recorded time; empty if it is at least 24 hours ago, or the file is missing or unreadable. */
+    /**
+     * Returns when log entries may have been lost; empty if that is at least 24 hours ago, or the marker file is
+     * missing or unreadable.
+     */
     public static Optional<Instant> read(final Path dataDirectory, final Instant now) {
         final Path file = dataDirectory.resolve(FILE);
         if (!Files.exists(file)) {

@@ -181,7 +181,10 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         }
     }
 
-    /** Fills the buffer, at most to the end of the segment, and returns the number of bytes read. */
+    /**
+     * Reads from a recording position until the buffer is full or the segment file ends. Returns the number of bytes
+     * read, or 0 if the file is missing.
+     */
     private int read(final long position, final ByteBuffer bytes) throws IOException {
         bytes.clear();
         try (FileChannel file = FileChannel.open(segment(position))) {

@@ -65,7 +65,10 @@ public final class MemberAddresses implements AutoCloseable {
         refresh();
     }
 
-    /** Resolves all names on this thread, so that the media driver never has to wait for one. Call it before any of them is used. */
+    /**
+     * Resolves the members' host names on this thread, so that the media driver need not wait for DNS, and starts to
+     * refresh them in the background. Call it before any name is used.
+     */
     public static MemberAddresses start(final ClusterMemberContext ctx, final MemberNameResolver names) {
         final MemberAddresses addresses = new MemberAddresses(ctx, names, AddressCache.shared());
         addresses.task.start();

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * Stores the newest member list that a member knows, so that it can find the others before it has read the log. The
  * file is in the consensus module's directory and is replaced along with it, because a new log may be older or from
- * another cluster.
+ * another cluster. After the list's version, each line has a member ID and, if the member has moved, its host:
  *
  * <pre>
  *   generation 5

@@ -59,7 +59,10 @@ public final class MemberNameResolver implements NameResolverAgent {
         return true;
     }
 
-    /** Limits the wait for the first lookup of a name from now on, for example one from a new member list. */
+    /**
+     * Limits the wait for a name's first DNS lookup to 100 ms from now on, for example for a name from a new member
+     * list.
+     */
     void limitWaiting() {
         lookupTimeoutNs = RUNNING_TIMEOUT_NS;
     }

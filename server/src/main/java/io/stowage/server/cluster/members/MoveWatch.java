@@ -146,8 +146,8 @@ public final class MoveWatch implements AutoCloseable {
     }
 
     /**
-     * Logs an obstacle once, after it has persisted for several checks. Followers take a moment to be seen as
-     * reachable.
+     * Logs once why a member that has been moved cannot stop yet, after that has persisted for several checks.
+     * Followers take a moment to be seen as reachable.
      */
     private void report(final String obstacle) {
         blockedChecks = NOTHING_TO_DO.equals(obstacle) ? 0 : blockedChecks + 1;

@@ -20,7 +20,7 @@ import org.agrona.concurrent.status.CountersReader;
  * those images advance. A second subscription would show more, but could apply back pressure to the consensus stream.
  */
 public final class PeerWatch implements AutoCloseable {
-    /** The term while there is no responsive leader. */
+    /** The value of {@link #liveLeaderTerm()} while there is no responsive leader. */
     public static final long NO_TERM = -1;
 
     private static final long CHECK_INTERVAL_MS = 100;
@@ -34,7 +34,7 @@ public final class PeerWatch implements AutoCloseable {
     private final long peerTimeoutNs;
     private final PeriodicTask task;
 
-    /** The images of the consensus stream, by counter ID. */
+    /** The progress of each incoming Aeron consensus stream (one image per peer), by counter ID. */
     private Map<Integer, Image> images = Map.of();
 
     private Map<Integer, Image> found = new HashMap<>();
@@ -74,8 +74,8 @@ public final class PeerWatch implements AutoCloseable {
     }
 
     /**
-     * Returns whether this member has canvassed for a whole election timeout without messages from enough members for a
-     * majority. Thread-safe.
+     * Returns whether this member has tried to start an election for a whole election timeout, without messages from
+     * enough members for a majority. Thread-safe.
      */
     public boolean lacksMajority() {
         return lacksMajority;

@@ -57,13 +57,19 @@ final class MemberCoordinator {
         this.chunkFeed = chunkFeed;
     }
 
-    /** Called once the initial state, empty or loaded from a snapshot, is in place. */
+    /**
+     * Schedules the announcement that this member has joined, and applies the engine's member list. Called once the
+     * initial state, empty or loaded from a snapshot, is in place.
+     */
     void begin() {
         hashes.join();
         moves.onList();
     }
 
-    /** Handles the start of a leadership term, which every member reads at the same position of the replicated log. */
+    /**
+     * Sets the new leadership term for replies, and schedules a comparison of state hashes. Every member does so at the
+     * same position of the replicated log.
+     */
     void beginTerm(final int leader, final long termId, final long logPosition) {
         LOGGER.info(
                 "member {}: member {} leads, in term {} from position {} of the replicated log",
@@ -94,8 +100,8 @@ final class MemberCoordinator {
     }
 
     /**
-     * Called when this member leaves the cluster, to stop or to transfer leadership. Aeron reports no role change in
-     * that case.
+     * Stops serving chunk datagrams when this member leaves the cluster, to stop or to transfer leadership. Aeron
+     * reports no role change in that case.
      */
     void leave() {
         if (chunkFeed != null) {
@@ -115,7 +121,7 @@ final class MemberCoordinator {
                 || templateId == MemberCredentialStatusDecoder.TEMPLATE_ID;
     }
 
-    /** Dispatches a validated member message. */
+    /** Passes a leadership transfer command, credential status or state hash to its handler. */
     void onMessage(final ClusterSession session, final int templateId, final DirectBuffer buffer, final int offset) {
         if (templateId == MemberControlDecoder.TEMPLATE_ID) {
             leadership.onCommand(session, buffer, offset);
@@ -126,7 +132,10 @@ final class MemberCoordinator {
         }
     }
 
-    /** Called after each applied entry, with its end position in the replicated log. On the hot path. */
+    /**
+     * Advances the state hash, and checks whether the entry just applied calls for a leadership transfer.
+     * {@code logPosition} is the entry's end in the replicated log. On the hot path.
+     */
     void onApplied(final long logPosition, final DirectBuffer buffer, final int offset, final int length) {
         hashes.onPosition(logPosition);
         leadership.onApplied(buffer, offset, length);

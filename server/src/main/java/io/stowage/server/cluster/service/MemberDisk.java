@@ -26,8 +26,8 @@ final class MemberDisk {
     }
 
     /**
-     * Checks the free space once a second. Returns 1 if the disk has become full or has stopped being full, otherwise
-     * 0.
+     * Checks the free space once a second. Returns 1 if it has just crossed the configured minimum in either direction,
+     * otherwise 0.
      */
     int work(final long nowNs) {
         if (nowNs - nextCheckNs < 0) {

@@ -2,23 +2,15 @@ package io.stowage.server.cluster.service;
 
 /**
  * The layout of a member's state in an Aeron Cluster snapshot. After Aeron's own session list come one BEGIN frame, a
- * SESSION frame for each session, the engine's snapshot split into PIECE frames, and one END frame. All fields are
- * little-endian.
+ * SESSION frame for each client session, the engine's snapshot split into PIECE frames, and one END frame. Each frame
+ * starts with its type as an int32. The other fields follow at these byte offsets, all little-endian:
  *
  * <pre>
- *   0                   1                   2                   3
- *   0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1
- *  +---------------------------------------------------------------+
- *  |              Type: BEGIN, SESSION, PIECE or END               |
- *  +---------------------------------------------------------------+
- *  |    BEGIN: format     SESSION: state     PIECE: its length     |
- *  +---------------------------------------------------------------+
- *  |   BEGIN: position    SESSION: id        PIECE: its offset     |
- *  |   END: length of all pieces                                   |
- *  +---------------------------------------------------------------+
- *  |   SESSION: refused at, ms               PIECE: its bytes     ...
- *  |   END: state hash                                             |
- *  +---------------------------------------------------------------+
+ *  type     4 (int32)       8 (int64)                      16 (int64, or payload)
+ *  BEGIN    format version  engine's log position          zero
+ *  SESSION  session state   session ID                     log time of its refusal, in ms
+ *  PIECE    payload length  offset in the engine snapshot  payload bytes
+ *  END      zero            length of the engine snapshot  state hash
  * </pre>
  */
 final class MemberSnapshotLayout {

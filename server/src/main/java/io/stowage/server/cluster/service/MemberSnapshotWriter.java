@@ -10,7 +10,7 @@ import io.stowage.server.cluster.session.ClusterSessions;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes the state of a member as frames. */
+/** Serialises a member's client sessions and engine state into the frames of a cluster snapshot. */
 final class MemberSnapshotWriter {
     /** Receives the snapshot's frames in order. */
     @FunctionalInterface

@@ -442,8 +442,8 @@ public final class StowageService implements ClusteredService {
     }
 
     /**
-     * Handles {@code RaiseMembers}, sent once all members accept a higher feature level. Each member applies the same
-     * entry.
+     * Raises the feature level as a {@code RaiseMembers} message requests, or refuses a truncated one. It is sent once
+     * all members accept the higher level, and each member applies it.
      */
     private void onRaise(
             final ClusterSession session, final long timestamp, final DirectBuffer buffer, final int offset) {
@@ -471,8 +471,9 @@ public final class StowageService implements ClusteredService {
     }
 
     /**
-     * Skips the chunk IDs that a copied initial state may not know. This bypasses the replicated log, which is safe
-     * because this member runs alone and the others start from its next snapshot.
+     * Raises the next chunk ID, to skip any that were assigned after the initial state was copied; needs feature level
+     * 3. This bypasses the replicated log, which is safe because this member runs alone and the others start from its
+     * next snapshot.
      */
     private void raiseChunkIds() {
         if (upgrade.raiseStandalone(raiseEntry(engine.timestampMs())) >= FeatureLevel.V0_3) {

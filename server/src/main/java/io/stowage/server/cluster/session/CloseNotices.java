@@ -34,7 +34,7 @@ final class CloseNotices {
         this.event = event;
     }
 
-    /** Takes over the channel of a closed session. */
+    /** Takes over the reply channel of a closed session, and queues a notice of the closure for its client. */
     void add(final long sessionId, final ReplyChannel channel) {
         final EndReason why = EndReason.NOT_RESUMED;
         final DirectBuffer frame =

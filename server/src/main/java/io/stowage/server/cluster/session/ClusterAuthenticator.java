@@ -177,7 +177,10 @@ public final class ClusterAuthenticator implements Authenticator {
         sessionProxy.reject();
     }
 
-    /** Returns whether a response contains a valid proof. A client may send several, one for each of its secrets. */
+    /**
+     * Returns whether a challenge response proves knowledge of an accepted secret. A client may send one proof for each
+     * of its secrets; the first four are checked.
+     */
     private boolean hasValidProof(final long sessionId, final Handshake handshake, final byte[] answers) {
         final UnsafeBuffer buffer = new UnsafeBuffer(answers);
         int offset = 0;

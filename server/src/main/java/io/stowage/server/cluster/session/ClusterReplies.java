@@ -195,7 +195,10 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** Sends or queues a frame for a session. Does nothing on a follower. */
+    /**
+     * Sends or queues a frame for a session, or sends a BUSY refusal if it is too long for the channel. Does nothing on
+     * a follower.
+     */
     void send(final ClusterSession session, final DirectBuffer buffer, final int offset, final int length) {
         if (!trySend(session, buffer, offset, length)) {
             replyIsTooLong(session, buffer, offset, length);

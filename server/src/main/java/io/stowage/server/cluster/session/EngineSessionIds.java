@@ -4,14 +4,16 @@ import io.stowage.codecs.Role;
 import io.stowage.engine.state.FeatureLevel;
 
 /**
- * Maps sessions to the session IDs that a member's journal and engine use. A chunk's session with a higher ID
+ * Maps sessions to the 64-bit session IDs that a member's journal and engine use. A chunk's session with a higher ID
  * supersedes its others, so Aeron sessions and datagram sessions must be numbered in one order:
  *
  * <pre>
- *   Aeron session of a chunk               cluster session ID &lt;&lt; 32
- *   datagram session of a chunk            newest cluster session ID at its opening &lt;&lt; 32 | counter, from 1
- *   other roles, or below feature level 2  cluster session ID
+ *   session of a chunk   upper 32 bits                                   lower 32 bits
+ *   Aeron                Aeron Cluster session ID                        zero
+ *   datagram             newest Aeron Cluster session ID when it opened  a counter, from 1
  * </pre>
+ *
+ * <p>Other roles, and all sessions below feature level 2, use the Aeron Cluster session ID unchanged.
  */
 public final class EngineSessionIds {
     private EngineSessionIds() {}

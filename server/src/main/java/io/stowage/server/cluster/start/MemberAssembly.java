@@ -76,7 +76,10 @@ import org.slf4j.LoggerFactory;
 public final class MemberAssembly implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberAssembly.class);
 
-    /** A member is ready while it lags less than this, which allows for normal lag under load. */
+    /**
+     * The backlog of committed but unapplied log below which a member counts as ready. It allows for normal lag under
+     * load.
+     */
     private static final long CAUGHT_UP_BYTES = 16 << 20;
 
     private static final String CLUSTER = "cluster";
@@ -143,7 +146,9 @@ public final class MemberAssembly implements AutoCloseable {
         status.waitsFor(this::notReadyReason);
     }
 
-    /** The parts that start only once the member may vote. */
+    /**
+     * Starts the archive, engine, consensus module and their background tasks, once the member may vote in elections.
+     */
     private final class Voter implements Participant {
         @Override
         public void start(final ResourceStack opened) {
@@ -246,8 +251,8 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     /**
-     * Records the configured limits. Changed limits apply from the cluster snapshot that was loaded, of which this
-     * member keeps a local copy.
+     * Writes the configured engine limits to the data directory. Changed limits apply from the cluster snapshot that
+     * was loaded, of which this member keeps a local copy.
      */
     private void recordLimits() {
         final Limits before = LimitsFile.read(ctx.directory());

@@ -12,7 +12,7 @@ import org.agrona.concurrent.NanoClock;
  * matches the system clock. Thread-safe.
  */
 final class SlewingClock implements ClusterClock {
-    /** The correction is at most the elapsed time divided by this. */
+    /** Limits the correction towards the system clock to the elapsed time divided by this, that is to 10 %. */
     private static final long SLEW_SHARE = 10;
 
     private final EpochClock epochClock;

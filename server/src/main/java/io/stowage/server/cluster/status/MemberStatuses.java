@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
-/** The latest report of each member, this one included, with its lag. One thread writes; any thread reads, without blocking. */
+/**
+ * The latest health report of each cluster member, this one included, with its replication lag. One thread writes; any
+ * thread reads, without blocking.
+ */
 public final class MemberStatuses {
     static final long VALID_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -18,7 +21,7 @@ public final class MemberStatuses {
 
     private final Map<Integer, Report> reports = new ConcurrentSkipListMap<>();
 
-    /** When the most advanced member was first known to have reached a position. */
+    /** Maps a log position to the time when the most advanced member was first known to have reached it. */
     private final NavigableMap<Long, Long> reachedAtNs = new TreeMap<>();
 
     private record Report(MemberStatus status, long receivedNs) {}
@@ -57,7 +60,10 @@ public final class MemberStatuses {
         reports.put(status.member(), new Report(withLag, nowNs));
     }
 
-    /** Records the highest position, against which later reports are measured. */
+    /**
+     * Records the highest log position of any joined member with the current time, from which the lag in later reports
+     * is computed.
+     */
     void samplePosition(final long nowNs) {
         current(nowNs).stream()
                 .filter(MemberStatus::joined)

@@ -22,7 +22,10 @@ final class CephTable {
 
     private static final Pattern PROMPT = Pattern.compile("\\s*+(\\S++ ){0,3}\\S*[$#]( .*)?");
 
-    /** A child is indented by four columns or more; IDs that are aligned left shift a row by up to two. */
+    /**
+     * The minimum extra indentation, in columns, that marks a row as a child. Ceph indents by four or more, and
+     * left-aligned IDs shift a row by up to two.
+     */
     private static final int MIN_INDENT = 3;
 
     private final List<String> headings;

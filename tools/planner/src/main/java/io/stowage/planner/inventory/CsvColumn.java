@@ -35,7 +35,7 @@ enum CsvColumn {
             "(disk|drive|space|storage|size|capacity|total|percent|pct)+(free|available|remaining|left)|(free|available|avail|remaining)(disk|space|storage|size|capacity|percent|pct)+|remaining|unused|espacelibre|espaciolibre|freierspeicher(platz)?"),
     CLASS("class|deviceclass|disktype|drivetype|type|tier|media|klasse|typ|classe|clase|tipo"),
     STATE("state|status|zustand|etat|estado"),
-    /** Free text, of which only words that indicate a failure are used. */
+    /** A free-text disk health column, in which only words that indicate a failure are used. */
     HEALTH("health|healthstatus|smart|smartstatus|condition");
 
     /**

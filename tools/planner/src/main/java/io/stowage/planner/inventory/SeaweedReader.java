@@ -92,8 +92,9 @@ final class SeaweedReader implements SystemReader {
         }
 
         /**
-         * Returns the volume slots used by EC shards, which the printed totals omit. Shards occupy the slots that are
-         * neither free nor volumes, although some versions count those as free.
+         * Estimates the volume slots (SeaweedFS's unit of disk space) used by erasure-coded shards, which the printed
+         * totals omit: the slots that are neither free nor volumes, or the equivalent of the listed shards if that is
+         * more.
          */
         double shardSlots() {
             return shardCount == 0 && listsVolumes

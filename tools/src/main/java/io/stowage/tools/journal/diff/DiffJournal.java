@@ -73,7 +73,6 @@ public final class DiffJournal implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public DiffJournal() {}
 
     @Override

@@ -23,7 +23,6 @@ public final class JournalSource {
     @Parameters(index = "0", paramLabel = "DIR", description = "Data directory of the server.")
     private Path directory = Path.of("");
 
-    /** Instantiated by picocli. */
     public JournalSource() {}
 
     /** Returns the data directory, and throws if it has no journal. */

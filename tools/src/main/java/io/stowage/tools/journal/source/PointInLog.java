@@ -34,7 +34,6 @@ public record PointInLog(long position, long timestampMs) {
 
     /** Parses a log position, with or without thousands separators. */
     public static final class PositionConverter implements ITypeConverter<Long> {
-        /** Instantiated by picocli. */
         public PositionConverter() {}
 
         @Override
@@ -56,7 +55,6 @@ public record PointInLog(long position, long timestampMs) {
 
     /** Parses a number as a log position, and anything else as a time. */
     public static final class Converter implements ITypeConverter<PointInLog> {
-        /** Instantiated by picocli. */
         public Converter() {}
 
         @Override

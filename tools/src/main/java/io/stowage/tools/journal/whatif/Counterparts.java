@@ -6,11 +6,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A multiset of segment locations in the what-if run. It holds the counterparts of the segments that one extent manager
- * has on one chunk, in one space class, in the recorded run.
+ * Counts where a replay with changed settings (the what-if run) placed the segments that, in the recorded history, one
+ * extent manager has on one chunk in one space class.
  */
 final class Counterparts {
-    /** The chunk ID that marks a segment as absent from one of the two runs. */
+    /**
+     * The placeholder chunk ID for a segment that exists only in the recorded history or only in the what-if replay.
+     */
     static final int NOWHERE = 0;
 
     private final TreeMap<SegmentLocation, Long> locations = new TreeMap<>();
@@ -76,8 +78,8 @@ final class Counterparts {
     }
 
     /**
-     * Chooses the location to remove a segment from, since a recorded command does not identify the segment. Prefers
-     * the wanted size, then the location with the most segments.
+     * Returns the what-if location from which to remove a segment, since a recorded command does not identify one.
+     * Prefers the wanted segment size, then the location with the most segments. Throws if there is none.
      */
     SegmentLocation fullest(final long wantedBytes) {
         @Nullable SegmentLocation best = null;

@@ -78,7 +78,7 @@ final class Frames {
         return frames;
     }
 
-    /** Encodes row changes as space deltas. */
+    /** Encodes signed changes of per-chunk usage as {@code SpaceDelta} frames, with the original command's sender. */
     List<DirectBuffer> delta(final DirectBuffer original, final long version, final ReportRows rows) {
         final List<DirectBuffer> frames = new ArrayList<>();
         final List<Map.Entry<Cell, Row>> all = List.copyOf(rows.all().entrySet());
@@ -128,8 +128,9 @@ final class Frames {
     }
 
     /**
-     * Returns a copy of a spread report with the oldest safety version, which the engine accepts but does not rely on.
-     * The report describes the recorded placement, and its version may not exist in the what-if run.
+     * Returns a copy of an extent manager's fault tolerance report with its version set to 1, so that the engine
+     * accepts it but treats it as outdated. The report describes the recorded placement, not that of the what-if
+     * replay.
      */
     static DirectBuffer outdatedSpreadReport(final DirectBuffer original) {
         final UnsafeBuffer copy = copy(original, original.capacity());

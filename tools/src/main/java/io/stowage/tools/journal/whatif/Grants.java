@@ -20,9 +20,9 @@ final class Grants {
     /**
      * The fields of a requested item that the comparison needs.
      *
-     * @param spaceClass {@code tier << 2 | provision << 1 | priority}.
-     * @param perExtent the segments per extent; 1 for a reposition.
-     * @param replace the chunk that a reposition moves a segment from; otherwise 0.
+     * @param spaceClass a bit field: tier in bit 2, thick or thin in bit 1, priority in bit 0.
+     * @param perExtent the segments per extent; 1 for a rebuild or move.
+     * @param replace the chunk whose segment is rebuilt or moved; otherwise 0.
      */
     record Requested(int spaceClass, int perExtent, int replace) {}
 

@@ -26,7 +26,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The output of {@code journal what-if}: the recorded and what-if runs side by side, as text or JSON. */
+/**
+ * The output of {@code journal what-if}: the recorded history and its replay with changed settings side by side, as
+ * text or JSON.
+ */
 final class HistoriesPage implements Page {
     private static final int MAX_LINE_LENGTH = 400;
 
@@ -51,7 +54,7 @@ final class HistoriesPage implements Page {
         this.keepsExtra = keepsExtra;
     }
 
-    /** A table row with one figure's value in both runs. */
+    /** A table row with one figure's value in the recorded history and in the what-if replay. */
     private record Line(String name, Object was, Object whatIf) {}
 
     @Override

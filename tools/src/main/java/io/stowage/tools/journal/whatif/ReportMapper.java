@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Applies an extent manager's recorded reports and deltas to its segment pairs, and computes what it would have
- * reported in the what-if run.
+ * Converts an extent manager's recorded space reports and corrections into those that it would have sent in the what-if
+ * replay, and updates the mapping between the two placements.
  */
 final class ReportMapper {
     private static final int THIN = 2;
@@ -44,7 +44,10 @@ final class ReportMapper {
         return whatIfRows();
     }
 
-    /** Applies a recorded delta, and returns the equivalent delta in the what-if run. */
+    /**
+     * Applies a recorded change of per-chunk usage to the segment mapping, and returns the equivalent change for the
+     * chunks of the what-if replay.
+     */
     ReportRows change(final ReportRows recorded) {
         final ReportRows other = new ReportRows();
         final ReportRows left = new ReportRows();

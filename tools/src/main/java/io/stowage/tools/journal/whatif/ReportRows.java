@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
-/** Rows of a report, or of a delta, summed up by chunk and space class. */
+/**
+ * The segment and byte counts of a space report, or of a correction to one, summed by chunk and space class (tier,
+ * provisioning and priority).
+ */
 final class ReportRows {
     private static final MessageHeaderDecoder HEADER = new MessageHeaderDecoder();
     private static final int THIN = 2;
@@ -18,9 +21,9 @@ final class ReportRows {
     private final TreeMap<Cell, Row> rows = new TreeMap<>();
 
     /**
-     * The totals of a report row, or the signed changes of a delta row.
+     * The segments and bytes of one chunk and space class: totals in a report, or signed changes in a correction.
      *
-     * @param rxSegments the incoming segments of running repositions.
+     * @param rxSegments the segments that are still being copied to the chunk.
      */
     record Row(long segments, long bytes, long rxSegments, long rxBytes) {
         static final Row NONE = new Row(0, 0, 0, 0);

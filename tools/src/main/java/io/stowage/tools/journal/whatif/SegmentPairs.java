@@ -25,10 +25,10 @@ final class SegmentPairs {
     }
 
     /**
-     * A chunk and space class, normally of the recorded run.
+     * A map key made of a chunk, normally of the recorded history, and a space class.
      *
-     * @param chunk the chunk ID, or {@link Counterparts#NOWHERE} for segments that exist only in the what-if run.
-     * @param spaceClass {@code tier << 2 | provision << 1 | priority}.
+     * @param chunk the chunk ID, or {@link Counterparts#NOWHERE} for segments that exist only in the what-if replay.
+     * @param spaceClass a bit field: tier in bit 2, thick or thin in bit 1, priority in bit 0.
      */
     record Cell(int chunk, int spaceClass) implements Comparable<Cell> {
         @Override
@@ -38,7 +38,10 @@ final class SegmentPairs {
         }
     }
 
-    /** The segments and reposition destinations granted under one space version that no report covers yet. */
+    /**
+     * The new segments, and the destinations of segment copies ({@code rx}), that were reserved under one version
+     * number and that no space report includes yet.
+     */
     private record Pending(TreeMap<Cell, Counterparts> segments, TreeMap<Cell, Counterparts> rx) {
         private Pending() {
             this(new TreeMap<>(), new TreeMap<>());
@@ -50,14 +53,17 @@ final class SegmentPairs {
     }
 
     /**
-     * A granted reposition that will move a segment off a chunk.
+     * A granted rebuild or move that will take a segment off a chunk.
      *
-     * @param destination the destination chunk in the recorded run.
-     * @param isInBoth whether the what-if run granted the reposition too.
+     * @param destination the destination chunk in the recorded history.
+     * @param isInBoth whether the what-if replay granted it too.
      */
     private record Departure(int destination, boolean isInBoth) {}
 
-    /** Records a segment that one or both runs granted. */
+    /**
+     * Records a newly reserved segment, pairing its recorded chunk ({@code cell}) with its {@code location} in the
+     * what-if replay. Either side may have refused it.
+     */
     void granted(final long version, final boolean isRx, final Cell cell, final SegmentLocation location) {
         bag(pending.computeIfAbsent(version, key -> new Pending()).of(isRx), cell)
                 .add(location, 1);
@@ -67,12 +73,15 @@ final class SegmentPairs {
         }
     }
 
-    /** Records that a reposition in the recorded run will move a segment off a chunk. */
+    /** Records that a rebuild or move in the recorded history will take a segment off a chunk. */
     void addDeparture(final Cell from, final int destination, final boolean isInBoth) {
         departures.computeIfAbsent(from, key -> new ArrayDeque<>()).add(new Departure(destination, isInBoth));
     }
 
-    /** Discards the pending departures from one chunk to {@code destination}, after a reposition was cancelled. */
+    /**
+     * Forgets the pending moves to {@code destination} from the first source chunk that has any in this space class.
+     * Called when a move is cancelled.
+     */
     void cancelDeparture(final int destination, final int spaceClass) {
         for (final Map.Entry<Cell, Deque<Departure>> each : departures.entrySet()) {
             if (each.getKey().spaceClass() == spaceClass
@@ -101,8 +110,8 @@ final class SegmentPairs {
     }
 
     /**
-     * Marks the grants of all space versions below {@code version} as reported. Segments that only the what-if run
-     * granted are dropped unless {@code keepsExtra} is set.
+     * Marks all segments reserved under version numbers below {@code version} as included in a space report. Segments
+     * that only the what-if replay granted are dropped unless {@code keepsExtra} is set.
      */
     void cover(final long version, final boolean keepsExtra) {
         final Map<Long, Pending> covered = pending.headMap(version, false);
@@ -122,17 +131,26 @@ final class SegmentPairs {
         });
     }
 
-    /** Returns the counterparts of the reported segments, keyed by recorded chunk and class. */
+    /**
+     * Returns the what-if locations of the reported segments, keyed by their chunk and space class in the recorded
+     * history.
+     */
     Map<Cell, Counterparts> segments() {
         return segments;
     }
 
-    /** Returns the counterparts of the reported running repositions, keyed by recorded destination and class. */
+    /**
+     * Returns the what-if destinations of the reported segment copies in progress, keyed by their destination and space
+     * class in the recorded history.
+     */
     Map<Cell, Counterparts> rx() {
         return rx;
     }
 
-    /** Completes repositions, by converting incoming (rx) segments at their destination into regular ones. */
+    /**
+     * Converts {@code count} segments that were being copied to a chunk into stored ones, and notifies the listener of
+     * each one's what-if location.
+     */
     void completeRepositions(
             final Cell cell, final long count, final long bytes, final Counterparts.Listener listener) {
         for (long i = 0; i < count; i++) {
@@ -161,8 +179,8 @@ final class SegmentPairs {
     }
 
     /**
-     * Adds reported segments whose grants were not part of the replay. They are assumed to be on the same chunk in both
-     * runs.
+     * Adds reported segments whose reservations were not part of the replay. They are assumed to be on the same chunk
+     * in the recorded history and the what-if replay.
      */
     void addUntracked(final boolean isRx, final Cell cell, final long count, final long bytes) {
         if (count > 0) {
@@ -171,7 +189,10 @@ final class SegmentPairs {
         }
     }
 
-    /** Removes the incoming (rx) segments of repositions that were abandoned. */
+    /**
+     * Removes {@code count} segments whose copy to a chunk was abandoned, and notifies the listener of each one's
+     * what-if location.
+     */
     void abandonRepositions(final Cell cell, final long count, final long bytes, final Counterparts.Listener listener) {
         for (long i = 0; i < count; i++) {
             final SegmentLocation location = at(true, cell).fullest(bytes);
@@ -181,8 +202,9 @@ final class SegmentPairs {
     }
 
     /**
-     * Removes segments from a chunk of the recorded run. After a reposition, the what-if run loses a segment on that
-     * same chunk, because the chunk was the reason for the move. Otherwise it loses the counterpart, wherever that is.
+     * Removes segments from a chunk of the recorded history, and notifies the listener of what the what-if replay
+     * loses. For a deletion, that is the paired segment. For a move, it is preferably a segment on the same chunk,
+     * which was the reason for the move, or nothing if the replay refused the move.
      */
     void remove(final Cell cell, final long count, final long bytes, final Counterparts.Listener listener) {
         for (long i = 0; i < count; i++) {
@@ -204,8 +226,8 @@ final class SegmentPairs {
     }
 
     /**
-     * Removes a what-if segment from the cell's own chunk, swapping counterparts with another cell if necessary. If
-     * that chunk has none, removes any counterpart of the cell. Returns the location removed.
+     * Removes a segment that the what-if replay has on {@code cell}'s chunk, re-pairing segments if necessary. If it
+     * has none there, removes any segment paired with {@code cell}. Returns the location removed.
      */
     private SegmentLocation takeFromSameChunk(final Cell cell, final long bytes) {
         final SegmentLocation here = at(false, cell).on(cell.chunk());
@@ -228,8 +250,8 @@ final class SegmentPairs {
     }
 
     /**
-     * Handles a reposition that the what-if run refused: its segment stays where it is, and becomes the counterpart of
-     * the recorded run's new copy.
+     * Handles a recorded move that the what-if replay refused: the replay's segment stays where it is, and is paired
+     * with the recorded move's destination.
      */
     private void keep(final Cell cell, final Departure departure, final long bytes) {
         final SegmentLocation stays = take(cell, at(false, cell).fullest(bytes));
@@ -251,7 +273,10 @@ final class SegmentPairs {
         void onPair(Cell cell, SegmentLocation location, long segments);
     }
 
-    /** Visits all pairs of segments, whether reported or only granted. Running repositions are omitted. */
+    /**
+     * Visits the recorded and what-if locations of all segments, whether reported or only reserved. Copies in progress
+     * are omitted.
+     */
     void visit(final Visitor visitor) {
         segments.forEach(
                 (cell, bag) -> bag.locations().forEach((location, count) -> visitor.onPair(cell, location, count)));
@@ -261,7 +286,7 @@ final class SegmentPairs {
                                 bag.locations().forEach((location, count) -> visitor.onPair(cell, location, count))));
     }
 
-    /** Removes all of this extent manager's segments from both runs. */
+    /** Forgets all of this extent manager's segments, reservations and pending moves. */
     void clear() {
         removeThinShares(segments);
         pending.values().forEach(open -> removeThinShares(open.segments()));
@@ -290,7 +315,10 @@ final class SegmentPairs {
         return isRx ? rx : segments;
     }
 
-    /** Returns the counterparts of a cell's reported segments, which must exist. */
+    /**
+     * Returns the what-if locations of a recorded chunk's reported segments, or of its incoming copies if {@code isRx}.
+     * Throws if there is no entry.
+     */
     private Counterparts at(final boolean isRx, final Cell cell) {
         return Objects.requireNonNull(reported(isRx).get(cell), "nothing is reported there");
     }

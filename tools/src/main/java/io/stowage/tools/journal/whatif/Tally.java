@@ -57,7 +57,7 @@ final class Tally {
         return allocations;
     }
 
-    /** Returns the number of reposition items with each result. */
+    /** Returns the number of requested rebuilds and moves with each result. */
     Map<ResultCode, Long> repositions() {
         return repositions;
     }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Estimates the thin usage that the chunks would measure in the what-if run. A recorded measurement is spread evenly
- * over the chunk's thin segments, and each counterpart is assumed to be equally full. Bytes beyond the segments'
- * nominal size belong to untracked segments, and stay on the same chunk.
+ * Estimates the bytes written to thin segments that each chunk would measure in the what-if replay. A recorded
+ * measurement is spread evenly over the chunk's thin segments, and each is assumed to be equally full at its what-if
+ * location. Bytes beyond the segments' nominal size belong to untracked segments, and stay on the same chunk.
  */
 final class ThinShares {
     private static final int THIN = 2;
@@ -54,8 +54,8 @@ final class ThinShares {
     }
 
     /**
-     * Returns the written fraction of a recorded cell's thin segments, which is 0 before its first measurement.
-     * Segments that only the what-if run has get the mean of all chunks.
+     * Returns the written fraction of the thin segments of one recorded chunk and space class; 0 before the first
+     * measurement. Segments that only the what-if replay has get the mean of all chunks.
      */
     private double writtenShare(final Cell cell) {
         if (cell.chunk() != Counterparts.NOWHERE) {

@@ -61,7 +61,7 @@ final class Translator {
         return skippedCount;
     }
 
-    /** Returns the segment pairs of all extent managers. */
+    /** Returns each extent manager's mapping from recorded segment locations to those of the what-if replay. */
     Iterable<SegmentPairs> segmentPairs() {
         return segmentPairs.values();
     }
@@ -195,7 +195,10 @@ final class Translator {
         return chunks.isEmpty() ? List.of() : List.of(frames.free(frame, isRx, chunks));
     }
 
-    /** Pairs the segments that the two runs granted for one reservation. */
+    /**
+     * Pairs, in order, the segments that the recorded history and the what-if replay granted for one reservation
+     * request.
+     */
     void pair(
             final DirectBuffer frame,
             final List<Requested> requested,

@@ -134,8 +134,8 @@ final class TwoHistories {
     }
 
     /**
-     * Applies translated frames to the what-if engine. The last one gets the entry's position, so that fences mean the
-     * same in both runs, and the others the positions just before it.
+     * Applies translated frames to the what-if engine. The last one gets the entry's log position, so that positions
+     * quoted in later keepalives mean the same in both engines. The others get the positions just before it.
      */
     private void applyToOther(final JournalEntry entry, final List<DirectBuffer> frames) {
         for (int i = 0; i < frames.size(); i++) {

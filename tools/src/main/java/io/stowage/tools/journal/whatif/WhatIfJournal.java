@@ -84,7 +84,6 @@ public final class WhatIfJournal implements Runnable {
     @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
-    /** Instantiated by picocli. */
     public WhatIfJournal() {}
 
     @Override

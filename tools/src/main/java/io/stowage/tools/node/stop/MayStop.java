@@ -101,8 +101,9 @@ public final class MayStop extends ClientCommand {
     }
 
     /**
-     * Infers the answer from space totals when the server is too busy for a full check. The inference assumes that
-     * every extent survives the loss of one node, so a "yes" becomes "not known" if spread reports disprove that.
+     * Infers from space totals whether the nodes may stop, for when the server is too busy for a full check. This
+     * assumes that every extent survives the loss of one node, so a "yes" becomes "not known" if the extent managers
+     * report otherwise.
      */
     private static StopReport inferred(final BlockingOperator state, final StopSet set) {
         final String busy = "too many checks are running, so the extent managers were not asked";
@@ -131,7 +132,10 @@ public final class MayStop extends ClientCommand {
         }
     }
 
-    /** Extends an existing hold. It is kept regardless of the new answer, because the nodes may already be down. */
+    /**
+     * Renews the lock that keeps these nodes in maintenance, and rechecks whether they may stop. The lock is kept
+     * regardless of the answer, because the nodes may already be down.
+     */
     private static StopReport extend(final StopSession session, final StopSet set, final String id) {
         final StopLock lock = Unlock.find(session.lock(), id);
         if (!set.isHeldBy(lock)) {

@@ -25,13 +25,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Performs a rolling restart, one group of nodes at a time, holding the stop lock throughout. Every wait renews the
- * lock, and aborts the roll if the lock was lost.
+ * Performs a rolling restart, one group of nodes at a time. Throughout, it holds the stop lock, which lets only one
+ * operator at a time take nodes down. Every wait renews the lock, and aborts the restart if the lock was lost.
  */
 final class Roll {
     /**
-     * The command name shown in the lock after a roll has failed. Only such a lock may be taken over by another
-     * process.
+     * The command name recorded in the cluster's stop lock after a rolling restart has failed. A resumed restart takes
+     * over only a lock with this name.
      */
     static final String STOPPED = "node roll (stopped)";
 
@@ -57,10 +57,10 @@ final class Roll {
     }
 
     /**
-     * Restarts the given groups in order, and returns the exit code.
+     * Restarts the given groups of nodes in order, and returns the exit code.
      *
      * @param all all groups of the cluster.
-     * @param isResumed whether to take over the hold left by this user's failed roll.
+     * @param isResumed whether to take over the lock and node maintenance that this user's failed rolling restart left.
      */
     int run(final List<RollGroup> groups, final List<RollGroup> all, final boolean isResumed) {
         boolean isHeld = isResumed && adopt(groups.getFirst());
@@ -89,7 +89,10 @@ final class Roll {
         return ExitCode.OK;
     }
 
-    /** Takes over the lock of a stopped roll. Returns whether it still holds this group. */
+    /**
+     * Takes over the lock left by this user's failed rolling restart, if there is one. Returns whether that lock still
+     * keeps this group's nodes in maintenance.
+     */
     private boolean adopt(final RollGroup group) {
         final StopLock lock = session.lock().orElse(null);
         if (lock == null || !lock.holder().equals(StopSession.holder(STOPPED))) {
@@ -100,7 +103,10 @@ final class Roll {
         return set.isHeldBy(lock);
     }
 
-    /** Ends the nodes' maintenance hold but keeps the lock. Returns the server's time just before that. */
+    /**
+     * Takes or renews the stop lock without any nodes, which ends the maintenance that it kept them in. Returns the
+     * server's time just before that.
+     */
     private long endHold() {
         final long nowMs = serverTimeMs();
         session.send(StopMode.LOCK, StopSet.EMPTY);
@@ -134,11 +140,11 @@ final class Roll {
     }
 
     /**
-     * Makes one attempt to put the group in maintenance with an approved stop check. Returns what to wait for, or empty
-     * on success.
+     * Makes one attempt to put the group's nodes in maintenance, provided that all data stays readable and the cluster
+     * keeps its majority without them. Returns what to wait for, or empty on success.
      */
     private Optional<String> hold(final RollGroup group, final boolean isResumed, final List<String> membersUp) {
-        // The nodes of a kept hold may be down, and must stay in maintenance.
+        // Nodes that a failed attempt left in maintenance may be down, and must stay in maintenance.
         final boolean keepsHold = isResumed && session.isHolding();
         if (!keepsHold) {
             set = session.call(group::stopSet);
@@ -170,8 +176,8 @@ final class Roll {
     }
 
     /**
-     * Aborts the roll if waiting cannot make the stop safe. This needs two such results in a row, because a repair may
-     * finish between the stop check and the state query.
+     * Aborts the rolling restart if waiting cannot make it safe to stop the group. This needs two such results in a
+     * row, because a repair may finish between the safety check and the state query.
      */
     private void failIfPermanentlyBlocked(final StopReport report) {
         final boolean isPermanentlyBlocked = session.call(state -> RollWaits.isPermanentlyBlocked(state, report, set));
@@ -209,8 +215,8 @@ final class Roll {
     }
 
     private StopResult renewHold() {
-        // An operator who ends the maintenance of a held node takes it out of the set; a renewal would begin a new
-        // hold.
+        // If an operator ends a node's maintenance, the lock no longer covers it. Count the nodes first, because a
+        // renewal would add it again.
         final int held = session.lock().map(StopLock::nodes).orElse(0);
         final StopResult result = session.send(StopMode.HOLD, set);
         if (!result.held() || held != set.nodes().size()) {
@@ -241,8 +247,8 @@ final class Roll {
     }
 
     /**
-     * Reports a failed roll and how to resume it. An active hold is kept, because its nodes may be down; otherwise the
-     * lock is released.
+     * Reports a failed rolling restart and how to resume it. If the lock keeps nodes in maintenance, it stays, because
+     * they may be down; otherwise it is released.
      */
     private void stop(final RollGroup group, final RuntimeException failure, final String resumeFrom) {
         final String state = session.isHolding() ? keepHold() : release();

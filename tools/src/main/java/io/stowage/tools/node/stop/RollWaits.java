@@ -30,21 +30,26 @@ final class RollWaits {
      * as healthy until its session times out.
      */
     enum Evidence {
-        /** A new incarnation, and a keepalive after the command. */
+        /**
+         * The chunk's daemon has restarted (it has a new incarnation number), and has sent a keepalive after the
+         * restart command.
+         */
         RESTART,
-        /** A keepalive after the command. */
+        /** The chunk has sent a keepalive after the restart command, whether or not its daemon restarted. */
         KEEPALIVE
     }
 
     private RollWaits() {}
 
     /**
-     * Checks whether the chunks are back in service after the restart command.
+     * Returns a phrase that lists the chunks not yet back in service after the restart command, or empty if all are
+     * back.
      *
      * @param before the chunks as they were before the command.
      * @param endedMs the server time when the command ended.
-     * @param firstKeepAliveMs the time of each chunk's first keepalive after {@code endedMs}, accumulated across calls. The
-     *     server timestamps a keepalive at its next tick, so only a second one was certainly sent after the command.
+     * @param firstKeepAliveMs the time of each chunk's first keepalive after {@code endedMs}, accumulated across calls.
+     *     The server timestamps a keepalive at its next tick, so only a second one was certainly sent after the
+     *     command.
      */
     static Optional<String> chunks(
             final Fleet fleet,
@@ -81,8 +86,8 @@ final class RollWaits {
     }
 
     /**
-     * Checks for full redundancy, based on reports that every extent manager with data sent after server time
-     * {@code sinceMs}.
+     * Returns empty if all data has full redundancy according to what the extent managers reported after server time
+     * {@code sinceMs}. Otherwise names the report or repair to wait for.
      */
     static Optional<String> redundancy(final BlockingQueries state, final long sinceMs) {
         // Read before the ages, so that a report can only seem older than it is.
@@ -116,8 +121,8 @@ final class RollWaits {
     }
 
     /**
-     * Checks that the stop is approved. If it would leave extents without redundancy, pending spread repair must finish
-     * first.
+     * Returns empty if the nodes may stop now, and otherwise what to wait for. Even a safe stop waits if it would leave
+     * extents without redundancy while moves to spread extents more widely are pending.
      */
     static Optional<String> approval(final BlockingQueries state, final StopReport report) {
         final boolean isYes = report.answer() == Answer.YES;
@@ -143,7 +148,10 @@ final class RollWaits {
                 + ": " + (isYes ? String.join("; ", report.cautions()) : report.summary()));
     }
 
-    /** Returns whether the stop is not approved, and no repair, report or maintenance in progress could change that. */
+    /**
+     * Returns whether stopping these nodes is not known to be safe, and no repair, report or maintenance in progress
+     * could change that.
+     */
     static boolean isPermanentlyBlocked(final BlockingQueries state, final StopReport report, final StopSet set) {
         if (report.answer() != Answer.NO) {
             return report.answer() == Answer.NOT_KNOWN && report.isPermanentlyUnknown();

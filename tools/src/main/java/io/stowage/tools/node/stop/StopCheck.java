@@ -35,7 +35,9 @@ import java.util.stream.Stream;
  * are on different hosts. The answer is "not known" unless these facts decide it.
  */
 public final class StopCheck {
-    /** The result of a stop check. The names appear in the JSON output, and scripts rely on them. */
+    /**
+     * Whether all data stays readable if the nodes stop. The names appear in the JSON output, and scripts rely on them.
+     */
     public enum Answer {
         YES,
         NO,

@@ -39,7 +39,10 @@ record StopReport(
         List<StopResult.Em> ems,
         boolean awaitsCount) {
 
-    /** Infers the answer from the totals of the space reports alone. */
+    /**
+     * Infers whether the nodes may stop from the server's per-chunk totals and known faults, without asking the extent
+     * managers.
+     */
     static StopReport inferred(final BlockingQueries state, final StopSet set) {
         final Fleet fleet = Fleet.of(state);
         final StopCheck check = new StopCheck(state, fleet, set.chunks(fleet));

@@ -30,16 +30,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * The client side of a stop check or of the stop lock. It retries requests during a leader failover. It also detects a
- * lost lock, which the server would otherwise silently grant again.
+ * Sends the requests that check whether nodes may stop, and that take the cluster-wide lock for stopping them. It
+ * retries during a leader failover. It also detects a lost lock, which the server would otherwise silently grant again.
  */
 final class StopSession {
-    /** How long a command without a hold to protect waits for a new leader. */
+    /**
+     * How long {@code node may-stop} and dry runs retry while the server is unreachable, as during a leader election.
+     */
     static final long FAILOVER_MS = 60_000;
 
     /**
-     * The lifetime of a check, renewed by every request. A killed command occupies one of the server's check slots for
-     * this long.
+     * How long the server keeps a lock-free {@code may-stop} check after its last request. A killed command counts
+     * towards the limit on concurrent checks for this long.
      */
     private static final long CHECK_MS = 20_000;
 
@@ -48,7 +50,10 @@ final class StopSession {
     private static final long FIRST_PAUSE_MS = 20;
     private static final long MAX_PAUSE_MS = 1_000;
 
-    /** How long to wait for an extent manager's count; the same as the server's timeout. */
+    /**
+     * How long to wait for an extent manager to count the extents that a stop would affect; the same as the server's
+     * timeout.
+     */
     private static final long COUNT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final BlockingOperator operator;
@@ -66,6 +71,8 @@ final class StopSession {
     private boolean isInterrupted;
 
     /**
+     * Creates a session with a random lock ID, without contacting the server.
+     *
      * @param command the command name that other operators see in the lock.
      * @param durationMs how long each request keeps the check or the lock.
      * @param retryTimeoutMs how long to retry while the server is unreachable.
@@ -163,8 +170,8 @@ final class StopSession {
     }
 
     /**
-     * Repeats a stop request until the extent managers have answered. Returns empty if the server is already running
-     * too many checks.
+     * Asks the server whether the nodes may stop, and polls until the answer is no longer pending. Returns empty if the
+     * server is already running too many checks.
      */
     Optional<StopReport> awaitAnswer(final StopMode mode, final StopSet set) {
         final long startNs = System.nanoTime();
@@ -183,7 +190,11 @@ final class StopSession {
         }
     }
 
-    /** Sends one stop request. Throws if it is refused, except for BUSY in {@code CHECK} mode, which is returned. */
+    /**
+     * Asks the server once whether the nodes may stop. Depending on {@code mode}, this also takes or renews the lock
+     * and puts them in maintenance. Throws if the lock was lost or the request is refused, except for BUSY in
+     * {@code CHECK} mode, which is returned.
+     */
     StopResult send(final StopMode mode, final StopSet set) {
         final StopRequest request = new StopRequest(
                 owner, mode, durationMs, holder, set.domain(), set.domain() == 0 ? set.ids() : List.of());
@@ -221,7 +232,10 @@ final class StopSession {
         }
     }
 
-    /** Ends the check, the lock and the hold. Returns false if the server was not reached; they then expire. */
+    /**
+     * Ends this session's check, releases its lock, and ends the maintenance that the lock kept nodes in. Returns false
+     * if the request failed; all three then expire on their own.
+     */
     boolean release() {
         try {
             call(state -> state.safety()

@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stowage node unlock}: releases or breaks the stop lock, and ends the maintenance that it holds. */
+/**
+ * {@code stowage node unlock}: releases or breaks the lock that lets only one operator at a time stop nodes, and ends
+ * the maintenance that it keeps them in.
+ */
 @Command(
         name = "unlock",
         description = "Release the stop lock of 'may-stop --hold' or 'roll', and end the maintenance that it holds.")
