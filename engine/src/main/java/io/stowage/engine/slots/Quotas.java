@@ -256,7 +256,10 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Checks that every quota row is linked and indexed, and that its allowance is within its bound. */
+    /**
+     * Checks that each quota for moves between tiers is in its extent manager's list and in the index, and that it
+     * allows no more moves than are counted as possibly running. It does not check the configured limits.
+     */
     public void verify() {
         int found = 0;
         for (int em = 0; em < ems.highWater(); em++) {

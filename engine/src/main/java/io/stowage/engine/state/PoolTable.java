@@ -16,6 +16,9 @@ import org.agrona.MutableDirectBuffer;
  *  80 from feature level 3 on: the {@link Run} fields of each tier, 8 bytes each
  *  then, from level 4 on: the {@link Feedback} fields of each tier, the {@link Mode}s, and elevateCorrection
  * </pre>
+ *
+ * <p>{@link Run} is the progress of balancing, {@link Feedback} holds the outcomes of requested moves, and
+ * {@link #elevateCorrection} is the free space of the PERFORMANCE tier that cannot be used.
  */
 public final class PoolTable extends RowTable {
     private static final int ID = 0;

@@ -262,8 +262,9 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /**
-     * Records that the engine has revoked this unresponsive extent manager's permits to run copies (slots). It has an
-     * effect only if the client could not know this.
+     * Records that the engine has revoked this extent manager's copy slots. If the client could not know that, because
+     * it has not connected since a restart or a backward clock step, its running copies are exempt from the check that
+     * each holds a slot.
      */
     void onExpired() {
         if (isExpiryUnknown) {

@@ -59,7 +59,11 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         return spec.strip().matches("(?is)https://.*|tls:(?!\\d+$).*");
     }
 
-    /** Parses the TLS endpoint of a server, or the list of those of a cluster's members. */
+    /**
+     * Parses the TLS endpoint of a server, or the list of those of a cluster's members.
+     *
+     * @param directory the server's data directory, if it is on this machine.
+     */
     public static Target tls(final String spec, final Path directory) {
         if (ServerChannel.isCluster(spec) || spec.equals(IPC) || spec.startsWith("aeron:")) {
             throw new ToolException(
