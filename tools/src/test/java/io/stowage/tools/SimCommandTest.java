@@ -196,7 +196,7 @@ class SimCommandTest {
         assertThat(result.status()).isZero();
         assertThat(result.out())
                 .contains("faults in all")
-                .containsPattern("\\d+ seeds? in \\d+ s, .* seeds a minute: every");
+                .containsPattern("\\d+ seeds? in \\d+ s, .* seeds a minute: all invariants hold");
     }
 
     @ParameterizedTest
