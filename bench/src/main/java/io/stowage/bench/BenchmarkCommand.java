@@ -23,8 +23,8 @@ abstract class BenchmarkCommand<R extends Report> implements Callable<Integer> {
     abstract R measure(PrintStream progress);
 
     /**
-     * Writes additional output, such as charts. It runs after the report is printed, so that a failure does not lose
-     * the results.
+     * A hook for additional output, such as charts; does nothing by default. It runs after the report is printed, so
+     * that a failure does not lose the results.
      */
     void afterPrinting(final R report) {}
 

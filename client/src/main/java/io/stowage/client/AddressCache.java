@@ -173,7 +173,8 @@ public final class AddressCache implements NameResolverAgent {
     }
 
     /**
-     * Supplies an address stored by an earlier run. It is used until a look-up succeeds.
+     * Supplies an address stored by an earlier run, for use until a look-up succeeds. It is ignored if an address is
+     * already cached.
      *
      * @param host the host name.
      * @param stored the address that the host had in that run.

@@ -57,7 +57,10 @@ public final class AsyncConnect implements AutoCloseable {
         }
     }
 
-    /** Polls the transport once. If the Aeron client is closed, reports that instead of the failure that it caused. */
+    /**
+     * Advances the connection attempt once; returns the transport if the session is open, otherwise null. If the Aeron
+     * client is closed, throws an exception that says so instead of the failure that this caused.
+     */
     private @Nullable Transport step() {
         restartProbe.onRequest();
         if (restartProbe.tryStartProbe(context.nanoClock().nanoTime())) {

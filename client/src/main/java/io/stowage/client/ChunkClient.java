@@ -178,9 +178,9 @@ public final class ChunkClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Returns whether the report of {@link #diskGone} has been sent.
+     * Returns whether the report of {@link #diskGone} has been sent at least once. It need not have reached the server.
      *
-     * @return false until a session has accepted it.
+     * @return false until it has been sent.
      */
     public boolean isDiskGoneTold() {
         return protocol.isDiskGoneTold();

@@ -67,7 +67,8 @@ record ClusterMembers(List<Member> members) {
     }
 
     /**
-     * Returns one member in Aeron Cluster's {@code ingressEndpoints} format. The index starts at 0 and wraps around.
+     * Returns one member as {@code id=host:port}. {@code index} is its position in the member list, modulo the list's
+     * size.
      */
     String ingressEndpoint(final int index) {
         final Member member = members.get(index % members.size());

@@ -97,7 +97,10 @@ final class ClusterTransportConnect implements TransportConnect {
         }
     }
 
-    /** Starts the search for the leader once the response channel is resolved; returns null until then. */
+    /**
+     * Starts the search for the leader once the response channel is resolved; returns null until then. Throws if the
+     * connect deadline has passed.
+     */
     private @Nullable LeaderSearch startSearch() {
         final boolean isOver = deadline.isExpired(context.nanoClock());
         final String responseChannel = Lookup.poll(responses);

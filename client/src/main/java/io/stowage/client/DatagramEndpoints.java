@@ -72,7 +72,10 @@ final class DatagramEndpoints {
         return isSent;
     }
 
-    /** Returns whether a request was sent to the given address. */
+    /**
+     * Returns whether {@code from} matches the address to which the latest request for some endpoint was sent. A
+     * wildcard destination matches any host with the same port.
+     */
     boolean wasSentTo(final InetSocketAddress from) {
         for (final Endpoint endpoint : endpoints) {
             final InetSocketAddress destination = endpoint.address;

@@ -117,7 +117,10 @@ final class DatagramTransport implements Transport {
         return send();
     }
 
-    /** Sends the last frame under the next sequence number. */
+    /**
+     * Sends or resends the most recently offered frame under a new sequence number. Returns 1 if it counts as sent,
+     * otherwise a negative {@link OfferCode}.
+     */
     private long send() {
         seal.seal(sent, sentLength);
         out.clear().limit(sentLength);
@@ -171,7 +174,10 @@ final class DatagramTransport implements Transport {
         return count;
     }
 
-    /** Receives the next authentic datagram of this session. Returns false if there is none. */
+    /**
+     * Reads the next authentic datagram of this session into the receive buffer, skipping others. Returns false if none
+     * is waiting or the session turns out to be lost.
+     */
     private boolean receive() {
         try {
             int length = read();
@@ -200,8 +206,8 @@ final class DatagramTransport implements Transport {
     }
 
     /**
-     * Records that a reply arrived. Resets a timeout that was extended for a slow handshake, once no retransmission has
-     * been needed for that long.
+     * Resets the count of unanswered datagrams when a reply arrives. If the response timeout was extended for a slow
+     * handshake, restores the default once no reply has been late for the length of that timeout.
      */
     private void onReceived() {
         lastReceivedNs = context.nanoClock().nanoTime();

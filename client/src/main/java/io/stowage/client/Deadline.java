@@ -48,8 +48,8 @@ record Deadline(long atNs, long timeoutNs, boolean isPerStep) {
     }
 
     /**
-     * Returns the cause to report for a timeout in a step that started at {@code beganNs}: {@code suspected}, unless
-     * earlier steps had used up nearly all the time.
+     * Returns the cause to report for a timeout in a step that started at {@code beganNs}. If less than a tenth of the
+     * timeout was left then, it blames the earlier steps; otherwise it is {@code suspected}.
      */
     String cause(final long beganNs, final String suspected) {
         return isNearAt(beganNs)

@@ -270,8 +270,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Records that the application has deleted segments from its extent table. The change reaches the server in a delta
-     * or in the next space report.
+     * Subtracts segments that the application has deleted from this extent manager's totals for a chunk. The change
+     * reaches the server in a delta or in the next space report.
      *
      * @param version the space version of the request that reserved them. For segments that a report already covers, 0
      *     or any version below that of the last report.
@@ -288,7 +288,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Records that thick segments have become thin. Their tier and priority do not change.
+     * Moves segments from a thick space class to the matching thin one in this extent manager's totals, after the
+     * application has made them thin. Their tier and priority do not change.
      *
      * @param version the space version of the request that reserved them. For segments that a report already covers, 0
      *     or any version below that of the last report.
@@ -306,7 +307,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Records in the ledger that the copy of a segment to a destination chunk has ended.
+     * Ends an incoming segment copy in this extent manager's totals. If the copy succeeded, it now counts as a segment
+     * of the destination chunk; otherwise its space is released.
      *
      * @param version the space version of the request that reserved the destination. If a report already covers it, 0
      *     or any version below that of the last report.
@@ -375,7 +377,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
      * number changes; {@link ExtentListener#onSlots} is called when slots become available.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
-     * @param chunk the id of the lease owner.
+     * @param chunk the id of the chunk that serves the extents' I/O (their lease owner).
      * @param commands the number of operations that could start immediately.
      */
     public void wantSlots(final CommandKind kind, final int chunk, final int commands) {

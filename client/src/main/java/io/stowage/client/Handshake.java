@@ -75,7 +75,7 @@ final class Handshake {
         return maxCommandLength;
     }
 
-    /** Returns the server's SBE schema version. Valid once the session is open. */
+    /** Returns the server's SBE schema version, or 0 before the session is open. */
     int schemaVersion() {
         return schemaVersion;
     }

@@ -63,7 +63,10 @@ final class LeaderSearch implements AutoCloseable {
         attempt = AeronCluster.asyncConnect(attemptContext);
     }
 
-    /** Creates the settings for the next attempt, which ends at its own timeout or at the overall deadline. */
+    /**
+     * Creates the settings for the next attempt to connect to the members in {@code endpoints}. The attempt's timeout
+     * does not extend beyond the overall deadline.
+     */
     private AeronCluster.Context newAttemptContext(final String endpoints, final long nowNs) {
         return new AeronCluster.Context()
                 .aeron(context.aeron())
@@ -84,7 +87,8 @@ final class LeaderSearch implements AutoCloseable {
 
     /**
      * Advances the search. Returns the session once a leader has opened it, otherwise null. The caller then owns the
-     * session.
+     * session. Retries an attempt that timed out or lost its connection; throws on other errors, or when no time is
+     * left for a retry.
      */
     @Nullable
     AeronCluster poll() {
@@ -156,7 +160,10 @@ final class LeaderSearch implements AutoCloseable {
         return timeoutText(state(), what);
     }
 
-    /** Formats the error message for an expired deadline from a connection step and its suspected cause. */
+    /**
+     * Formats the error message for a connect timeout in step {@code state}. It gives {@code what} as the cause, unless
+     * nearly all the time was used up before this search began.
+     */
     String timeoutText(final ConnectState state, final String what) {
         return "no session with " + context.channel() + " " + deadline.text() + " (" + state + "): "
                 + deadline.cause(beganNs, what);
@@ -181,8 +188,9 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * Returns the timeout of the next attempt. The last attempt gets all the remaining time, so that none is too short
-     * to succeed. The result is positive, because Aeron throws otherwise.
+     * Returns the timeout of the next attempt: the current per-attempt timeout, or all the remaining time,
+     * {@code leftNs}, if that is too short for two attempts. The result is at least 1 ns, because Aeron throws
+     * otherwise.
      */
     private long nextTimeoutNs(final long leftNs) {
         return leftNs < 2 * attemptTimeoutNs ? Math.max(1, leftNs) : attemptTimeoutNs;
@@ -193,7 +201,10 @@ final class LeaderSearch implements AutoCloseable {
                 + " running and can reach " + responseChannel;
     }
 
-    /** Collects the media driver's errors for members that it could not even try to contact. */
+    /**
+     * Saves the media driver's errors that are attached to a connect timeout, for the final error message. They concern
+     * members that the driver could not even try to contact.
+     */
     private void noteUnreachable(final TimeoutException late) {
         for (final Throwable reason : late.getSuppressed()) {
             final String message = reason.getMessage();

@@ -716,7 +716,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
         return value ? BooleanType.TRUE : BooleanType.FALSE;
     }
 
-    /** Checks the length of a name, because SBE would only throw an unhelpful index error. */
+    /**
+     * Returns the name unchanged, or throws {@link IllegalArgumentException} if its UTF-8 encoding exceeds the
+     * protocol's limit. SBE would only throw an unhelpful index error.
+     */
     private static String checkedName(final String value) {
         if (value.getBytes(StandardCharsets.UTF_8).length > Protocol.MAX_NAME_LENGTH) {
             throw new IllegalArgumentException(

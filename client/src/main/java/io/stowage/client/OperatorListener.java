@@ -46,7 +46,8 @@ public interface OperatorListener {
     }
 
     /**
-     * Called when a command has completed or a query was refused.
+     * Called with a reply that has no more specific callback: the success or refusal of a command, or the refusal of a
+     * query.
      *
      * @param correlationId the id of the command or query.
      * @param result the result code.

@@ -39,8 +39,8 @@ final class OwnedAeronClient {
     }
 
     /**
-     * Connects to the media driver, waiting for it only until the deadline. Aeron by itself would wait for its whole
-     * driver timeout.
+     * Connects to the media driver in {@code directory}, or in Aeron's default directory if that is null. Throws if no
+     * driver is running there by the deadline; Aeron by itself would wait for its whole driver timeout.
      */
     static OwnedAeronClient connect(
             final SessionContext context, final @Nullable String directory, final Deadline deadline) {
@@ -83,8 +83,9 @@ final class OwnedAeronClient {
     }
 
     /**
-     * Records errors that close the Aeron client as the cause of the lost session, and forwards all others. Aeron calls
-     * the former fatal, but the SDK recovers by reconnecting.
+     * Handles an error of the Aeron client. A client or driver timeout is only saved as the reason why the client
+     * closed, because the SDK recovers by reconnecting. Agent termination is ignored; every other error goes to
+     * {@code errors}.
      */
     private void onError(final Throwable error, final ErrorHandler errors) {
         switch (error) {

@@ -37,7 +37,10 @@ final class PendingCommands {
         this.listener = listener;
     }
 
-    /** Starts tracking a command that was sent. */
+    /**
+     * Tracks a sent command until its reply or {@code deadlineNs}. With a cluster, also copies its frame if it is safe
+     * to resend after a leader change.
+     */
     void add(
             final long correlationId,
             final long deadlineNs,
@@ -99,7 +102,10 @@ final class PendingCommands {
         return lost;
     }
 
-    /** Ends the given commands with an unknown outcome. */
+    /**
+     * Reports an unknown outcome to the listener for each correlation id in {@code lost} that is still pending, and
+     * stops tracking it.
+     */
     void endUnknown(final LongArrayList lost) {
         lost.forEachLong(this::endUnknown);
     }
@@ -109,7 +115,10 @@ final class PendingCommands {
         return !repeats.isEmpty();
     }
 
-    /** Resends queued commands until the session refuses one, and returns the number sent. */
+    /**
+     * Resends the commands queued by a leader change, in order, and returns the number sent. Stops at the first one
+     * that the link cannot send now, which stays queued.
+     */
     int repeat(final SessionLink link) {
         int sent = 0;
         while (!repeats.isEmpty()) {

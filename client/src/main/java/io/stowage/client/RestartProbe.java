@@ -20,7 +20,10 @@ final class RestartProbe {
     private boolean isScheduled;
     private long dueNs;
 
-    /** Enables probing, because the client has sent a request and expects a reply. */
+    /**
+     * Allows up to {@link #MAX_PROBES} further probes for a server restart, because the client has sent a request and
+     * expects a reply.
+     */
     void onRequest() {
         probesLeft = MAX_PROBES;
     }
@@ -31,7 +34,10 @@ final class RestartProbe {
         isScheduled = false;
     }
 
-    /** Returns whether a probe is due now and, if so, counts it as sent. */
+    /**
+     * Returns whether the caller should probe for a server restart now and, if so, counts the probe as sent. The first
+     * call after probing is enabled only starts the interval timer, and returns false.
+     */
     boolean tryStartProbe(final long nowNs) {
         if (probesLeft == 0 || (isScheduled && nowNs - dueNs < 0)) {
             return false;

@@ -84,8 +84,8 @@ final class SecretsInFile {
     }
 
     /**
-     * Returns the attributes that identify the file's current contents, or null if they might not reveal a change.
-     * Errors are left for the subsequent read to report.
+     * Returns the attributes that identify the file's current contents. Returns null if they might not reveal a change:
+     * if the file was modified in the last two seconds, or is not a regular file, or its attributes cannot be read.
      */
     private static @Nullable Version settledVersion(final Path file) {
         try {

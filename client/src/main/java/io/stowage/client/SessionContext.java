@@ -88,7 +88,8 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Returns the Aeron client. Unless the application supplied one, it exists only after {@link #conclude}.
+     * Returns the Aeron client. Throws {@link IllegalStateException} if the application supplied none and
+     * {@link #conclude} has not created one.
      *
      * @return the supplied client, or the one that this context created.
      */

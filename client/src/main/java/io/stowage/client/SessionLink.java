@@ -165,8 +165,8 @@ final class SessionLink implements AutoCloseable {
     }
 
     /**
-     * Switches to the id that a chunk has just been assigned. Keeps the session if the server supports that; otherwise
-     * closes it and reconnects without delay.
+     * Switches to the id that a chunk has just been assigned. If the server supports that within a session, reports the
+     * same session to the listener as opened again; otherwise closes the open session and reconnects without delay.
      */
     void reopen() {
         final StowageClient open = session;
@@ -211,8 +211,8 @@ final class SessionLink implements AutoCloseable {
     }
 
     /**
-     * Runs all connection steps that can proceed immediately. With one step per poll, a rarely polled client would take
-     * seconds to connect.
+     * Runs all connection steps that can proceed immediately, and returns their number. With one step per poll, a
+     * rarely polled client would take seconds to connect.
      */
     private int pollConnect() {
         int steps = 0;

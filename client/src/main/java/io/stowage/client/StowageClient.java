@@ -184,7 +184,7 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     /**
      * Returns the last known leader of the cluster, which can change during a session.
      *
-     * @return the member id, or -1 for a standalone server.
+     * @return the member id, or -1 for a standalone server or a datagram session.
      */
     public int leaderMember() {
         return transport.leaderMember();
@@ -200,7 +200,10 @@ public final class StowageClient implements FrameSink, AutoCloseable {
         return new UUID(identity.clusterHigh(), identity.clusterLow());
     }
 
-    /** Notifies the server on a best-effort basis and releases all resources that are not shared. Idempotent. */
+    /**
+     * Closes the session: notifies the server on a best-effort basis if it was still open, and releases all resources
+     * that are not shared. Idempotent.
+     */
     @Override
     public void close() {
         if (state == State.CLOSED) {

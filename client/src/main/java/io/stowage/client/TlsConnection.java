@@ -65,8 +65,8 @@ final class TlsConnection {
         }
 
         /**
-         * Delivers received frames, and returns the number of bytes consumed. A frame for which the consumer returns
-         * false is delivered again.
+         * Delivers up to {@code limit} received frames to the consumer, and returns the number of bytes consumed. A
+         * frame for which the consumer returns false is delivered again.
          */
         int poll(final ExpandableRingBuffer.MessageConsumer frames, final int limit) {
             exchange(this);
@@ -75,7 +75,7 @@ final class TlsConnection {
 
         /**
          * Returns why the stream has ended, or null if it has not. A connection failure is reported only after all
-         * earlier frames have been consumed.
+         * earlier frames have been consumed. An overflow of unread frames is reported at once.
          */
         @Nullable
         String loss() {
@@ -140,8 +140,9 @@ final class TlsConnection {
     }
 
     /**
-     * Sends a frame on a stream. The first frame after a poll is written immediately. Later ones are batched into
-     * shared TLS records and system calls, until the next poll at the latest.
+     * Sends a frame for the session whose stream id is {@code stream}. Returns 1 if it was accepted, otherwise a
+     * negative {@link OfferCode}. The first frame after a poll is written immediately; later ones are batched until a
+     * TLS record is full or the next poll.
      */
     private synchronized long send(final int stream, final DirectBuffer frame, final int offset, final int length) {
         if (outLength >= MAX_UNSENT) {
@@ -165,8 +166,8 @@ final class TlsConnection {
     }
 
     /**
-     * Reads from and flushes to the socket for a polled stream. A stream with unconsumed frames does not read, which
-     * applies back pressure to the server.
+     * Makes received frames available to {@code polled}, and flushes outgoing data. Reads the socket only if that
+     * stream has no unconsumed frames, which applies back pressure to the server.
      */
     private synchronized void exchange(final Stream polled) {
         hasSentSincePoll = false;
@@ -186,8 +187,9 @@ final class TlsConnection {
     }
 
     /**
-     * Reads the socket and distributes the frames to all streams. The polled stream, if any, is exempt from
-     * {@code MAX_UNREAD}, because it consumes its frames immediately.
+     * Reads the socket and queues each frame for the stream that it belongs to. A stream with more than
+     * {@code MAX_UNREAD} bytes queued fails, except {@code polled}, which is about to consume them. A read error fails
+     * the whole connection.
      */
     private void read(final @Nullable Stream polled) {
         final int before = in.position();

@@ -40,7 +40,8 @@ public final class TlsConnector {
     }
 
     /**
-     * Opens a stream to a TLS endpoint, on an existing shared connection if {@code isShared} is true and there is one.
+     * Opens a stream for one session to a TLS endpoint. If {@code isShared} is true, reuses the endpoint's shared
+     * connection, or creates it if it is missing or has failed. Otherwise opens a private connection.
      *
      * @param name the unresolved endpoint from the channel.
      * @param address its resolved address.

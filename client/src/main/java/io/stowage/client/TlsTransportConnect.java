@@ -141,7 +141,9 @@ final class TlsTransportConnect implements TransportConnect {
         }
 
         /**
-         * Ends this attempt with a failure, schedules any retry, and lets the next untried endpoint start immediately.
+         * Closes this endpoint's stream and saves {@code why} for the error message. If the endpoint answered as a
+         * follower ({@code isFollower}), or another failed endpoint is being retried, all failed endpoints are retried
+         * after a pause. The next untried endpoint may start immediately.
          */
         private void giveUp(final String why, final boolean isFollower, final long nowNs) {
             close();
@@ -164,8 +166,8 @@ final class TlsTransportConnect implements TransportConnect {
         }
 
         /**
-         * Aborts the connection if nothing has arrived for {@code DEAD_NS} since this attempt began. Otherwise chunks
-         * that keep retrying could hold a shared connection to a dead server open forever.
+         * Aborts the connection if this attempt opened its stream at least {@code DEAD_NS} ago and nothing has arrived
+         * since. Otherwise chunks that keep retrying could hold a shared connection to a dead server open forever.
          */
         void abortIfDead(final long nowNs) {
             if (stream != null && stream.receiveCount() == receiveCountAtOpen && nowNs - openedNs >= DEAD_NS) {

@@ -99,13 +99,13 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Applies one log entry like {@link #onEntry}, and returns a trace of its placement decisions. For engines that
-     * replay a log.
+     * Applies a space reservation like {@link #onEntry}, and returns a trace of its placement decisions. For engines
+     * that replay a log.
      *
      * @param entryPosition the log position after the entry; must increase with each entry.
      * @param entryTimestampMs the entry's log time.
      * @param sessionId the session that sent the command, or 0 for the server itself.
-     * @param extent the index, within each item, of the extent whose runner-up chunks are listed.
+     * @param extent the index, within each request item, of the extent whose runner-up chunks are listed.
      * @throws IllegalArgumentException if the entry is not a reservation; it is then not applied.
      */
     public Explanation explain(
@@ -169,8 +169,8 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Records a fault: this server's disk is nearly full. It is shown to operators and is not part of the state. A
-     * standalone server passes member -1.
+     * Adds "this server's disk is nearly full" to the faults that operators can query. It is not replicated and affects
+     * no decision. A standalone server passes -1 as {@code member}.
      */
     public void noteFullDisk(final int member, final byte[] directory, final long neededBytes, final long freeBytes) {
         tables.faults.noteFullDisk(member, timestampMs, directory, neededBytes, freeBytes);
@@ -183,13 +183,16 @@ public final class Engine implements AutoCloseable {
 
     /**
      * Sets the callback that adds the server's own faults to an empty list on each fault query. They are not part of
-     * the state.
+     * the replicated state.
      */
     public void troublesOfHost(final Consumer<Troubles> host) {
         queries.hostFaults(host);
     }
 
-    /** Sets the callback that writes the reply rows of each member status query. They are not part of the state. */
+    /**
+     * Sets the callback that writes the reply rows of each member status query. They are not part of the replicated
+     * state.
+     */
     public void memberStatusOfHost(final Consumer<MemberStatusReplyEncoder> host) {
         queries.memberStatusOfHost(host);
     }
@@ -286,8 +289,8 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Passes each extent manager's quotas to the visitor. A quota limits concurrent operations that need no
-     * reservation.
+     * Passes to the visitor each extent manager's limits on how many operations it may run concurrently without
+     * reserving space.
      */
     public void visitQuotas(final QuotaVisitor visitor) {
         tables.quotas.visit(tables.ems, tables.chunks, visitor);
@@ -299,9 +302,9 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Creates a hash that reads this engine's tables in slices.
+     * Creates an incremental hash of this engine's tables, which reads them in slices between log entries.
      *
-     * @param sliceBytes a positive multiple of 8; it affects the value.
+     * @param sliceBytes the bytes read per slice: a positive multiple of 8; it affects the hash value.
      * @return a hash that has not begun.
      */
     public SlicedStateHash slicedStateHash(final int sliceBytes) {

@@ -4,10 +4,10 @@ package io.stowage.engine;
 @FunctionalInterface
 public interface HoldingVisitor {
     /**
-     * Receives one extent manager's totals for a chunk and space class.
+     * Receives what the extent manager with ID {@code em} has reported for a chunk and space class.
      *
      * @param spaceClass the tier, provision and priority, as encoded by {@code SpaceClass}.
-     * @param rxSegments the number of segments being copied to the chunk.
+     * @param rxSegments the number of segments being copied to the chunk, whose size is {@code rxBytes}.
      */
     void onHolding(int em, int chunk, int spaceClass, int segments, long bytes, int rxSegments, long rxBytes);
 }

@@ -4,7 +4,7 @@ package io.stowage.engine;
 @FunctionalInterface
 public interface RepositionVisitor {
     /**
-     * Receives one running segment copy.
+     * Receives one running segment copy, which {@code number} identifies, of extent manager {@code em}.
      *
      * @param destination the ID of the chunk being written.
      * @param sources the IDs of the chunks being read.

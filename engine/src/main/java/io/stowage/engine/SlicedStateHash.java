@@ -6,11 +6,12 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.LongSupplier;
 
 /**
- * The hash that members compare. From feature level 4 on it reads the tables in slices, with log entries applied in between.
+ * A hash of the engine's tables, which cluster members compare to detect divergence. From feature level 4 on it reads
+ * the tables in slices, with log entries applied in between.
  *
- * <p>It therefore describes no single state. But the log alone decides after which entry each slice is read, so engines that begin at the
- * same entry get the same value, unless their tables differ. Below level 4 it is {@link Engine#stateHash}, which older members compute.
- * Its progress is not part of the state.
+ * <p>It therefore describes no single state. But the log alone decides after which entry each slice is read, so engines
+ * that begin at the same entry get the same value, unless their tables differ. Below level 4 it is
+ * {@link Engine#stateHash}, which older members compute. Its progress is not part of the state.
  */
 public final class SlicedStateHash {
     /** The default slice size, which takes less than a millisecond to hash. */
@@ -34,7 +35,10 @@ public final class SlicedStateHash {
         this.sliceBytes = sliceBytes;
     }
 
-    /** Starts a new hash and reads the first slice. Returns true if that completes the hash. */
+    /**
+     * Starts a new hash and reads the first slice of the tables; below feature level 4, all of them. Returns true if
+     * that completes the hash.
+     */
     public boolean begin() {
         if (tables.cluster.level() < FeatureLevel.V0_4) {
             isRunning = false;
@@ -47,7 +51,10 @@ public final class SlicedStateHash {
         return slice();
     }
 
-    /** Reads the next slice if it is due; call this after each entry. Returns true if that completes the hash. */
+    /**
+     * Hashes the next slice if a hash is in progress and {@link #PAUSE_MS} of log time has passed; call this after each
+     * entry. Returns true only if this call completes the hash.
+     */
     public boolean advance() {
         // Log time may go backwards.
         return isRunning && Math.abs(timestampMs.getAsLong() - slicedAtMs) >= PAUSE_MS && slice();

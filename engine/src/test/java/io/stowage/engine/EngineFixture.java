@@ -73,7 +73,10 @@ class EngineFixture extends LoggedEngine {
         return (int) local.reply(new RegisterChunkReplyDecoder()).chunk();
     }
 
-    /** Adds a healthy chunk on its own node in its own rack, and returns its ID. */
+    /**
+     * Adds a healthy chunk on its own node in its own rack, and returns its ID. {@code number} determines the node's
+     * name, address, rack and zone.
+     */
     int healthyChunk(final int number, final long capacityBytes) {
         final String ip = "10.0." + number / 250 + "." + (number % 250 + 1);
         registerNode(ip, "n" + number, "z" + number % 4, "r" + number);
@@ -164,8 +167,8 @@ class EngineFixture extends LoggedEngine {
     }
 
     /**
-     * Returns the length to submit for an encoded reservation or report rows. A subclass may first rewrite the frame as
-     * an older client would send it.
+     * Returns {@code length} unchanged. A subclass can override this to rewrite an allocation request or report rows in
+     * {@code buffer} as an older client would send them, and return the new length.
      */
     int adaptFrame(final UnsafeBuffer buffer, final int length) {
         return length;
@@ -176,8 +179,8 @@ class EngineFixture extends LoggedEngine {
     }
 
     /**
-     * Ends a report. Below feature level 3, the frame omits {@code widths} like a client of that release, so that log
-     * positions match.
+     * Sends the last message of a space report. Bit w of {@code widths} is set if there are extents of w segments.
+     * Below feature level 3, the frame omits that field like a client of that release, so that log positions match.
      */
     ResultCode reportEnd(final int em, final long version, final int rowCount, final long checksum, final long widths) {
         return send(buffer -> {

@@ -69,7 +69,10 @@ class LoggedEngine implements AutoCloseable, LocalEngine.Observer {
         events.add(new MessageHeaderDecoder().wrap(buffer, offset).templateId());
     }
 
-    /** Encodes a frame with its SBE header at offset 0, logs it and applies it. */
+    /**
+     * Logs and applies the frame that {@code encoder} writes at offset 0. The encoder returns the frame's length
+     * without its SBE header.
+     */
     void apply(final long session, final ToIntFunction<UnsafeBuffer> encoder) {
         local.apply(session, local.buffer(), MessageHeaderEncoder.ENCODED_LENGTH + encoder.applyAsInt(local.buffer()));
     }
@@ -78,7 +81,10 @@ class LoggedEngine implements AutoCloseable, LocalEngine.Observer {
         local.apply(session, frame, frame.capacity());
     }
 
-    /** Applies a log to another engine, entry by entry. */
+    /**
+     * Applies the entries of {@code log} that are beyond the position of {@code target} to that engine, and discards
+     * the replies.
+     */
     static void replay(final List<Entry> log, final Engine target) {
         for (final Entry entry : log) {
             if (entry.position > target.position()) {

@@ -113,7 +113,7 @@ final class MoveFixture extends EngineFixture {
         local.require(reportEnd(em, version, rows.length, checksum(rows), widths));
     }
 
-    /** The reply to one reposition item. The destination is 0 if it was refused. */
+    /** The reply to a request to move or rebuild one segment. The destination chunk is 0 if it was refused. */
     record MoveReply(ResultCode result, Reason reason, int destination) {}
 
     MoveReply move(final int from, final int... siblings) {
@@ -139,7 +139,10 @@ final class MoveFixture extends EngineFixture {
         return new MoveReply(item.result(), item.reason(), (int) item.destination());
     }
 
-    /** Ends all repositions of an extent manager, freeing their slots without changing the space accounting. */
+    /**
+     * Ends all segment copies of extent manager {@code em}, so that they no longer count against the chunks'
+     * concurrency limits. Their space stays reserved.
+     */
     void endAll(final int em) {
         final EndRepositionsEncoder end = local.begin(new EndRepositionsEncoder(), em(em, 1));
         end.endedCount(1).next().first(0).last(Long.MAX_VALUE);
@@ -147,8 +150,9 @@ final class MoveFixture extends EngineFixture {
     }
 
     /**
-     * Completes a move as the SDK does: a delta shrinks the source immediately, and the destination stays reserved
-     * until the next report.
+     * Completes the move of one segment from chunk {@code from} to chunk {@code to} as the SDK does: the source shrinks
+     * immediately, and the destination stays reserved until the next report. Also frees all copy slots of extent
+     * manager 1.
      */
     void completeMove(final int from, final int to) {
         held.merge(from, -1, Integer::sum);
@@ -191,7 +195,10 @@ final class MoveFixture extends EngineFixture {
         return local.reply(new RebalanceReplyDecoder()).rows().next();
     }
 
-    /** Returns one byte field of the targets query for each chunk, converted to segments and ordered by chunk ID. */
+    /**
+     * Queries the default pool's balance targets, and returns the byte count that {@code figure} selects for each
+     * chunk, converted to segments and ordered by chunk ID.
+     */
     List<Double> targets(final ToLongFunction<TargetsReplyDecoder.RowsDecoder> figure) {
         local.submit(local.begin(new TargetsQueryEncoder(), operator()).pool(1).encodedLength());
         final Map<Long, Double> figures = new TreeMap<>();

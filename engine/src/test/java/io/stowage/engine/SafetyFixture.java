@@ -74,8 +74,12 @@ final class SafetyFixture extends EngineFixture {
     }
 
     /**
-     * Sends a spread report of twenty extents that survive two node failures. {@code fields} sets further fields, and
-     * {@code unreadable} is the result for each of the first two stop checks.
+     * Reports that twenty extents survive two node failures.
+     *
+     * @param safetyVersion the version of the cluster state on which the report is based.
+     * @param unreadable the number of extents that would become unreadable, reported for each of the first two checks
+     *     of whether nodes may stop.
+     * @param fields sets further fields of the report's row.
      */
     ResultCode reportSpread(
             final long safetyVersion, final int unreadable, final Consumer<ReportSpreadEncoder.RowsEncoder> fields) {

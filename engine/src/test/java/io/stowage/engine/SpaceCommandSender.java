@@ -132,7 +132,7 @@ final class SpaceCommandSender {
         return local.submit(reposition.encodedLength());
     }
 
-    /** One item of a reposition reply. */
+    /** The reply to a request to move or rebuild one segment. */
     record Moved(ResultCode result, long bytes, int source, int destination, List<Integer> ranked, int registered) {}
 
     List<Moved> moved() {
@@ -296,8 +296,11 @@ final class SpaceCommandSender {
     }
 
     /**
-     * Sends a keepalive. Each tier's array holds its total and failed bytes, then the thin bytes used by normal and by
-     * prioritized data.
+     * Sends a chunk's keepalive.
+     *
+     * @param fence the log position that the chunk received before it measured its space.
+     * @param running the number of rebuilds running on the chunk.
+     * @param tiers for each tier: total and failed bytes, then the thin bytes used by normal and by prioritized data.
      */
     ResultCode keepAlive(final int chunk, final long fence, final int running, final Map<Integer, long[]> tiers) {
         final KeepAliveWriter alive = local.keepAlive(fixture.sender(Role.CHUNK, chunk, 1), fence);

@@ -76,7 +76,10 @@ final class TierFixture extends EngineFixture {
         tick(1_000);
     }
 
-    /** Requests one extent of three replicas in the default pool, unless {@code customizer} changes these fields. */
+    /**
+     * Requests one extent of three replicas in the default pool, unless {@code customizer} changes these fields, and
+     * returns the reply's item. {@code existing} lists the chunks that already hold segments of the extent.
+     */
     ReserveForAllocationReplyDecoder.ItemsDecoder reserve(
             final int spaceClass,
             final Purpose purpose,
@@ -89,7 +92,10 @@ final class TierFixture extends EngineFixture {
         return grantedItem();
     }
 
-    /** Sends a heartbeat with the running and waiting commands of one quota, and returns the reply. */
+    /**
+     * Sends an extent manager's heartbeat that reports how many commands of {@code kind} are running and waiting for
+     * {@code chunk}, and returns the reply.
+     */
     EmHeartbeatReplyDecoder heartbeat(final CommandKind kind, final int chunk, final int running, final int waiting) {
         final EmHeartbeatEncoder heartbeat = local.begin(new EmHeartbeatEncoder(), em(EM, 1));
         heartbeat
@@ -110,7 +116,10 @@ final class TierFixture extends EngineFixture {
         return heartbeat(CommandKind.ELEVATE, 0, 0, 0);
     }
 
-    /** Returns each pool's sink mode and elevate flag as text, such as {@code FAST FALSE}. */
+    /**
+     * Returns, for each pool, how urgently data moves down to the capacity tier and whether data may move up, as text
+     * such as {@code FAST FALSE}.
+     */
     List<String> modes() {
         local.submit(local.begin(new PoolsQueryEncoder(), operator()).encodedLength());
         final List<String> modes = new ArrayList<>();

@@ -124,8 +124,8 @@ final class AtaHealth {
                 || (smartStatus != STATUS_GOOD && attributes.values().stream().anyMatch(AtaAttribute::fails));
     }
 
-    // Returns the used share of an SSD's endurance, if reported. Reads the standard Device Statistics log, because wear
-    // attributes are vendor-specific.
+    // Returns the percentage of an SSD's rated endurance that is used; empty if the disk is no SSD or does not report
+    // it. Reads the standard Device Statistics log, because wear attributes are vendor-specific.
     private Optional<Integer> percentageUsed(final DrivePage identity) throws IOException {
         if (identity.u16(ROTATION_OFFSET) != SOLID_STATE
                 || (identity.u16(LOGS_SUPPORTED_OFFSET) & LOGS_BIT) == 0

@@ -46,18 +46,20 @@ final class BoundedCalls {
     }
 
     /**
-     * Runs a call on another thread, and waits at most {@code limitNs} for it.
+     * Runs {@code source} on another thread, and waits at most {@code limitNs} for it.
      *
-     * @param subject describes the call, as in "statvfs /mnt/data"; only one call for each subject runs at a time
-     * @return the result, or an unavailable reading if the call failed or timed out
+     * @param subject describes the call, as in "statvfs /mnt/data"; a call is refused while another with the same
+     *     subject is running
+     * @return the result, or an unavailable reading if the call was refused, failed or timed out
      */
     <T> Reading<T> call(final String subject, final long limitNs, final ReadingSource<T> source) {
         return begin(subject, limitNs, source).get();
     }
 
     /**
-     * Starts a {@link #call} without waiting, so that several can run concurrently. The returned supplier waits for the
-     * rest of the timeout.
+     * Starts {@code source} on another thread without waiting, so that several calls can run concurrently. The returned
+     * supplier waits for the rest of {@code limitNs}. It yields an unavailable reading if the call fails, times out or
+     * is not started, for example because one with the same {@code subject} is still running.
      */
     <T> Supplier<Reading<T>> begin(final String subject, final long limitNs, final ReadingSource<T> source) {
         if (limitNs <= 0) {
@@ -106,7 +108,8 @@ final class BoundedCalls {
         return Reading.unavailable(subject + ": cancelled, the asking thread was interrupted");
     }
 
-    // Runs the call and completes the future, also with an unchecked exception, which would otherwise be lost.
+    // Runs the call, allows the next one with the same subject, and completes the future. An unchecked exception, which
+    // would otherwise be lost, completes it exceptionally.
     private <T> void run(
             final String subject, final ReadingSource<T> source, final CompletableFuture<Reading<T>> result) {
         try {

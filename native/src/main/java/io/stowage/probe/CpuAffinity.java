@@ -12,14 +12,17 @@ import java.io.IOException;
 public final class CpuAffinity {
     private CpuAffinity() {}
 
-    /** Returns the CPUs on which the calling thread may run. */
+    /**
+     * Returns the CPUs on which the calling thread may run. Unavailable on a virtual thread, or if the system call
+     * fails.
+     */
     public static Reading<CpuSet> allowed() {
         return ofThisThread().flatMap(thread -> ReadingSource.readingOf(() -> CpuSet.ofBits(SchedAffinity.current())));
     }
 
     /**
-     * Returns the number of the CPU on which the calling thread is running. It may change at any time unless the thread
-     * is pinned.
+     * Returns the number of the CPU on which the calling thread is running, which may change at any time unless the
+     * thread is pinned. Unavailable on a virtual thread, or if the system call fails.
      */
     public static Reading<Integer> currentCpu() {
         return ofThisThread().flatMap(thread -> ReadingSource.readingOf(SchedAffinity::currentCpu));

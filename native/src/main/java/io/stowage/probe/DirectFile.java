@@ -39,7 +39,8 @@ final class DirectFile implements AutoCloseable {
     }
 
     /**
-     * Creates and opens an empty file in a writable directory.
+     * Creates and opens an empty, unlinked file in a writable directory. It uses {@code O_DIRECT} if the file system
+     * supports that, and buffered I/O otherwise.
      *
      * @throws IOException if the file cannot be created or the platform is not supported
      */

@@ -32,8 +32,8 @@ public final class DirectReadLatency {
     }
 
     /**
-     * Runs the measurement, which only an interrupt of the calling thread cancels. Returns the report, or the reason
-     * why nothing was measured.
+     * Measures read latency until the configured read count or time limit is reached, or the calling thread is
+     * interrupted. Returns the report, or the reason why there is none.
      */
     public Reading<LatencyReport> run() {
         return run(() -> false);

@@ -87,8 +87,8 @@ public final class DiskHealthProbe {
                 .toList();
     }
 
-    // Reads one disk's SMART health. Sends commands only to disks that sysfs shows to support them: some USB bridges
-    // and RAID adapters hang on unsupported commands.
+    // Reads one disk's SMART health, and throws if it is gone, asleep, or neither NVMe nor ATA. Other kinds get no
+    // commands, because some USB bridges and RAID adapters hang on unsupported ones.
     private DiskHealthReport read(final String name) throws IOException {
         final Path directory = roots.sys().resolve("block").resolve(name);
         if (!Files.isDirectory(directory)) {

@@ -30,7 +30,7 @@ final class DiskStack {
         return ((int) Files.getAttribute(path, "unix:mode") & FILE_TYPE_MASK) == BLOCK_DEVICE;
     }
 
-    /** Returns the sorted names of the disks behind a device node. */
+    /** Returns the sorted kernel names of the physical disks behind a device node such as {@code /dev/md0}. */
     List<String> behindNode(final Path node) throws IOException {
         return behind(List.of(sysfsDirectoryOf(node)));
     }
@@ -40,7 +40,10 @@ final class DiskStack {
         return behind(List.of(sys.resolve("block").resolve(name)));
     }
 
-    /** Returns the sorted names of the disks behind a file system. */
+    /**
+     * Returns the sorted kernel names of the physical disks behind a file system. Throws if the kernel names no block
+     * device for it, as for NFS or tmpfs.
+     */
     List<String> behind(final FileSystemReport fileSystem) throws IOException {
         if (fileSystem.type().equals("btrfs")) {
             return behind(membersOfBtrfs(Path.of(fileSystem.device())));
@@ -107,7 +110,8 @@ final class DiskStack {
         return Stream.concat(working, paths.stream()).limit(1).toList();
     }
 
-    // Returns all devices of a btrfs file system from sysfs, because its mount names only one.
+    // Returns the sysfs directories of all devices of the btrfs file system on this device node, because its mount
+    // names only one. Returns just that device if sysfs lists no such file system.
     private List<Path> membersOfBtrfs(final Path node) throws IOException {
         final Path mounted = sysfsDirectoryOf(node).toRealPath();
         for (final Path fileSystem : entriesOf(sys.resolve("fs/btrfs"))) {

@@ -34,8 +34,8 @@ final class DrivePage {
         return text(offset, length, 1);
     }
 
-    // Reads a string and replaces unprintable characters with spaces, because firmware may return any bytes and the
-    // text is shown on terminals.
+    // Reads a trimmed string, with each pair of bytes exchanged if swap is 1. Unprintable characters become spaces,
+    // because firmware may return any bytes and the text is shown on terminals.
     private String text(final int offset, final int length, final int swap) {
         final StringBuilder text = new StringBuilder(length);
         for (int i = 0; i < length; i++) {

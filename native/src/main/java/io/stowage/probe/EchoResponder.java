@@ -40,7 +40,10 @@ public final class EchoResponder implements AutoCloseable {
         return (InetSocketAddress) channel.getLocalAddress();
     }
 
-    /** Echoes pending requests. Returns the number of packets read, including ignored ones. */
+    /**
+     * Reads up to 256 pending packets without blocking, and echoes the valid requests. Returns the number read,
+     * including ignored ones.
+     */
     public int poll() {
         int packetCount = 0;
         while (packetCount < PACKETS_PER_POLL_MAX) {

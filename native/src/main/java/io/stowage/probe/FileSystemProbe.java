@@ -111,9 +111,10 @@ public final class FileSystemProbe {
     }
 
     /**
-     * Runs any other file system call with this probe's timeout.
+     * Runs a caller-supplied file system operation on another thread, and waits at most this probe's timeout.
      *
-     * @param subject describes the call, as in "identity of /mnt/data"; only one call for each subject runs at a time
+     * @param subject describes the call, as in "identity of /mnt/data"; a call is refused while another with the same
+     *     subject is running
      * @param question the call, which may hang
      * @return the result, or the reason why there is none
      */

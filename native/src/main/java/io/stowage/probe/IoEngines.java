@@ -63,7 +63,10 @@ final class IoEngines {
         return System.nanoTime();
     }
 
-    /** Runs a workload with {@code pread} and {@code pwrite}, using one thread for each queue slot. */
+    /**
+     * Runs a workload to completion with {@code pread} and {@code pwrite}, on as many threads as its queue depth.
+     * Results and failures are recorded in {@code run}.
+     */
     static void runWithThreads(final DirectFile file, final WorkloadRun run) {
         try (Arena arena = Arena.ofShared()) {
             final List<CompletableFuture<Void>> threads = new ArrayList<>();

@@ -89,7 +89,8 @@ final class LatencyMeasurement {
         return null;
     }
 
-    // Rounds the file's length to whole blocks, which the file system may require to be larger than requested.
+    // Returns the configured file length rounded down to whole blocks, but at least one block. The file system may
+    // require larger blocks than requested.
     private long wholeBytes(final int blockBytes) {
         return Math.max(blockBytes, bounds.fileBytes() - bounds.fileBytes() % blockBytes);
     }

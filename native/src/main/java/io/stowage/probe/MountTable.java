@@ -58,7 +58,10 @@ final class MountTable {
                 KernelText.contentOf(procRoot.resolve("filesystems")));
     }
 
-    /** Returns one list of mounts, most useful first, for each file system that has real storage, in table order. */
+    /**
+     * Returns the mounts of each local or network file system, and of an overlay at {@code /}, grouped by device in
+     * table order. Within a group, mounts of the whole file system come first, then writable ones, then shorter paths.
+     */
     List<List<MountEntry>> realFileSystems() {
         final Map<String, List<MountEntry>> byDevice = entries.stream()
                 .filter(this::isReal)

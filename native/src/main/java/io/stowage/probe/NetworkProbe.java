@@ -79,8 +79,9 @@ public final class NetworkProbe {
                 .toList();
     }
 
-    // Queries all drivers on one thread, because a hung driver holds a kernel lock that the others need too. Returns
-    // the placeholder for drivers that did not respond.
+    // Queries the driver of each link, and stores the results in answers by interface index. Returns the placeholder
+    // for drivers that did not respond. One thread suffices, because a hung driver holds a kernel lock that the others
+    // need too.
     private Driver queryDrivers(
             final Collection<NetworkLink> links, final Map<Integer, Driver> answers, final Deadline deadline) {
         final String failureReason = calls.call("ethtool", deadline.limitNs(answerLimitNs), () -> {

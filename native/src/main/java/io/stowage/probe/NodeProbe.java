@@ -42,7 +42,9 @@ public final class NodeProbe {
         stack = new DiskStack(context.roots);
     }
 
-    /** Probes the machine once. */
+    /**
+     * Collects this machine's hardware inventory within the time limit. A value that cannot be read carries the reason.
+     */
     public NodeReport probe() {
         final Deadline deadline = new Deadline(totalLimitNs);
         final Reading<Uname> uname = ReadingSource.readingOf(Uname::current);

@@ -35,7 +35,10 @@ final class PathWindow {
         return nextSequence;
     }
 
-    /** Records that the next packet was sent, evicting the oldest. */
+    /**
+     * Adds a sent packet to the window as unanswered, and advances the sequence number. Evicts the oldest packet if the
+     * window is full.
+     */
     void onSent(final long nowNs) {
         final int index = index(nextSequence);
         sentNs[index] = nowNs;
@@ -44,10 +47,11 @@ final class PathWindow {
     }
 
     /**
-     * Records the first reply to a packet that is still in the window. A late reply counts too, because the path is
-     * then slow and not lossy.
+     * Stores the round-trip time of a packet's first reply, if the packet is still in the window. A late reply counts
+     * too, because the path is then slow and not lossy. If the four preceding packets are unanswered, the peer is
+     * assumed to have been down, and all earlier packets stop counting.
      *
-     * @param packetSentNs the send time echoed in the reply
+     * @param packetSentNs the send time echoed in the reply, which must match
      */
     void onReply(final long sequence, final long packetSentNs, final long nowNs) {
         final int index = index(sequence);

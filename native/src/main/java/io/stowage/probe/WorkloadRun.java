@@ -50,8 +50,8 @@ final class WorkloadRun {
     }
 
     /**
-     * Splits memory of {@link #bufferBytes} into one buffer for each queue slot. For writes, fills them with random
-     * bytes.
+     * Splits {@code memory}, of {@link #bufferBytes} bytes, into one buffer per concurrent request. For writes, fills
+     * them with random bytes.
      */
     MemorySegment[] buffersIn(final MemorySegment memory) {
         final SplittableRandom contents = new SplittableRandom();
@@ -69,7 +69,11 @@ final class WorkloadRun {
         return (long) workload.queueDepth() * blockBytes;
     }
 
-    /** Returns the offset of the next request, or {@link #DONE}. The first call starts the clock. */
+    /**
+     * Returns the file offset of the next request, or {@link #DONE} after the last block, the time limit, a failure or
+     * cancellation. The first call starts the clock and always returns an offset. For a write, it makes each page of
+     * {@code buffer} unique.
+     */
     synchronized long next(final MemorySegment buffer) {
         if (requestCount == 0) {
             startNs = System.nanoTime();

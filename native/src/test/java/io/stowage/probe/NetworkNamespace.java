@@ -39,7 +39,10 @@ record NetworkNamespace(String name) implements AutoCloseable {
         return Command.outputOf(command.toArray(new String[0]));
     }
 
-    /** Runs a task on a new thread inside the namespace. Sockets that the task opens stay in the namespace. */
+    /**
+     * Runs a task on a new thread inside the network namespace, and waits up to a minute for its result. Sockets that
+     * the task opens stay in the namespace.
+     */
     <T> T call(final Callable<T> callable) throws Exception {
         final FutureTask<T> task = new FutureTask<>(() -> {
             NamespaceEntry.enter(name);

@@ -12,7 +12,10 @@ final class Waiting {
 
     private Waiting() {}
 
-    /** Calls {@code supplier} repeatedly, and returns the first result that satisfies {@code condition}. */
+    /**
+     * Calls {@code supplier} repeatedly, and returns the first result that satisfies {@code condition}. Fails if the
+     * thread is interrupted, as at a test's timeout.
+     */
     static <T> T until(final Predicate<T> condition, final Callable<T> supplier) throws Exception {
         T result = supplier.call();
         while (!condition.test(result)) {

@@ -80,8 +80,8 @@ public final class CrowdedDriver implements AutoCloseable {
     }
 
     /**
-     * Starts a driver and restricts its directory to the owner. Other users' clients could not use it anyway, because
-     * they need write access.
+     * Starts an Aeron media driver, and makes its directory accessible only to the owning user. Other users' clients
+     * could not use it anyway, because they need write access.
      */
     private static MediaDriver launchForOwner(final MediaDriver.Context context) {
         final MediaDriver driver = MediaDriver.launch(context);

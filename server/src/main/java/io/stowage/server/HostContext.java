@@ -266,9 +266,8 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     }
 
     /**
-     * Validates {@link #maxCommandBytes}.
-     *
-     * @param longest the upper limit, in bytes.
+     * Throws unless {@link #maxCommandBytes} is between 4 KiB and {@code longest} bytes. In the error message,
+     * {@code where} names what a command must fit into.
      */
     protected final void checkCommandLength(final int longest, final String where) {
         require(

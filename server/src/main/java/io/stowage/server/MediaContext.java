@@ -86,8 +86,8 @@ public final class MediaContext {
     }
 
     /**
-     * Records whether no client has a session, not counting datagram sessions. The host's threads may then park for
-     * longer.
+     * Sets whether the server is without client sessions, not counting datagram sessions. While true, threads that use
+     * the BACKOFF idle strategy park for longer.
      */
     public void deserted(final boolean value) {
         if (hasNoSessions != value) {

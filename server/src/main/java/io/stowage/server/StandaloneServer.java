@@ -15,7 +15,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chunk manager in one process: the engine, its journal, and the sessions of its clients.
+ * A Stowage server without replication: the engine, its journal, and the client sessions in one process.
  *
  * <pre>{@code
  * try (StandaloneServer server = StandaloneServer.launch(new StandaloneServer.Context().directory(dir))) {
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Runs on a thread of its own, or, with {@link Context#useAgentInvoker}, wherever {@link #invoker()} is invoked. The methods
- * here may be called from any thread unless they say otherwise.
+ * <p>Runs on its own thread or, with {@link Context#useAgentInvoker}, on the thread that calls {@link #invoker()}.
+ * Methods may be called from any thread unless they say otherwise.
  */
 public final class StandaloneServer implements AutoCloseable {
     private final Context context;
@@ -49,7 +49,6 @@ public final class StandaloneServer implements AutoCloseable {
         return Host.start(context.conclude(), host -> new StandaloneServer(context, host));
     }
 
-    /** Returns the settings of this server. */
     public Context context() {
         return context;
     }

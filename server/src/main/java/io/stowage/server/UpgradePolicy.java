@@ -10,8 +10,8 @@ public enum UpgradePolicy {
     HOLD;
 
     /**
-     * Returns the highest feature level that this policy accepts: the current one for HOLD, otherwise this release's
-     * newest.
+     * Returns the highest feature level that this policy accepts: the active level, {@code inForce}, for HOLD,
+     * otherwise this release's newest.
      */
     public int agreedLevel(final int inForce) {
         return this == HOLD ? inForce : FeatureLevel.NEWEST;

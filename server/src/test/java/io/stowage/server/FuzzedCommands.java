@@ -80,8 +80,8 @@ public final class FuzzedCommands {
     }
 
     /**
-     * Returns whether the frame passes the server's structural checks; the sender is not checked. Also corrects the
-     * frame's schema ID, so that few inputs are wasted.
+     * Overwrites the frame's schema ID with the correct one, so that few fuzzer inputs are wasted, and returns whether
+     * its template is known and its lengths are valid. The sender is not checked.
      */
     private static boolean passesValidation(final UnsafeBuffer frame) {
         if (frame.capacity() < MIN_FRAME_LENGTH) {

@@ -27,7 +27,10 @@ public final class FuzzedJournal {
 
     private FuzzedJournal() {}
 
-    /** Recovers the journal twice. Throws if the results differ, or on any failure other than a clean refusal. */
+    /**
+     * Recovers a journal made of {@code input} twice. Throws if the results differ, or on any failure other than a
+     * {@code JournalException} from the first recovery.
+     */
     public static void fuzzerTestOneInput(final byte[] input) {
         if (input.length == 0) {
             return;
@@ -81,7 +84,7 @@ public final class FuzzedJournal {
         return reader.position();
     }
 
-    /** Recomputes the checksum of everything that looks like a batch. */
+    /** Overwrites the checksum of everything in {@code file} that looks like a journal batch with the correct value. */
     private static void fixChecksums(final byte[] file) {
         final ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
         for (int at = 0; at + BATCH_HEADER_LENGTH <= file.length; at += Integer.BYTES) {

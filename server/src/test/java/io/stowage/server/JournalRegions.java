@@ -24,7 +24,7 @@ final class JournalRegions {
         bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Parses an undamaged file. */
+    /** Parses an undamaged journal file into a map from byte offset to field name. */
     static JournalRegions of(final byte[] file) {
         final JournalRegions regions = new JournalRegions(file);
         regions.walk();

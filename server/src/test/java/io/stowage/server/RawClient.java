@@ -96,7 +96,10 @@ final class RawClient implements AutoCloseable {
         return this;
     }
 
-    /** Requests a session, responds to the challenge, and returns the event that ends the handshake. */
+    /**
+     * Requests a session, responds to the challenge if there is one, and returns the event that accepts or refuses the
+     * session.
+     */
     SessionEventDecoder handshake(final UUID cluster, final Role role, final int sender, final byte[] secret) {
         frames.as(cluster, role, sender);
         sendConnect(Protocol.VERSION);
@@ -132,7 +135,7 @@ final class RawClient implements AutoCloseable {
         return "aeron:udp?endpoint=" + responses.resolvedEndpoint();
     }
 
-    /** Offers the frame until the publication accepts it. */
+    /** Offers the frame until the publication accepts it. Fails after a minute. */
     void send(final UnsafeBuffer frame) {
         awaitUntil(() -> publication.offer(frame) > 0, "the frame was not taken");
     }
@@ -159,7 +162,10 @@ final class RawClient implements AutoCloseable {
         return received.removeFirst();
     }
 
-    /** Returns whether a frame other than a pushed event arrives within the timeout. */
+    /**
+     * Returns whether a frame other than a pushed event is already queued or arrives within the timeout. The frame
+     * stays queued.
+     */
     boolean receivesWithin(final long timeoutNs) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         while (received.isEmpty() && System.nanoTime() - deadlineNs < 0) {

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Maps a byte of a snapshot to the name of its region. It follows the documented format, independently of the code
- * under test.
+ * Maps a byte offset in a snapshot to the name of its region, such as "table header". It follows the documented format,
+ * independently of the code under test.
  */
 final class SnapshotRegions {
     private static final int HEADER_LENGTH = 64;

@@ -41,7 +41,7 @@ public final class TestServers {
         return StandaloneServer.launch(context(directory));
     }
 
-    /** Makes a media driver log an error that does not stop its host. */
+    /** Makes the media driver in {@code aeronDirectory} log a non-fatal error, by requesting an invalid publication. */
     public static void causeDriverError(final String aeronDirectory) {
         try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory))) {
             assertThatThrownBy(() -> aeron.addPublication("aeron:ipc?term-length=1", 1))

@@ -49,7 +49,7 @@ public final class FaultSuite {
         schedule = new Schedule(options.seed(), options.kinds());
     }
 
-    /** Exits with 0 if the run passed, 1 if it failed, and 2 after a usage error. */
+    /** Runs the fault suite. Exits with 0 if it passed, 1 if it failed, and 2 after a usage error. */
     public static void main(final String[] arguments) throws Exception {
         final Options options;
         try {
@@ -94,8 +94,9 @@ public final class FaultSuite {
     }
 
     /**
-     * Starts the cluster. If the run includes foreign data directories, a predecessor cluster runs first to produce
-     * them: an unrelated cluster for an even seed, and the source of a restore for an odd one.
+     * Starts the cluster. If the faults include booting from another cluster's data directory, a first cluster runs and
+     * stops to produce such directories. The tested cluster is then new for an even seed, and restored from the first
+     * for an odd seed.
      */
     private void startCluster() {
         cluster.startNew();
@@ -140,8 +141,9 @@ public final class FaultSuite {
     }
 
     /**
-     * Runs rounds of faults, and returns the time in nanoseconds up to which the history must be correct. Stops after a
-     * round that is allowed to lose commands and returns its start time; otherwise returns {@code Long.MAX_VALUE}.
+     * Runs rounds of faults until time is up, a violation is found, or a round may legitimately have lost commands
+     * because a majority lost unflushed writes. Returns the time in nanoseconds up to which the history must be
+     * correct: that round's start in the last case, otherwise {@code Long.MAX_VALUE}.
      */
     private long runRounds(final Workload workload) {
         if (!options.isDurable()) {

@@ -48,7 +48,10 @@ record Options(Duration duration, long seed, Set<FaultKind> kinds, List<String> 
         return new Options(duration, seed, kinds, settings, launcher.toAbsolutePath(), output.toAbsolutePath());
     }
 
-    /** Whether acknowledged commands must survive a power cut of the majority. */
+    /**
+     * Returns whether acknowledged commands must survive a power cut of the majority: true unless {@code journal.sync}
+     * is set to {@code process}.
+     */
     boolean isDurable() {
         return settings.stream().noneMatch(setting -> setting.matches("journal\\.sync\\W+process\\W*"));
     }

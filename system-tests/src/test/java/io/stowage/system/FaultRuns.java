@@ -37,7 +37,10 @@ final class FaultRuns {
 
     private FaultRuns() {}
 
-    /** Exits with 0 if all guarantees held, and throws on a violation. */
+    /**
+     * Runs the fault-injection test that the arguments select. Returns normally if all guarantees held, and throws on a
+     * violation or a usage error.
+     */
     public static void main(final String[] args) throws Exception {
         final Path scratch = Files.createTempDirectory("stowage-faults-");
         final String mode = args.length > 1 ? args[0] : "";

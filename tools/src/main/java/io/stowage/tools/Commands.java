@@ -113,7 +113,8 @@ final class Commands {
 
     /**
      * Registers only the command named in {@code args}, because loading the options of all commands takes longer than
-     * running most of them. Registers all commands if none is named, or for {@code completion}.
+     * running most of them. Registers none for a lone {@code --version}, and all for {@code completion} or if no known
+     * command is named.
      */
     static void addTo(final CommandLine root, final String... args) {
         if (args.length == 1 && VERSION.contains(args[0])) {

@@ -22,7 +22,10 @@ final class BackgroundCommand implements AutoCloseable {
         thread = Thread.ofPlatform().start(() -> status.complete(Stowage.run(terminal, args)));
     }
 
-    /** Waits until standard output contains the text, after the end of the previously awaited text. */
+    /**
+     * Waits until standard output contains the text, after the end of the previously awaited text. Fails if the command
+     * ends without printing it.
+     */
     void await(final String text) {
         KeeperFleet.await(() -> status.isDone() || out.toString().indexOf(text, searchOffset) >= 0);
         assertThat(out.toString().substring(searchOffset)).as(err.toString()).contains(text);

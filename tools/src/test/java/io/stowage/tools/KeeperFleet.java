@@ -85,7 +85,7 @@ final class KeeperFleet implements AutoCloseable {
         keeper.poll();
     }
 
-    /** Starts the daemon of a node as a new incarnation. */
+    /** Closes the node's simulated storage daemon if it runs, and starts a new one with a higher incarnation number. */
     void restart(final int node) {
         call(() -> {
             CloseHelper.close(daemons.remove(node));

@@ -34,7 +34,8 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * Forwards only the first half of the next response of at least {@code length} bytes, then closes its connection.
+     * The next time that one read from the server yields at least {@code length} bytes, forwards only the first half
+     * and closes that connection.
      */
     public void truncateNextResponse(final int length) {
         truncateThresholdBytes.set(length);

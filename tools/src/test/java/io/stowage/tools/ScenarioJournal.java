@@ -91,7 +91,7 @@ final class ScenarioJournal {
         return entries.getLast().position();
     }
 
-    /** Returns the log position of an entry counted from the end, where 0 is the last. */
+    /** Returns the log position of the entry that is {@code count} entries before the last. */
     long positionFromEnd(final int count) {
         return entries.get(entries.size() - 1 - count).position();
     }

@@ -55,7 +55,7 @@ public final class BenchClients implements AutoCloseable {
                 .errorHandler(thrownByTheCall -> {}));
     }
 
-    /** Registers a fleet, fills it halfway, and returns its chunk ids. */
+    /** Registers the chunks that {@code shape} describes, reserves half of their capacity, and returns their ids. */
     public int[] build(final BenchedCluster cluster, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
             return new BenchFleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()))
@@ -75,8 +75,8 @@ public final class BenchClients implements AutoCloseable {
     }
 
     /**
-     * Sends an extent manager's space report with one thick and one thin usage entry per chunk, and returns the number
-     * of entries accepted.
+     * Connects as extent manager {@code id}, reports one thick and one thin usage entry for each chunk id in
+     * {@code chunks}, and returns the number of entries accepted.
      */
     long report(final BenchedCluster cluster, final int id, final int[] chunks) {
         return ReportingManagers.report(session(cluster, Role.EXTENT_MANAGER, id), chunks, idle.create());
@@ -87,13 +87,16 @@ public final class BenchClients implements AutoCloseable {
         return ClusterLink.of(StowageClient.connect(session(cluster, role, sender)));
     }
 
-    /** Opens a session with an echo cluster. */
+    /** Opens a session with the baseline cluster, which only sends canned replies. */
     ClusterLink echo(final BenchedCluster cluster) {
         echoStreams++;
         return new EchoSession(aeron, cluster.members(), echoStreams);
     }
 
-    /** Returns an encoder whose correlation ids start at 1, independently of the session's own. */
+    /**
+     * Returns a command encoder for the client with id {@code sender}. Its correlation ids start at 1, independently of
+     * the session's own.
+     */
     static Frames frames(final Role role, final int sender) {
         return new Frames(BenchedCluster.CLUSTER, role, sender);
     }

@@ -49,11 +49,12 @@ public final class BenchedCluster implements AutoCloseable {
     private boolean isPaused;
 
     /**
-     * Starts all members.
+     * Starts one process per member, without waiting until they are ready.
      *
      * @param directory the parent of the members' directories; created if needed.
+     * @param limits the sizes of the engine's tables.
      * @param times the members' timeouts.
-     * @param replies the echo's canned replies; null for Stowage.
+     * @param replies the canned replies of the baseline echo service; may be null for Stowage.
      */
     public BenchedCluster(
             final MemberKind kind,
@@ -130,7 +131,10 @@ public final class BenchedCluster implements AutoCloseable {
         processes.forEach(ServerProcess::logPosition);
     }
 
-    /** Waits until every member has reached the highest current commit position. */
+    /**
+     * Waits until every member has reached the highest commit position that any member has now. Throws after two
+     * minutes.
+     */
     public void awaitCaughtUp() {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         final long wanted = positions().max().orElseThrow();

@@ -131,7 +131,11 @@ public final class ClusterBenchmark {
         return sample;
     }
 
-    /** Measures failover on new clusters, because the earlier ones have timeouts too long to detect a failure. */
+    /**
+     * Measures the downtime of Stowage and of the baseline echo service after leader kills; empty if no kills are
+     * requested. It starts new clusters, because those of the throughput test have timeouts too long to detect a
+     * failure.
+     */
     private List<ClusterReport.Outage> outages(final EchoReplies replies) {
         final List<ClusterReport.Outage> outages = new ArrayList<>();
         if (options.kills() == 0) {

@@ -90,8 +90,8 @@ final class ElectionSoak {
     }
 
     /**
-     * Runs the load until the time is up or the leadership term changes. Commands in flight are lost with their leader,
-     * so each term needs a new session.
+     * Runs the load until the soak time is up, or until it fails because a new leader was elected. Any other failure is
+     * thrown. Commands in flight are lost with their leader, so each leadership term needs a new session.
      */
     private void loadOneTerm() {
         final long term = term();

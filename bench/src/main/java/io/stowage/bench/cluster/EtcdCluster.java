@@ -102,6 +102,7 @@ final class EtcdCluster implements AutoCloseable {
 
     /**
      * Waits until all members name the same leader and have the same Raft index, and returns the leader's member index.
+     * Throws after two minutes.
      */
     private int awaitLeader() {
         final long begunNs = System.nanoTime();
@@ -130,7 +131,9 @@ final class EtcdCluster implements AutoCloseable {
         LockSupport.parkNanos(Outages.RESEND_NS);
     }
 
-    /** Returns a member's status, or an empty object if it does not reply. */
+    /**
+     * Returns a member's status, or an empty object if the request fails. Throws if the member's process has exited.
+     */
     private JsonNode status(final int member) {
         if (!process(member).isAlive()) {
             throw new BenchException("member " + member + " of etcd has ended; see " + log(member));

@@ -110,7 +110,10 @@ public final class FailoverBenchmark {
         outages.add(ClusterReport.Outage.of(FailoverReport.HAND_OVER, timesNs, TIMES.electionTimeoutNs()));
     }
 
-    /** Runs one round in a new session, because a session would not be polled while etcd is measured. */
+    /**
+     * Runs {@code round} in a new operator session, and returns the downtime that it measured. A long-lived session
+     * would not be polled while etcd is measured.
+     */
     private long inSession(
             final BenchedCluster cluster, final BenchClients clients, final ToLongFunction<Outages> round) {
         try (ClusterLink link = clients.stowage(cluster, Role.OPERATOR, 0)) {

@@ -54,8 +54,8 @@ public record MemberSettings(
     }
 
     /**
-     * Returns the context of a Stowage member, from which the echo also takes its settings. Automatic snapshots are
-     * off.
+     * Returns the configuration of a Stowage member, with automatic snapshots off. Members of the baseline echo cluster
+     * use it too.
      */
     ClusterMemberContext context() {
         final ClusterMemberContext context = new ClusterMemberContext()

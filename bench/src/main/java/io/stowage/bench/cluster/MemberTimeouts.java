@@ -21,7 +21,7 @@ public record MemberTimeouts(long electionTimeoutNs, long candidateTimeoutNs, lo
     static final MemberTimeouts SUSPENDABLE = new MemberTimeouts(
             TimeUnit.SECONDS.toNanos(60), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(120));
 
-    /** Returns how long a starting member waits for the others: at least twice the election timeout. */
+    /** Returns how long a starting member waits for the others: twice the election timeout, but at least 20 seconds. */
     long startupCanvassTimeoutNs() {
         return Math.max(TimeUnit.SECONDS.toNanos(20), 2 * electionTimeoutNs);
     }

@@ -104,7 +104,10 @@ final class Outages {
         }
     }
 
-    /** Sends commands one at a time, and waits for each reply. */
+    /**
+     * Sends {@code commands} commands one at a time, and resends each until it is answered. Throws if this takes over
+     * two minutes in total.
+     */
     private void sendAndAwait(final int commands) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         for (int i = 0; i < commands; i++) {

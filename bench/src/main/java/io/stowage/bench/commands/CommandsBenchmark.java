@@ -24,7 +24,10 @@ public final class CommandsBenchmark {
 
     private CommandsBenchmark() {}
 
-    /** Returns the median run time of each command in seconds. */
+    /**
+     * Starts a server with {@code launcher}, runs each CLI command {@code runs} times, and returns the median seconds
+     * by command name.
+     */
     public static Map<String, Double> run(final Path launcher, final int runs) {
         if (!Files.isExecutable(launcher)) {
             throw new BenchException("there is no launcher " + launcher + "; run this in a checkout, or name it");

@@ -80,7 +80,7 @@ final class Daemons implements AutoCloseable {
         return lastError;
     }
 
-    /** Waits until the next round is due, then polls each client once. */
+    /** Waits until the next poll is due, then polls each chunk client once. */
     void round() {
         while (System.nanoTime() - nextRoundNs < 0) {
             LockSupport.parkNanos(nextRoundNs - System.nanoTime());

@@ -22,13 +22,13 @@ interface FleetServer extends AutoCloseable {
     /** Returns the data directory of a server whose media driver a local operator can use. */
     Path directory();
 
-    /** Returns the process of the server, or of the first leader. */
+    /** Returns the process of the standalone server, or of the cluster's initially elected leader. */
     ServerProcess process();
 
     /** Kills the server or leader, and waits for its exit. */
     void kill();
 
-    /** Restores service after a kill, unless failover is automatic. */
+    /** Restarts a standalone server after {@link #kill}. Does nothing for a cluster, which fails over by itself. */
     void restoreService();
 
     @Override

@@ -6,8 +6,8 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Records when the server first reports all chunks as healthy. It polls on its own thread, because delayed daemons
- * would notice this late.
+ * Records when the server first reports all chunks as healthy. It polls on its own thread, so that delays injected into
+ * the chunk daemons' thread do not distort that time.
  */
 final class HealthWatch implements Agent, AutoCloseable {
     private static final long PAUSE_MS = 200;
@@ -18,7 +18,7 @@ final class HealthWatch implements Agent, AutoCloseable {
     private volatile long allHealthyNs;
     private volatile boolean areAllHealthy;
 
-    /** Starts polling, and takes ownership of the operator. */
+    /** Starts a thread that polls until {@code chunks} chunks are healthy. Takes ownership of {@code operator}. */
     HealthWatch(final BlockingOperator operator, final int chunks) {
         this.operator = operator;
         this.chunks = chunks;

@@ -93,7 +93,10 @@ final class Managers implements Agent, AutoCloseable {
         AgentRunner.startOnThread(runner);
     }
 
-    /** Polls every connected client, and a limited number of connecting ones. */
+    /**
+     * Polls every connected client, and a limited number of connecting ones. Always returns 0, so that the thread
+     * sleeps between polls.
+     */
     @Override
     public int doWork() {
         int connecting = 0;

@@ -62,7 +62,10 @@ final class BusyChunk {
         keepAlive(random.nextInt(ODDS) < LATE_FENCES ? olderFence : fence);
     }
 
-    /** Clears the failed capacity, and sends enough keepalives for the measurements to cover all live segments. */
+    /**
+     * Resets the simulated failed capacity to 0, and sends three keepalives, after which the engine treats the chunk's
+     * reported usage as including all its segments.
+     */
     void settle() {
         failedBytes = 0;
         for (int i = 0; i < 3; i++) {

@@ -148,8 +148,8 @@ final class BusyExtentManager {
     }
 
     /**
-     * Changes or removes a random segment, and sends the delta. Sends a heartbeat instead unless the engine has a
-     * complete report of the table.
+     * Changes or removes a random segment, and sends the change in usage to the engine. Sends only a heartbeat if there
+     * are no segments, or if the engine has not accepted a full report of them.
      */
     private void delta() {
         if (!reported || table.size() == 0) {
@@ -198,7 +198,7 @@ final class BusyExtentManager {
         local.require(local.submit(rows.encodedLength()));
     }
 
-    /** Sends a complete report without injected faults. */
+    /** Reconnects if needed, and sends a full space report without injected faults. Throws if the engine refuses it. */
     void settle() {
         if (!connected) {
             start();

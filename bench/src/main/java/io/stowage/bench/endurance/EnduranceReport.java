@@ -47,7 +47,10 @@ public record EnduranceReport(
      */
     public record TableFill(String name, int rows, int highWater, int capacity) {}
 
-    /** Returns whether memory stayed constant, no garbage was allocated, and the state is correct. */
+    /**
+     * Returns whether off-heap memory stayed constant, heap allocation stayed below {@link #HARNESS_BYTES}, and both
+     * accounting checks passed.
+     */
     public boolean passed() {
         return offHeapBytesStart == offHeapBytesEnd && garbageBytes < HARNESS_BYTES && verified && healed;
     }

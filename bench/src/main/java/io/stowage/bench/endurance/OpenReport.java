@@ -43,7 +43,10 @@ final class OpenReport {
         return result;
     }
 
-    /** Sends the next fragment. Returns false if no rows were left or the fragment was refused. */
+    /**
+     * Sends the next fragment of the space report, and returns true if it was accepted. Returns false if nothing was
+     * left to send, or if the fragment was refused, which abandons the report.
+     */
     boolean sendRows(final Sender sender) {
         int found = 0;
         while (next < table.rows() && found < ROWS_PER_FRAGMENT) {

@@ -110,7 +110,12 @@ final class ReservationWorkload {
         }
     }
 
-    /** Frees a few segments of the same kind in one command. */
+    /**
+     * Frees one random reserved segment, and up to five more that differ only in their chunk, in one command. Sends a
+     * heartbeat instead if nothing is reserved.
+     *
+     * @param version the extent manager's current space report version.
+     */
     void freeSome(final long version) {
         if (granted.size() == 0) {
             local.heartbeat(sender);

@@ -49,7 +49,7 @@ final class Segments {
         return Coding.of(key & (CODINGS - 1));
     }
 
-    /** Returns whether two keys are equal except for the chunk. */
+    /** Returns whether two packed segment keys are equal when their chunks are ignored. */
     static boolean isAlike(final int key, final int other) {
         final int mask = (1 << (CLASS_BITS + ROW_SHIFT)) - 1;
         return (key & mask) == (other & mask);
@@ -72,7 +72,7 @@ final class Segments {
         return keys[i];
     }
 
-    /** Removes a segment and returns its key. The last segment takes its index. */
+    /** Removes the segment at index {@code i}, and returns its packed key. The last segment moves to that index. */
     int remove(final int i) {
         final int key = keys[i];
         keys[i] = keys[--size];

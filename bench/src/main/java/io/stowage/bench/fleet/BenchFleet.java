@@ -66,8 +66,8 @@ public final class BenchFleet {
     }
 
     /**
-     * Returns the operator acting for an extent manager or chunk, or for itself if {@code id} is 0. Valid until the
-     * next call.
+     * Returns the operator's sender identity, set to act for the extent manager or chunk {@code id}, or for itself if
+     * that is 0. The next call changes the same object.
      */
     public Sender as(final int id) {
         return operator.actFor(id);
@@ -103,7 +103,10 @@ public final class BenchFleet {
         commander.require(commander.configure(as(0), key, value));
     }
 
-    /** Registers the shape's chunk at {@code index} on its own node, and returns its id. */
+    /**
+     * Registers a new node with one chunk, at the address, zone and rack that {@code shape} gives for {@code index}.
+     * Returns the chunk's id.
+     */
     public int register(final FleetShape shape, final int index, final long rawCapacityBytes) {
         registerNode("n" + index, shape.ip(index), shape.zone(index), shape.rack(index));
         return registerChunk(shape.ip(index), 0, rawCapacityBytes);
@@ -114,7 +117,11 @@ public final class BenchFleet {
         commander.require(commander.registerNode(as(0), IpAddresses.parse(address), name, zone, rack, ""));
     }
 
-    /** Registers a node's chunk with an index from 0, in the default pool, and returns its id. */
+    /**
+     * Registers a chunk in the default pool, on the node at {@code address}, and returns its id.
+     *
+     * @param index the chunk's number within the node, from 0, which determines its port.
+     */
     public int registerChunk(final String address, final int index, final long rawCapacityBytes) {
         commander.require(
                 commander.registerChunk(as(0), IpAddresses.parse(address), PORT + index, "", rawCapacityBytes, 0));

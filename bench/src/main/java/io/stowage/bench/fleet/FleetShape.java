@@ -86,8 +86,8 @@ public record FleetShape(int chunks) {
     }
 
     /**
-     * Returns {@link #limits(int)} extended so that all those extent managers can reserve on every chunk and report
-     * concurrently.
+     * Returns the engine table sizes of {@link #limits(int)}, enlarged so that {@code extentManagers} extent managers
+     * can all reserve space on every chunk and report concurrently.
      */
     public Limits limitsOfActive(final int extentManagers) {
         final Limits usual = limits(extentManagers);

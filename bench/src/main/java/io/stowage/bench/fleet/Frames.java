@@ -46,21 +46,27 @@ public final class Frames {
         return correlationId;
     }
 
-    /** Encodes a change of a cluster setting. */
+    /** Encodes a change of a cluster setting, and returns the frame length. */
     public int configure(final MutableDirectBuffer buffer, final ConfigKey key, final long value) {
         final SetConfigEncoder encoder = Blank.message(new SetConfigEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
         return length(encoder.value(value).key(key).encodedLength());
     }
 
-    /** Encodes a request for the leader to transfer leadership to another member. */
+    /**
+     * Encodes a request that member {@code leader} transfer its leadership to another member, and returns the frame
+     * length.
+     */
     public int handOver(final MutableDirectBuffer buffer, final int leader) {
         final MemberControlEncoder encoder = Blank.message(new MemberControlEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
         return length(encoder.member(leader).action(MemberAction.HAND_OVER).encodedLength());
     }
 
-    /** Encodes a report that the disk of a node's first chunk is gone, which makes the chunk LOST. */
+    /**
+     * Encodes a report that the first chunk of the node at {@code address} has lost its disk, which makes the chunk
+     * LOST. Returns the frame length.
+     */
     public int diskGone(final MutableDirectBuffer buffer, final String address) {
         final DiskGoneEncoder encoder = Blank.message(new DiskGoneEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
@@ -70,8 +76,10 @@ public final class Frames {
     }
 
     /**
-     * Encodes a reservation of thick extents with three replicas under space version 1, without allocating.
+     * Encodes a reservation of thick extents with three replicas under space version 1, and returns the frame length.
+     * Creates no garbage.
      *
+     * @param em the extent manager's id.
      * @param segmentBytes the nominal segment size, or 0 for the extent size.
      */
     public int reserve(final MutableDirectBuffer buffer, final int em, final int extents, final long segmentBytes) {
@@ -79,7 +87,10 @@ public final class Frames {
         return length(Grants.encodeReserve(reserve, extents, segmentBytes));
     }
 
-    /** Encodes a request to free the oldest granted extents, without allocating. */
+    /**
+     * Removes the oldest {@code extents} extents from {@code grants}, encodes a request to free them for extent manager
+     * {@code em}, and returns the frame length. Creates no garbage.
+     */
     public int free(
             final MutableDirectBuffer buffer,
             final int em,

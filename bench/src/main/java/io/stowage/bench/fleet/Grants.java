@@ -25,7 +25,10 @@ public final class Grants {
         mask = chunks.length - 1;
     }
 
-    /** Adds one item of thick extents to a request, and returns the encoded length. */
+    /**
+     * Adds to {@code request} one item for {@code extents} thick extents of three replicas, and returns the request's
+     * encoded length.
+     */
     public static int encodeReserve(
             final ReserveForAllocationWriter request, final int extents, final long segmentBytes) {
         request.item(BenchFleet.THICK)
@@ -35,7 +38,10 @@ public final class Grants {
         return request.encodedLength();
     }
 
-    /** Moves the oldest extents from the ring into a free request, and returns the encoded length. */
+    /**
+     * Removes the oldest {@code extents} extents from this queue, adds their segments to the request {@code free}, and
+     * returns its encoded length. Throws if too few are queued.
+     */
     public int encodeFree(final FreeWriter free, final int extents) {
         for (int i = 0; i < extents * REPLICAS; i++) {
             free.chunk(takeSegment());
@@ -43,7 +49,10 @@ public final class Grants {
         return free.encodedLength();
     }
 
-    /** Adds all segments granted in a reply. Returns false if any item was not fully granted. */
+    /**
+     * Queues the chunk id of every segment granted in {@code reply}, and returns whether all its items were fully
+     * granted. Throws if the queue overflows.
+     */
     public boolean add(final ReserveForAllocationReplyDecoder reply) {
         boolean whole = true;
         for (final ReserveForAllocationReplyDecoder.ItemsDecoder items = reply.items(); items.hasNext(); ) {
@@ -60,7 +69,7 @@ public final class Grants {
         return whole;
     }
 
-    /** Removes the oldest segment, and returns its chunk id. */
+    /** Removes the oldest segment, and returns its chunk id. Throws if there is none. */
     public int takeSegment() {
         if (head == tail) {
             throw new IllegalStateException("there is no reservation to free");
@@ -68,7 +77,7 @@ public final class Grants {
         return chunks[(int) head++ & mask];
     }
 
-    /** Returns the number of extents in the ring. */
+    /** Returns the number of extents that are granted and not yet freed. */
     public int extents() {
         return (int) (tail - head) / REPLICAS;
     }

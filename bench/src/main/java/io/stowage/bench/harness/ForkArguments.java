@@ -26,12 +26,17 @@ public final class ForkArguments {
 
     private ForkArguments() {}
 
-    /** Returns all arguments for a JMH fork. */
+    /**
+     * Returns the JVM options for a JMH fork: selected flags of this JVM, a fixed heap size and the serial collector.
+     */
     public static List<String> ofThisVm() {
         return from(ManagementFactory.getRuntimeMXBean().getInputArguments());
     }
 
-    /** Returns this JVM's flags for Agrona, the tables and the codecs, without heap or collector options. */
+    /**
+     * Returns the flags of this JVM that a child JVM needs: module and native access, and Agrona's and Stowage's system
+     * properties.
+     */
     public static List<String> inherited() {
         return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), INHERITED);
     }

@@ -52,7 +52,10 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Runs in the child: launches the server, and replies with its log position until the input ends. */
+    /**
+     * Runs in the child JVM: launches the server, and prints its {@code position} for each line of standard input.
+     * Closes the server when the input ends.
+     */
     public static <T extends AutoCloseable> void serve(final Supplier<T> launch, final ToLongFunction<T> position) {
         final PrintStream replies = System.out;
         // Library output must not be mistaken for a reply.
@@ -68,7 +71,10 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Waits until the server has started, and returns its log position in bytes. */
+    /**
+     * Requests the server's log position in bytes, which blocks until the server has started. Throws if the process has
+     * exited.
+     */
     public long logPosition() {
         try {
             process.getOutputStream().write('\n');

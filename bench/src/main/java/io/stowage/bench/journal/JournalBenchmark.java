@@ -102,8 +102,8 @@ public final class JournalBenchmark {
     }
 
     /**
-     * Returns the nanoseconds to append the batches. Opening, closing and an initial batch that creates the files are
-     * not timed.
+     * Returns the nanoseconds to append {@code batches} batches of {@code batch} commands to new files. Opening,
+     * closing and an initial batch that creates the files are not timed.
      */
     private long turn(final Function<Path, AppendTarget> factory, final int batch, final int batches) {
         final Path path = directory.resolve("turn-" + files++);

@@ -9,7 +9,7 @@ import org.agrona.collections.LongArrayList;
 final class Rounds {
     private final LongArrayList times = new LongArrayList();
 
-    /** Records a time. Negative rounds are warm-up, and are ignored. */
+    /** Records the time of a round, unless {@code round} is negative, which marks a warm-up round. */
     void add(final int round, final long time) {
         if (round >= 0) {
             times.addLong(time);

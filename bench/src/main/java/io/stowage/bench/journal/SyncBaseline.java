@@ -16,7 +16,7 @@ public final class SyncBaseline {
     private SyncBaseline() {}
 
     /**
-     * Returns the syncs per second over the given time.
+     * Repeats a small write and an fdatasync for {@code sliceNs}, and returns the syncs per second.
      *
      * @param file a file to create and then delete.
      */

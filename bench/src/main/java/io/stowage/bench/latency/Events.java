@@ -69,7 +69,11 @@ final class Events {
         this.progress = progress;
     }
 
-    /** Runs all events, and waits for every allocation that was due during them. Balance must be paused beforehand. */
+    /**
+     * Triggers each cluster event in turn (metrics scrapes, rebuild, rebalancing, snapshot, leader changes), and
+     * returns the measurement intervals once all allocations due in them have completed. Rebalancing must be paused
+     * beforehand.
+     */
     List<Period> run() {
         progress.println("bench: warming up");
         await("the keepers to start", () -> tables.stream().allMatch(WatchedTable::hasKeeperStarted));
@@ -97,8 +101,8 @@ final class Events {
     }
 
     /**
-     * Waits for the backlog, so that it is not charged to the next event, and for the period's minimum duration.
-     * Returns the end time.
+     * Waits until all allocations due so far have completed, so that they are not charged to the next event, and until
+     * the measurement interval has its minimum length. Returns {@link System#nanoTime()}.
      */
     private long finishPeriod() {
         awaitAllocations(System.nanoTime());
@@ -120,7 +124,10 @@ final class Events {
         return scrapes + " of both metrics pages, " + Numbers.format("%,d", bytes / scrapes) + " bytes each time";
     }
 
-    /** Reads a metrics page from the leader, which alone exports rack and chunk metrics, and returns its length. */
+    /**
+     * Reads the metrics page {@code path} from the leader, which alone exports rack and chunk metrics, and returns its
+     * length. Throws if no line starts with {@code metricPrefix}.
+     */
     private long scrape(final HttpClient http, final String path, final String metricPrefix) {
         final URI page = URI.create("http://"
                 + MemberEndpoints.parse(cluster.members())

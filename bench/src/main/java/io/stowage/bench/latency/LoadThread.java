@@ -40,6 +40,8 @@ final class LoadThread implements AutoCloseable {
 
     /**
      * Starts a thread that connects an {@code ExtentKeeper}, and allocates {@code rate} extents per second through it.
+     *
+     * @param prefetches whether it reserves placements in advance.
      */
     static LoadThread ofKeeper(
             final SessionContext session, final WatchedTable table, final int rate, final boolean prefetches) {
@@ -53,8 +55,8 @@ final class LoadThread implements AutoCloseable {
     }
 
     /**
-     * Starts a thread that keeps the schedule without allocating, which shows timer, scheduler and garbage collector
-     * delays.
+     * Starts a thread that times {@code rate} no-op allocations per second, which shows timer, scheduler and garbage
+     * collector delays.
      */
     static LoadThread ofBaseline(final int rate) {
         return new LoadThread(
@@ -79,7 +81,10 @@ final class LoadThread implements AutoCloseable {
         return schedule;
     }
 
-    /** Returns whether all allocations that were due before {@code timeNs} have completed. */
+    /**
+     * Returns whether all allocations that were due before {@code timeNs} have completed; false before the load has
+     * started.
+     */
     boolean hasCompleted(final long timeNs) {
         return isRunning && completeUntilNs - timeNs >= 0;
     }
@@ -91,7 +96,10 @@ final class LoadThread implements AutoCloseable {
         }
     }
 
-    /** Ends the thread, and returns what it has recorded. */
+    /**
+     * Stops the thread, waits for it, and returns the schedule with its recorded latencies. Throws if the thread
+     * failed.
+     */
     Schedule stop() {
         close();
         requireRunning();

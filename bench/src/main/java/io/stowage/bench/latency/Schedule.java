@@ -74,7 +74,7 @@ final class Schedule {
         return oldestOutstanding < latenciesNs.size();
     }
 
-    /** Returns the time before which all due allocations have completed. */
+    /** Returns the due time of the oldest incomplete allocation, or of the next one if all are complete. */
     long completeUntilNs() {
         return dueNs(oldestOutstanding);
     }

@@ -41,8 +41,9 @@ final class WatchedTable extends MemoryTable {
     private final AtomicLong unlisted = new AtomicLong();
 
     /**
-     * Creates the table with its initial extents, from chunk ids in the shape's order. Segments on the first chunk are
-     * counted, to track its rebuild.
+     * Creates the table with its initial extents. Segments on the first chunk are counted, to track its rebuild.
+     *
+     * @param chunks the chunk ids, indexed as in {@code shape}.
      */
     WatchedTable(final FleetShape shape, final int[] chunks) {
         watchedChunk = chunks[0];
@@ -85,7 +86,10 @@ final class WatchedTable extends MemoryTable {
         return super.list(chunk);
     }
 
-    /** Returns whether the keeper has listed every disk, as it does at startup. */
+    /**
+     * Returns whether the {@code ExtentKeeper} has requested as many segment listings as there are chunks, as it does
+     * at startup.
+     */
     boolean hasKeeperStarted() {
         return unlisted.get() <= 0;
     }

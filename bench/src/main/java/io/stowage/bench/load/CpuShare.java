@@ -15,7 +15,10 @@ final class CpuShare {
         this.processors = processors;
     }
 
-    /** Returns the CPU use so far, where 1 means that all those cores were always busy. */
+    /**
+     * Returns this process's mean CPU use since construction, as a fraction of the number of cores given to the
+     * constructor.
+     */
     double now() {
         return (system.getProcessCpuTime() - cpuNs) / ((double) processors * (System.nanoTime() - wallNs));
     }

@@ -57,7 +57,10 @@ final class DurableServer implements AutoCloseable {
         return new WaitingClient(session, new Frames(server.clusterId(), Role.EXTENT_MANAGER, em), em);
     }
 
-    /** Connects a new keeper with an empty table and its own Aeron client. It is closed with the server. */
+    /**
+     * Connects a new {@code ExtentKeeper}, with an empty extent table and its own Aeron client, that reserves up to
+     * {@code prefetchedExtents} placements in advance. It is closed with the server.
+     */
     ExtentKeeper connectKeeper(final int prefetchedExtents) {
         final Aeron own = server.connectAeron();
         opened.push(own);
@@ -71,7 +74,7 @@ final class DurableServer implements AutoCloseable {
 
     /**
      * Times {@code work}, and counts the journal records and syncs that it caused. The counters lag, so this waits up
-     * to a minute for them to satisfy {@code isDurable}.
+     * to a minute for them to satisfy {@code isDurable}, then returns them either way.
      *
      * @param work returns the number of extents that it placed.
      */

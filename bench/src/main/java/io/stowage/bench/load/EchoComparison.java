@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
-/** Collects the per-round samples of the server and the echo for one workload. */
+/**
+ * Collects the per-round samples of one workload, for Stowage and for the baseline echo server, which only sends canned
+ * replies.
+ */
 public final class EchoComparison {
     private final String load;
     private final Loop loop;
@@ -35,9 +38,10 @@ public final class EchoComparison {
     }
 
     /**
-     * Divides the server's figure by the echo's within each round, because noise varies between rounds.
+     * Divides Stowage's {@code figure} by the baseline echo server's within each round, because noise varies between
+     * rounds. Returns the median, minimum and maximum, and whether the median meets {@code target}.
      *
-     * @param lessIsBetter whether the target is an upper limit for the median instead of a lower one.
+     * @param lessIsBetter whether the target is an upper limit instead of a lower one.
      */
     public LoadReport.Ratio ratio(
             final String name, final ToDoubleFunction<Sample> figure, final double target, final boolean lessIsBetter) {
@@ -61,7 +65,7 @@ public final class EchoComparison {
         return latencies(server);
     }
 
-    /** Returns the echo's latencies over all rounds. */
+    /** Returns the baseline echo server's latencies over all rounds. */
     Histogram latenciesOfEcho() {
         return latencies(echo);
     }
@@ -72,7 +76,9 @@ public final class EchoComparison {
         return all;
     }
 
-    /** Returns the figures of the server and the echo over all rounds. */
+    /**
+     * Returns the latency percentiles and throughput over all rounds: first Stowage's, then the baseline echo server's.
+     */
     public List<LoadReport.Figures> figures() {
         return List.of(figures("server", server), figures("echo", echo));
     }

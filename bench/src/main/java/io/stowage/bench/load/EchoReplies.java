@@ -15,7 +15,10 @@ public record EchoReplies(DirectBuffer reserved, DirectBuffer freed) {
     private static final int REPLY_CORRELATION_OFFSET =
             MessageHeaderDecoder.ENCODED_LENGTH + ReplyHeaderEncoder.correlationIdEncodingOffset();
 
-    /** Writes the reply for a request to {@code target}, and returns its length in bytes. */
+    /**
+     * Copies the canned reply for the request at {@code offset} to the start of {@code target}, sets the request's
+     * correlation id in it, and returns its length in bytes.
+     */
     public int copyTo(final MutableDirectBuffer target, final DirectBuffer request, final int offset) {
         final int templateId =
                 request.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)

@@ -25,7 +25,10 @@ import java.util.stream.IntStream;
 import org.agrona.collections.IntHashSet;
 import org.jspecify.annotations.Nullable;
 
-/** A table of extents whose three replicas are in different zones. The disks have all segments, so nothing needs a copy. */
+/**
+ * A read-only extent table with generated extents, each with three replicas in different zones. It also simulates disks
+ * that hold all those replicas, so nothing needs repair.
+ */
 final class GeneratedTable implements ExtentTable, Disks {
     private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, 1 << 20, 3);
 
@@ -70,7 +73,7 @@ final class GeneratedTable implements ExtentTable, Disks {
         return count;
     }
 
-    /** Returns the heap size of a keeper's index for this table. */
+    /** Builds the index that an {@code ExtentKeeper} would keep of these extents, and returns its heap size. */
     long indexBytes() {
         final ExtentIndex index = new ExtentIndex();
         extents.forEach(extent -> index.put(

@@ -5,8 +5,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the server and the echo alternately on one thread. On two cores, a third busy thread would distort the
- * measurement.
+ * Runs the Stowage server and the baseline echo server alternately on one thread. On two cores, a third busy thread
+ * would distort the measurement.
  */
 final class HostThread implements AutoCloseable {
     /** One step of a duty cycle, which returns its work count. */

@@ -88,8 +88,9 @@ final class KeeperAllocator implements Allocator {
         private long nextId;
 
         /**
-         * Allocates extents until the end time, waits for the prefetched placements to be replenished, and returns the
-         * number allocated. That is at least {@code STOCK}, because the amount prefetched follows demand.
+         * Allocates extents until {@code endNs} has passed and at least {@code STOCK} are allocated, since the amount
+         * prefetched follows demand. Then waits for the prefetched placements to be replenished, and returns the number
+         * allocated.
          */
         private long allocateUntil(final long endNs) {
             final long firstId = nextId;

@@ -4,7 +4,7 @@ import io.stowage.client.StowageClient;
 import io.stowage.client.frame.FrameHandler;
 import org.agrona.DirectBuffer;
 
-/** A client connection to the server or the echo. Single-threaded. */
+/** A client connection to a Stowage server or to the baseline echo server. Single-threaded. */
 public interface Link extends AutoCloseable {
     /** Offers a frame, and returns a positive value if it was accepted. */
     long offer(DirectBuffer buffer, int offset, int length);

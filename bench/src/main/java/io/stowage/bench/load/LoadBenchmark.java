@@ -111,7 +111,10 @@ public final class LoadBenchmark implements AutoCloseable {
         return report(contests, ratios(roundTrips, pipeline, rate), garbage, toServer);
     }
 
-    /** Runs rounds until the server's round trip stops improving. JIT compilation is slow while both cores spin. */
+    /**
+     * Runs warm-up rounds against both servers until Stowage's median round trip improves by less than 2%, but at most
+     * 20. JIT compilation is slow while both cores spin.
+     */
     private void warmUp(
             final List<EchoComparison> contests, final Traffic toServer, final EchoServer echo, final Traffic toEcho) {
         double beforeNs = Double.POSITIVE_INFINITY;
@@ -130,7 +133,10 @@ public final class LoadBenchmark implements AutoCloseable {
         }
     }
 
-    /** Counts the stalls of both threads while neither the server nor the echo runs. */
+    /**
+     * Measures machine noise: counts pauses of over a microsecond on the client and server threads while they only read
+     * the clock.
+     */
     private void countStalls() {
         final StallMeter ofHost = new StallMeter();
         final long durationNs = options.sliceNs() / STALL_SHARE;
@@ -142,8 +148,8 @@ public final class LoadBenchmark implements AutoCloseable {
     }
 
     /**
-     * Switches the host thread to {@code dutyCycle}, and measures one interval of load. The first commands are not
-     * measured, because the caches are cold.
+     * Makes the server thread run {@code dutyCycle}, and measures one interval of the load {@code loop}. The first
+     * commands are not measured, because the caches are cold.
      */
     private Sample turn(final HostThread.Duty dutyCycle, final Traffic traffic, final Loop loop) {
         host.switchTo(dutyCycle);

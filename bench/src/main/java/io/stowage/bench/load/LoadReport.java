@@ -93,7 +93,7 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
         out.conditions(setup, machine);
     }
 
-    /** Adds the tables that compare Stowage with an echo. */
+    /** Adds the tables that compare Stowage with the baseline echo server to {@code out}. */
     public static void describe(final ReportText out, final List<Ratio> ratios, final List<Figures> figures) {
         out.table(ratios)
                 .column("stowage / echo", Ratio::name)

@@ -22,7 +22,10 @@ final class LoadedPhase {
         this.loop = loop;
     }
 
-    /** Runs one round in short slices, until {@code goesOn} returns false. */
+    /**
+     * Generates load in 250 ms slices, at least one, until {@code goesOn} returns false. Records the latencies, and the
+     * longest event loop pause from {@code pauses}.
+     */
     void run(final Traffic traffic, final PauseMeter pauses, final BooleanSupplier goesOn) {
         do {
             final Sample sample = loop.run(traffic, SLICE_NS);

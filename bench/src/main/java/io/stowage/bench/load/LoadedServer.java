@@ -126,7 +126,10 @@ final class LoadedServer implements AutoCloseable {
         return server.context();
     }
 
-    /** Registers and fills the fleet, and returns the chunk ids. Another thread must be running the server. */
+    /**
+     * Registers the chunks that {@code shape} describes, reserves half of their capacity, and returns their ids.
+     * Another thread must be running the server.
+     */
     int[] build(final Aeron aeron, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
             return new BenchFleet(new SessionCommander(operator, server.clusterId(), idle.create()))
@@ -134,7 +137,7 @@ final class LoadedServer implements AutoCloseable {
         }
     }
 
-    /** Registers another extent manager. Another thread must be running the server. */
+    /** Registers an extent manager with id {@code em}. Another thread must be running the server. */
     void addExtentManager(final Aeron aeron, final int em) {
         try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
             final SessionCommander commander = new SessionCommander(operator, server.clusterId(), idle.create());

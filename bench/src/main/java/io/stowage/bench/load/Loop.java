@@ -3,8 +3,8 @@ package io.stowage.bench.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * A pattern for sending commands. Every loop waits for all its replies. The closed loops complete at least one
- * reservation, even if their thread is delayed.
+ * A load generation pattern: one command at a time, pipelined, or at a fixed rate. Each waits for all its replies. The
+ * first two complete at least one reservation, even if their thread is delayed.
  */
 @FunctionalInterface
 public interface Loop {
@@ -50,7 +50,10 @@ public interface Loop {
         return new RateLoop(commandsPerSecond);
     }
 
-    /** Sends a number of commands, up to a window of them in flight, and waits for all replies. */
+    /**
+     * Sends commands, with up to {@code window} in flight, until at least {@code commands} are answered. Then waits for
+     * the remaining replies.
+     */
     static void send(final Traffic traffic, final long commands, final int window) {
         final long last = traffic.received() + commands;
         while (traffic.received() < last) {

@@ -52,7 +52,8 @@ public final class MayStopBenchmark {
     }
 
     /**
-     * Times {@code checks} stop checks for each number of extents in {@code sizes}, with a new server for each size.
+     * Times {@code checks} queries of whether nodes can stop safely, for each number of extents in {@code sizes}. Each
+     * size gets a new server.
      */
     public static MayStopReport run(
             final int chunks, final List<Integer> sizes, final int checks, final PrintStream progress) {
@@ -134,7 +135,10 @@ public final class MayStopBenchmark {
                 longestStartPollNs / NS_PER_MS);
     }
 
-    /** Waits for the keeper's startup work: reviewing every extent, comparing every disk, and reporting. */
+    /**
+     * Polls until the {@code ExtentKeeper} has finished its startup scans of extents and disks, and the server has its
+     * space report. Throws after five minutes.
+     */
     private void awaitIdle() {
         final long endNs = System.nanoTime() + TIMEOUT_NS;
         for (int idle = 0;

@@ -45,7 +45,13 @@ final class MeasuredSystem implements AutoCloseable {
         turns.clear();
     }
 
-    /** Summarises the rounds. Ratios to Stowage are computed within each round, because noise varies between rounds. */
+    /**
+     * Summarises this system's rounds under the workload {@code demand}. Ratios are computed within each round, because
+     * noise varies between rounds.
+     *
+     * @param ours Stowage without prefetching, whose rate is divided by this system's.
+     * @param prefetching likewise Stowage with prefetching, or null to omit that ratio.
+     */
     DurableReport.Figures figures(
             final Demand demand, final MeasuredSystem ours, final @Nullable MeasuredSystem prefetching) {
         final List<Turn> all = turns(demand);

@@ -109,7 +109,10 @@ public final class SnapshotBenchmark {
                 machine);
     }
 
-    /** Generates load while another thread takes a snapshot. */
+    /**
+     * Generates load while another thread takes a snapshot, records the latencies and pauses in {@code phase}, and
+     * returns the snapshot's result.
+     */
     private SnapshotMaker.Result loadDuringSnapshot(final Traffic traffic, final LoadedPhase phase) {
         final PauseMeter pauses = meter();
         final SnapshotThread<SnapshotMaker.Result> snapshot =

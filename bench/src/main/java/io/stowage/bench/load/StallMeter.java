@@ -29,7 +29,10 @@ final class StallMeter implements HostThread.Duty {
         return 1;
     }
 
-    /** Spins on the calling thread for the given time, and returns the number of stalls. */
+    /**
+     * Spins on the clock for {@code durationNs}, and returns how often two consecutive reads were over a microsecond
+     * apart.
+     */
     static long countFor(final long durationNs) {
         final long startNs = System.nanoTime();
         long beforeNs = startNs;

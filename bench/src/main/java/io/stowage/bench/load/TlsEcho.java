@@ -101,7 +101,10 @@ final class TlsEcho implements Link {
         return 1;
     }
 
-    /** Blocks until the reply arrives, if a command is in flight. */
+    /**
+     * Blocks until the reply to the command in flight arrives, passes it to {@code frames}, and returns 1. Returns 0 if
+     * none is in flight.
+     */
     @Override
     public int poll(final FrameHandler frames) {
         if (!isAwaiting) {

@@ -70,12 +70,20 @@ public final class Traffic {
      */
     private @Nullable String refusal;
 
-    /** Creates traffic for the fleet's measured extent manager, with one extent per command. */
+    /**
+     * Creates a load generator for {@link BenchFleet#MEASURED_EM}, with one extent per command.
+     *
+     * @param healthCheck called while replies are late; throws if the server has failed.
+     */
     public Traffic(final Link link, final Frames frames, final IdleStrategy idle, final Runnable healthCheck) {
         this(link, frames, BenchFleet.MEASURED_EM, 1, idle, healthCheck);
     }
 
-    /** Creates traffic for any extent manager, with {@code extents} per command. */
+    /**
+     * Creates a load generator for extent manager {@code em}, with {@code extents} extents per command.
+     *
+     * @param healthCheck called while replies are late; throws if the server has failed.
+     */
     Traffic(
             final Link link,
             final Frames frames,
@@ -110,7 +118,7 @@ public final class Traffic {
         return true;
     }
 
-    /** Processes received replies, and returns the work count. */
+    /** Processes received replies, and returns the work count. Throws if a command was refused. */
     int poll() {
         final int work = link.poll(handler);
         if (refusal != null) {
@@ -136,7 +144,10 @@ public final class Traffic {
         }
     }
 
-    /** Idles according to the work count. Throws if replies are long overdue. */
+    /**
+     * Passes the work count to the idle strategy. While a command is outstanding, throws if the server has failed or
+     * nothing has progressed for a minute.
+     */
     void idle(final int work) {
         idle.idle(work);
         if (work > 0 || (sent == received && waitingLength == 0)) {
@@ -183,7 +194,10 @@ public final class Traffic {
         return grantedExtents;
     }
 
-    /** Returns copies of the first reply of each kind, for the echo. */
+    /**
+     * Returns copies of the first replies to a reservation and to a free, for the baseline echo server to send. Throws
+     * unless both have arrived.
+     */
     public EchoReplies replies() {
         final UnsafeBuffer reservedReply = reservedFrame;
         final UnsafeBuffer freedReply = freedFrame;

@@ -15,8 +15,8 @@ record Turn(long extents, long elapsedNs, long records, long syncs) {
     }
 
     /**
-     * Returns whether there were enough records and syncs for every reply to be durable. Clients wait for each reply,
-     * so a sync covers at most one request per client.
+     * Returns whether at least one request was answered, with enough log records and syncs for every reply to be
+     * durable. Clients wait for each reply, so a sync covers at most one request per client.
      */
     boolean isDurable(final Demand demand) {
         final long requests = extents / demand.extents();

@@ -58,7 +58,10 @@ final class WaitingClient {
         offer();
     }
 
-    /** Sends any pending request, processes replies, and returns the work count. */
+    /**
+     * Sends any pending request, processes replies, and returns the work count. Throws if the session has ended, or a
+     * reply is a refusal or an invalid placement.
+     */
     int poll() {
         offer();
         if (session.state() != StowageClient.State.OPEN) {
@@ -89,7 +92,10 @@ final class WaitingClient {
         return true;
     }
 
-    /** Validates a reply, and returns an error message or null. */
+    /**
+     * Completes the outstanding request and returns null if the reply grants every extent on three distinct chunks.
+     * Otherwise returns an error message.
+     */
     private @Nullable String validate(final ReserveForAllocationReplyDecoder reserved) {
         if (reserved.header().result() != ResultCode.OK
                 || !grants.add(reserved)

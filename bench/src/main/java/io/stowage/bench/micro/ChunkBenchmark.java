@@ -54,7 +54,7 @@ public class ChunkBenchmark implements ReplySink {
 
     public ChunkBenchmark() {}
 
-    /** Builds the fleet and shuffles the chunks. */
+    /** Builds a half-full cluster, and shuffles the order in which its chunks are visited. */
     @Setup(Level.Trial)
     public void build() {
         final FleetShape shape = new FleetShape(chunks);

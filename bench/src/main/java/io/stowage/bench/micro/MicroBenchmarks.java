@@ -125,7 +125,7 @@ public final class MicroBenchmarks {
                 movesTheseBytes && baselineNs > 0 ? cpuNs / baselineNs : null);
     }
 
-    /** Returns a profiler's metric from the secondary results of a run or iteration. */
+    /** Returns the profiler metric named {@code figure} from JMH's secondary results. Throws if it is missing. */
     public static Result<?> secondary(final Map<String, ?> results, final String figure) {
         if (results.get(figure) instanceof Result<?> result) {
             return result;
@@ -134,7 +134,10 @@ public final class MicroBenchmarks {
                 "JMH reports no " + figure + "; use a JVM that counts what a thread allocates, such as HotSpot");
     }
 
-    /** Returns the CPU time per operation. The share is capped at 1 to exclude JIT compiler threads. */
+    /**
+     * Returns the CPU time per operation: the elapsed time multiplied by the process's CPU use, which is capped at one
+     * core to exclude JIT compiler threads.
+     */
     private static double cpuNs(final RunResult run) {
         final double share =
                 secondary(run.getSecondaryResults(), CpuShareProfiler.SHARE).getScore();

@@ -36,14 +36,17 @@ public record MicroResult(
      */
     public static final double HARNESS_BYTES = 64 << 10;
 
-    /** Returns whether this benchmark exceeded the garbage limit. */
+    /**
+     * Returns whether this benchmark allocated at least one heap byte per operation, and at least
+     * {@link #HARNESS_BYTES} per iteration.
+     */
     public boolean makesGarbage() {
         return isGarbage(bytesPerOp, operations);
     }
 
     /**
-     * Returns whether allocation reaches both one byte per operation and JMH's own allowance per iteration. NaN counts
-     * as garbage.
+     * Returns whether heap allocation is at least one byte per operation and also at least {@link #HARNESS_BYTES} over
+     * all {@code operations}. Returns true for NaN.
      */
     public static boolean isGarbage(final double bytesPerOp, final long operations) {
         return !(bytesPerOp < GARBAGE_LIMIT_BYTES) && !(bytesPerOp * operations < HARNESS_BYTES);

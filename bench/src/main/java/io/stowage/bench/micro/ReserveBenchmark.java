@@ -40,7 +40,7 @@ public class ReserveBenchmark {
 
         public EngineState() {}
 
-        /** Builds the fleet. */
+        /** Starts an engine with a half-full cluster. */
         @Setup(Level.Trial)
         public void build() {
             rig = new ReserveRig(chunks, WINDOW + BURST);
@@ -100,7 +100,7 @@ public class ReserveBenchmark {
         }
     }
 
-    /** Reserves one extent, and frees the oldest in the window. */
+    /** Reserves one extent, and frees the oldest outstanding one. */
     @Benchmark
     public void reserveAndFree(final Window window) {
         final ReserveRig rig = window.rig();

@@ -28,7 +28,10 @@ final class ReserveRig implements ReplySink, AutoCloseable {
     private final ReserveForAllocationReplyDecoder reserved = new ReserveForAllocationReplyDecoder();
     private final CommandReplyDecoder freed = new CommandReplyDecoder();
 
-    /** Builds the fleet. At most {@code maxExtents} may be reserved at a time. */
+    /**
+     * Starts an engine with a half-full cluster. The caller may have at most {@code maxExtents} extents reserved at a
+     * time.
+     */
     ReserveRig(final int chunks, final int maxExtents) {
         final FleetShape shape = new FleetShape(chunks);
         local = BenchFleet.start(shape.limits());

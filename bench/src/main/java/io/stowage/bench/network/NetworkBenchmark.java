@@ -48,7 +48,10 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
         start();
     }
 
-    /** Runs all cases. */
+    /**
+     * Simulates each kind of network fault on a new cluster of {@code nodes} nodes, for {@code periods} probe periods
+     * of ten seconds.
+     */
     public static NetworkReport run(final int nodes, final int periods, final PrintStream progress) {
         final List<Result> results = new ArrayList<>();
         double judgeMs = 0;

@@ -43,7 +43,11 @@ enum NetworkCase {
         this.description = description;
     }
 
-    /** The state of the simulated network in one period. */
+    /**
+     * The state of the simulated network in one probe period.
+     *
+     * @param starvedNow the seed that selects the nodes currently starved of CPU.
+     */
     record World(int nodes, SplittableRandom random, long starvedNow) {
         static final int RACK = 10;
         private static final double STARVED = 0.25;
@@ -61,7 +65,10 @@ enum NetworkCase {
 
     abstract boolean isAffected(int from, int to, World world);
 
-    /** Returns whether a probe between two nodes fails in this period. */
+    /**
+     * Decides at random whether a probe from node {@code from} to node {@code to} fails, through background loss or
+     * this fault.
+     */
     final boolean fails(final int from, final int to, final World world) {
         return world.chance(World.NOISE) || isAffected(from, to, world);
     }

@@ -26,7 +26,9 @@ public final class Numbers {
         return sorted[sorted.length / 2];
     }
 
-    /** Returns the median of a value extracted from each element. */
+    /**
+     * Returns the median of {@code figure} over a non-empty list. For an even count, it is the upper of the middle two.
+     */
     public static <T> double median(final List<T> all, final ToDoubleFunction<T> figure) {
         return median(all.stream().mapToDouble(figure).toArray());
     }

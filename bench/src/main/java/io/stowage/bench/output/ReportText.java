@@ -31,7 +31,7 @@ public final class ReportText {
         values.add(Map.entry(name, Numbers.format(format, value)));
     }
 
-    /** Adds a target. */
+    /** Adds a row to the report's table of targets. */
     public void target(final Target target) {
         targets.add(target);
     }

@@ -35,10 +35,11 @@ final class EstimateRuns {
     private record Shown(long atMs, long soonestMs, long latestMs) {}
 
     /**
-     * The estimates shown during one run.
+     * The remaining-time estimates shown during one drain or rebalancing.
      *
      * @param endMs when the last copy ended.
      * @param seenMs when polling detected the end, at most one interval after the engine reported it.
+     * @param lessSpread the number of extents that ended with more segments sharing a rack or node.
      */
     private record Watched(List<Shown> shown, long endMs, long seenMs, long lessSpread) {
         boolean endedSooner() {
@@ -50,8 +51,10 @@ final class EstimateRuns {
         }
 
         /**
-         * Returns the median ratio of one bound of the estimates to the actual remaining time. Only estimates at least
-         * {@code leastMs} before the end count; the stream is empty if there are none.
+         * Returns the median ratio of estimated to actual remaining time, over the estimates made at least
+         * {@code leastMs} before completion; empty if there are none.
+         *
+         * @param end selects an estimate's lower or upper limit.
          */
         DoubleStream median(final ToLongFunction<Shown> end, final long leastMs) {
             final double[] ratios = shown.stream()
@@ -146,7 +149,10 @@ final class EstimateRuns {
         }
     }
 
-    /** Records the drain's current estimate. Returns false once the drain has finished. */
+    /**
+     * Adds the drain's remaining-time estimate to {@code shown} if at least a tenth of its bytes have moved. Returns
+     * whether bytes are left to move.
+     */
     private static boolean pollDrain(final ModelCluster cluster, final List<Shown> shown) {
         final DrainReplyDecoder.RowsDecoder row = cluster.drain();
         if (hasProgress(row.startBytes() - row.leftBytes(), row.leftBytes())) {

@@ -30,7 +30,8 @@ final class GroundTruth {
     private final int[][] counts;
 
     /**
-     * Fills the cluster at random, with each extent's segments in different racks, and applies the scenario's change.
+     * Fills the cluster to 60% at random, with each extent's segments in different racks. Depending on the scenario, it
+     * also adds empty nodes, skews the fill, or marks chunks for draining.
      */
     GroundTruth(final BalanceScenario scenario, final long seed) {
         shape = scenario.shape();
@@ -110,7 +111,7 @@ final class GroundTruth {
         counts[owner][segment.chunk.index]++;
     }
 
-    /** Returns an extent manager's segments on a chunk. */
+    /** Returns the live list of the segments that the extent manager with index {@code owner} has on a chunk. */
     List<Segment> held(final int owner, final BalancedChunk chunk) {
         return holdings.get(owner * chunks.size() + chunk.index);
     }
@@ -134,8 +135,8 @@ final class GroundTruth {
     }
 
     /**
-     * Returns the ideal bytes per chunk: equal utilisation, except that a rack holds at most one segment of each
-     * extent.
+     * Returns the ideal bytes by chunk index: 0 for draining chunks, and equal utilisation for the others, except that
+     * a rack holds at most one segment of each extent.
      */
     double[] targets() {
         final double total =
@@ -157,7 +158,10 @@ final class GroundTruth {
                 .toArray();
     }
 
-    /** Returns the minimum bytes that must move: the sum of the chunks' excess over their targets. */
+    /**
+     * Returns the minimum bytes that must move to reach balance: the sum of what each chunk stores above its ideal
+     * amount.
+     */
     double lowerBoundBytes() {
         final double[] targets = targets();
         return chunks.stream()

@@ -127,7 +127,10 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         return truth.chunks.get((int) id - 1);
     }
 
-    /** Simulates a copy, which is delayed while its source or destination is unresponsive. */
+    /**
+     * Schedules {@code whenDone} for the end of a simulated copy. If the source or destination is unresponsive now, the
+     * copy starts when both respond again.
+     */
     void copy(
             final Extent.Segment segment,
             final BalancedChunk source,

@@ -8,8 +8,9 @@ import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 
 /**
- * Sends a simulated extent manager's space report every minute, and a delta after each copy. As in the SDK, the
- * source's usage drops at once, and the destination stays reserved until a report includes it.
+ * Reports a simulated extent manager's space usage: in full every minute if it changed, and incrementally after each
+ * copy unless the scenario disables that. As in the SDK, the source's usage drops at once, and the destination stays
+ * reserved until a report includes it.
  */
 final class ModelLedger {
     private static final long REPORT_MS = 60_000;
@@ -81,7 +82,8 @@ final class ModelLedger {
     }
 
     /**
-     * Sends a full report if anything has changed. A thousand unchanged reports per period would dominate the run time.
+     * Sends a full space report, unless nothing has changed since the last one. Unchanged reports from a thousand
+     * extent managers would dominate the run time.
      */
     private void report() {
         if (!hasChanges) {

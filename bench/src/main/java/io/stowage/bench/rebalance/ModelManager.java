@@ -111,7 +111,10 @@ final class ModelManager {
         }
     }
 
-    /** Requests a destination, and starts or drops the move. Returns false if the segment must wait. */
+    /**
+     * Requests a destination for the segment. Returns true if its copy started, or if the move is dropped because the
+     * extent's other segments block it or the chunk needs no more balancing. Returns false if it must be retried later.
+     */
     private boolean tryMove(final Segment segment) {
         final BalancedChunk from = segment.chunk;
         final ReserveForRepositionWriter request = local.reposition(sender, ledger.version(), RepositionKind.MIGRATE);

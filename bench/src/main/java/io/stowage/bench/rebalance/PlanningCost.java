@@ -82,7 +82,10 @@ final class PlanningCost implements AutoCloseable {
             long floorNs,
             long garbageBytes) {}
 
-    /** Builds the cluster. Unless it is idle, the last 1 % of the chunks are empty, so all others have data to move. */
+    /**
+     * Builds a half-full cluster. Unless {@code state} is {@code IDLE}, the last 1% of the chunks are empty, so all
+     * others have data to move.
+     */
     private PlanningCost(final int chunks, final State state) {
         shape = new FleetShape(chunks);
         this.state = state;

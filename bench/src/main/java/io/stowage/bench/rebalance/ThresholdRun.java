@@ -47,8 +47,8 @@ final class ThresholdRun {
     }
 
     /**
-     * Moves segments from the fullest chunk to the emptiest while any chunk is further than the threshold from the
-     * mean.
+     * Moves segments off the fullest chunk, draining chunks first, while a drain is unfinished or any other chunk's
+     * utilisation is over 10 percentage points from the mean. Stops early if none of that chunk's segments can move.
      */
     private void threshold() {
 
@@ -73,7 +73,8 @@ final class ThresholdRun {
     }
 
     /**
-     * Moves one of the owner's segments from the source to the emptiest eligible chunk. Returns false if none can move.
+     * Moves one segment of extent manager {@code owner} from {@code source} to the emptiest eligible chunk. Returns
+     * false if none can move.
      */
     private boolean moveOne(final int owner, final BalancedChunk source) {
         final List<Segment> held = truth.held(owner, source);

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Computes a lower bound on the rebuild time, in units of one copy's duration. Each copy needs a slot on every source
- * and on the destination, so the total number of slots gives one bound.
+ * Computes a lower bound on the rebuild time, in units of one copy's duration. Each chunk has a fixed number of slots
+ * for concurrent copies. A copy needs one on every source and on the destination, so their total gives one bound.
  *
  * <p>The sources' own slots give another. It is found by a binary search for the shortest time at which the maximum
  * flow from extents to sources (Dinic's algorithm) covers all reads.

@@ -1,10 +1,10 @@
 package io.stowage.bench.recover;
 
 /**
- * The result of one rebuild. Times are in units of one copy's duration.
+ * The result of one simulated rebuild. Times are in units of one copy's duration.
  *
  * @param time the time until all copies finished.
- * @param atRiskTime the time until no extent was without redundancy; 0 if none was.
- * @param mostSlots the peak number of slots in use on any chunk.
+ * @param atRiskTime the time until every extent could survive another segment loss; 0 if all always could.
+ * @param mostSlots the peak number of concurrent copies on any chunk.
  */
 record Outcome(double time, double atRiskTime, int mostSlots) {}

@@ -13,7 +13,7 @@ import java.util.List;
 final class PeerRun {
     private static final double PERIOD_SECONDS = 1;
 
-    /** A repair that has been assigned. */
+    /** A repair copy for an extent, with the indexes of its source and destination chunks. */
     private record Copy(Loss.Extent extent, int source, int destination) {}
 
     private final Scenario scenario;

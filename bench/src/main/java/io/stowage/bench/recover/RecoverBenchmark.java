@@ -19,9 +19,10 @@ public final class RecoverBenchmark {
     private RecoverBenchmark() {}
 
     /**
-     * Runs all scenarios.
+     * Simulates the rebuild for every chunk-loss scenario.
      *
      * @param isQuick whether to scale them down for a smoke test.
+     * @param seeds the number of runs that are averaged per scenario.
      */
     public static RecoverReport run(
             final boolean isQuick, final int seeds, final int extentManagers, final PrintStream progress) {
@@ -33,7 +34,10 @@ public final class RecoverBenchmark {
         return new RecoverReport(extentManagers, results);
     }
 
-    /** Runs only the lost-rack scenario, without the variant for 1,024 extent managers. */
+    /**
+     * Simulates only the rebuild of a lost rack, averaged over {@code seeds} runs, without the extra measurement with
+     * 1,024 extent managers.
+     */
     public static Result lostRack(final boolean isQuick, final int seeds, final int extentManagers) {
         final Scenario first = Scenario.ALL.getFirst();
         return run(isQuick ? first.scaledDown() : first, true, seeds, extentManagers);

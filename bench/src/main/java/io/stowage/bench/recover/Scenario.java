@@ -55,7 +55,7 @@ record Scenario(
         return new Scenario(name, description, 25, 20, segmentsPerChunk, slots, 1, 20, 0, 8, 3);
     }
 
-    /** Returns the target for the rebuild time divided by its lower bound. */
+    /** Returns the highest acceptable ratio of Stowage's rebuild time to the shortest possible one in this scenario. */
     double target() {
         if (data > 0) {
             return slots < 32 ? 1.2 : 1.1;

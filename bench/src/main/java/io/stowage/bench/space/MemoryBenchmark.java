@@ -61,7 +61,10 @@ public final class MemoryBenchmark {
         }
     }
 
-    /** Reserves and frees segments across the cluster, and returns the heap bytes allocated meanwhile. */
+    /**
+     * Reserves and frees one thick and one thin segment {@code turns} times, and returns the heap bytes that this
+     * thread allocated meanwhile.
+     */
     private static long work(final SpaceFixture fixture, final long turns) {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();

@@ -67,7 +67,10 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Remembers the (extent manager, chunk) pairs of one burst, for untimed setup or cleanup. */
+    /**
+     * JMH state that remembers the (extent manager, chunk) pairs of one invocation's 1,024 operations, for untimed
+     * setup or cleanup.
+     */
     @State(Scope.Thread)
     public static class Burst extends Cluster {
         private final int[] pairs = new int[BURST];
@@ -89,7 +92,7 @@ public class SpaceBenchmark {
     public static class ThickReserved extends Burst {
         public ThickReserved() {}
 
-        /** Frees the burst's reservations. */
+        /** Frees the reservations that the last benchmark invocation made. */
         @TearDown(Level.Invocation)
         public void giveBack() {
             for (int i = 0; i < BURST; i++) {
@@ -103,7 +106,7 @@ public class SpaceBenchmark {
     public static class ThinReserved extends Burst {
         public ThinReserved() {}
 
-        /** Frees the burst's reservations. */
+        /** Frees the reservations that the last benchmark invocation made. */
         @TearDown(Level.Invocation)
         public void giveBack() {
             for (int i = 0; i < BURST; i++) {
@@ -117,7 +120,7 @@ public class SpaceBenchmark {
     public static class GivenBack extends Burst {
         public GivenBack() {}
 
-        /** Makes the reservations for the next burst. */
+        /** Makes the reservations that the next benchmark invocation frees. */
         @Setup(Level.Invocation)
         public void reserve() {
             for (int i = 0; i < BURST; i++) {
@@ -126,12 +129,14 @@ public class SpaceBenchmark {
         }
     }
 
-    /** State for timing conversions to thin, which are undone between invocations. */
+    /**
+     * JMH state for timing changes of segments from thick to thin provisioning, which are undone between invocations.
+     */
     @State(Scope.Thread)
     public static class Thinned extends Burst {
         public Thinned() {}
 
-        /** Makes the burst's segments thick again. */
+        /** Restores thick provisioning for the segments that the last benchmark invocation made thin. */
         @TearDown(Level.Invocation)
         public void restore() {
             for (int i = 0; i < BURST; i++) {
@@ -145,7 +150,7 @@ public class SpaceBenchmark {
     public static class RxReserved extends Burst {
         public RxReserved() {}
 
-        /** Frees the burst's reservations. */
+        /** Frees the move destinations that the last benchmark invocation reserved. */
         @TearDown(Level.Invocation)
         public void giveBack() {
             for (int i = 0; i < BURST; i++) {
@@ -159,7 +164,7 @@ public class SpaceBenchmark {
     public static class RxGivenBack extends Burst {
         public RxGivenBack() {}
 
-        /** Makes the reservations for the next burst. */
+        /** Reserves the move destinations that the next benchmark invocation frees. */
         @Setup(Level.Invocation)
         public void reserve() {
             for (int i = 0; i < BURST; i++) {

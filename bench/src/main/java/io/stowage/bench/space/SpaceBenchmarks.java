@@ -13,7 +13,7 @@ import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.RunResult;
 
-/** Runs the benchmarks of this package under JMH and compares the sizes. */
+/** Runs the space accounting benchmarks under JMH, and compares their times in a small and a large cluster. */
 public final class SpaceBenchmarks {
     /** Name of the benchmark whose operation is a whole report. */
     static final String REPORT = "report";
@@ -57,7 +57,10 @@ public final class SpaceBenchmarks {
                 machine);
     }
 
-    /** Extracts the result for one cluster size from JMH's iterations, which alternate between the sizes. */
+    /**
+     * Extracts the result for the cluster size at index {@code turn} of {@code sizes} from JMH's iterations, which
+     * alternate between the sizes.
+     */
     private static SpaceResult result(final RunResult run, final List<Integer> sizes, final int turn) {
         final String benchmark = run.getParams().getBenchmark();
         final String operation = benchmark.substring(benchmark.lastIndexOf('.') + 1);

@@ -91,7 +91,10 @@ final class SpaceFixture implements AutoCloseable {
         return limits;
     }
 
-    /** Returns the next encoded (extent manager, chunk) pair. Each pair occurs once per pass. */
+    /**
+     * Returns the next (extent manager, chunk) pair, encoded as {@code chunkIndex * EMS + managerIndex}. It cycles
+     * through the pairs in a fixed random order.
+     */
     int next() {
         if (++turn == order.length) {
             turn = 0;
@@ -169,7 +172,10 @@ final class SpaceFixture implements AutoCloseable {
         free(pair, true, THICK);
     }
 
-    /** Sends a delta that completes a reported incoming copy, or reverses that on odd passes. */
+    /**
+     * Sends an incremental usage update for the next (extent manager, chunk) pair, which turns one incoming copy into a
+     * stored segment. Every second cycle through the pairs reverses that.
+     */
     void delta() {
         final int pair = next();
         final int sign = (pass & 1) == 0 ? 1 : -1;
@@ -191,7 +197,9 @@ final class SpaceFixture implements AutoCloseable {
         submit(rows.encodedLength());
     }
 
-    /** Returns the number of rows that {@link #report()} sends. */
+    /**
+     * Returns the number of usage entries that {@link #report()} sends: two for each chunk that {@code touch} selects.
+     */
     static int rowsOfAReport(final Touch touch, final int chunkCount) {
         return 2 * touchedChunks(touch, chunkCount);
     }

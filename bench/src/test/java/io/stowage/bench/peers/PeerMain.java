@@ -40,7 +40,9 @@ public final class PeerMain {
         }
     }
 
-    /** Answers each input line, but exits with an error if it requests two clients. */
+    /**
+     * Prints a canned result for each line of standard input. Exits with status 1 at a line that asks for two clients.
+     */
     private static void serve() {
         for (String turn = IO.readln(); turn != null; turn = IO.readln()) {
             if (turn.startsWith("2 ")) {

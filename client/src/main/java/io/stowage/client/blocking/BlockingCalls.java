@@ -81,8 +81,9 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
     }
 
     /**
-     * Sends a command and blocks until its reply is in {@link #reply()}, at offset 0. {@code send} returns a
-     * correlation id or an offer code. A session that may have expired is tested with a query first.
+     * Sends a command and blocks until its reply is in {@link #reply()}, at offset 0; returns a reader of that reply.
+     * Throws if the command cannot be sent or gets no reply. {@code send} returns a correlation id or an offer code,
+     * and is called again on back pressure. A session that may have expired is tested with a query first.
      */
     FrameReader call(final LongSupplier send) {
         final long deadlineNs = clock.nanoTime() + timeoutNs;

@@ -168,7 +168,8 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Returns the space that extent managers have reserved in advance for future extents, as of their last reports.
+     * Returns each extent manager's prefetched placements: the space that it has reserved in advance for future
+     * extents, as of its last report.
      *
      * @return one entry for each extent manager that has any, ordered by id.
      */
@@ -244,7 +245,7 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Returns the reservations of an extent manager that its reports do not cover yet.
+     * Returns the space that an extent manager has reserved but not yet included in a space report.
      *
      * @param em the extent manager's id.
      * @return one row for each space version.

@@ -31,7 +31,7 @@ public record IoLoad(
      * Reads the load of a chunk.
      *
      * @param row a row of a chunk listing, from a server of any version.
-     * @return its load.
+     * @return its I/O rates, or a load that is marked as unknown if the row has no current figures.
      */
     public static IoLoad of(final ChunksReplyDecoder.RowsDecoder row) {
         final IoLoad load = new IoLoad(
@@ -52,7 +52,7 @@ public record IoLoad(
                 : UNKNOWN;
     }
 
-    /** {@return false if there are chunks, and the load of none of them is known} */
+    /** {@return true if the load of at least one chunk is known, or if there are no chunks} */
     public boolean isKnown() {
         return chunks == 0 || unknownChunks < chunks;
     }

@@ -7,8 +7,8 @@ import io.stowage.codecs.SilenceHold;
  *
  * @param chunk the chunk id.
  * @param node the id of its node.
- * @param hold why it does not become LOST after the usual delay; {@link SilenceHold#NULL_VAL} if the server does not
- *     report this.
+ * @param hold the reason, if any, why it does not become LOST after the usual delay; {@link SilenceHold#NULL_VAL} if
+ *     the server does not report this.
  * @param lostAtMs when it becomes LOST if nothing changes, in milliseconds of the server's clock; 0 if that will not
  *     happen automatically.
  */

@@ -60,7 +60,7 @@ public record SpreadRow(
      *     refused; {@code BLOCKED}, that all were refused.
      */
     public record Locality(long local, long remote, long waiting, long refused, BalanceState state) {
-        /** The value when no volume is attached. */
+        /** The counts of local and remote extents when no volume is attached to a node: all zero. */
         public static final Locality NONE = new Locality(0, 0, 0, 0, BalanceState.EVEN);
     }
 

@@ -221,7 +221,8 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Resets all values for a new measurement, and records its fence: the latest log position received from the server.
+     * Resets all values for a new measurement. {@code newestFence} is the latest log position received from the server,
+     * which dates the measurement; {@code epoch} is saved with it to detect later whether that position is still valid.
      */
     void begin(final long newestFence, final int epoch) {
         fence = newestFence;

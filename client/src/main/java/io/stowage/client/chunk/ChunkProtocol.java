@@ -135,8 +135,8 @@ public final class ChunkProtocol {
     }
 
     /**
-     * Makes the client stop if registration returns a different chunk id. Call it when the chunk's address has changed,
-     * because an older server identifies chunks by their address alone.
+     * Makes the client stop if its next successful registration returns a different chunk id. Call it when the chunk's
+     * address has changed, because an older server identifies chunks by their address alone.
      */
     public void insistOnId() {
         insistsOnId = true;
@@ -282,9 +282,9 @@ public final class ChunkProtocol {
     }
 
     /**
-     * Returns whether the report of {@link #diskGone} has been sent.
+     * Returns whether the report of {@link #diskGone} has been sent at least once. It need not have reached the server.
      *
-     * @return false until a session has accepted it for sending.
+     * @return false until it has been sent.
      */
     public boolean isDiskGoneTold() {
         return isDiskLossReported;

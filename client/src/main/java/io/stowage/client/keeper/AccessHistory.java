@@ -22,7 +22,10 @@ final class AccessHistory {
         this.windowNs = windowNs;
     }
 
-    /** Records an access. Returns true if the extent is hot and this is its first access in the current window. */
+    /**
+     * Counts an access to an extent. Returns true only if it is the extent's first access in the current time window,
+     * and the extent was also accessed in each of the two preceding windows, which makes it hot.
+     */
     boolean touch(final long extent, final long nowNs) {
         advance(nowNs);
         if (current.containsKey(extent)) {

@@ -137,8 +137,9 @@ final class Allocations {
     }
 
     /**
-     * Tries to serve an allocation with a prefetched placement. Returns true if its future was completed or failed, and
-     * false if the stock is empty or the outcome of the save is unknown.
+     * Tries to create the extent on chunks that were reserved in advance, and to save it in the extent table. Returns
+     * true if the allocation's future is then done: with the extent, or with the error of a failed save. Returns false
+     * if no such reservation is left, or the outcome of the save is unknown.
      */
     private boolean takeFromStock(final PendingAllocation allocation) {
         try {
@@ -218,7 +219,8 @@ final class Allocations {
 
     /**
      * Uses prefetched placements for allocations that have waited too long for the server, including those with a
-     * request in flight, whose late grant is then released. Returns the work done.
+     * request in flight, whose late grant is then released. One that finds no placement is checked again later. Returns
+     * the number of allocations examined.
      */
     private int serveOverdue() {
         int work = 0;
@@ -261,12 +263,15 @@ final class Allocations {
         }
     }
 
-    /** Resets the request and fills it in for one extent. */
+    /** Resets {@code request}, fills it in to reserve space for one extent of the given kind, and returns it. */
     static ReserveRequest describe(final ReserveRequest request, final ExtentKind kind, final Purpose purpose) {
         return describe(request, kind, purpose, 1);
     }
 
-    /** Resets the request and fills it in for new extents. The policy's node and zone must be known to the server. */
+    /**
+     * Resets {@code request}, fills it in to reserve space for {@code extents} new extents, and returns it. It prefers
+     * the policy's zone and, for replicas only, the policy's node; the server must know both.
+     */
     static ReserveRequest describeNew(
             final ReserveRequest request, final ExtentKind kind, final ExtentPolicy policy, final int extents) {
         return describe(request, kind, Purpose.NEW, extents)
@@ -348,8 +353,9 @@ final class Allocations {
     }
 
     /**
-     * Returns whether to retry a refused allocation. Two ambiguous cases are retried for a limited time: a 0.2 server
-     * gives no reason, and a grant whose reply was lost holds space until the next report.
+     * Returns whether to retry a refused allocation. It is always retried if the server's reason is transient. It is
+     * retried for up to 30 s if space is lacking after a lost reply, whose reservation holds space until the next
+     * report; or if the server gives no reason (version 0.2) and the refusal looks transient.
      */
     private boolean isWorthWaiting(final PendingAllocation allocation, final AllocatedItem item) {
         final boolean hasReason = item.reason() != Reason.NONE;

@@ -76,8 +76,12 @@ final class Attachments {
     }
 
     /**
-     * Returns the previous node whose replicas still count as local, or 0. They count for the attachment delay plus one
-     * policy scan, so that the server first learns of the waiting locality moves, to which balancing yields.
+     * Returns the node that a volume has just left, if its replicas still count as local; otherwise 0. They count for
+     * the attachment delay plus one policy scan, so that balancing does not move them before the server learns of the
+     * moves to the new node.
+     *
+     * @param node the node that uses the volume now, or 0.
+     * @param attachedNs how long that has been so.
      */
     private int formerNode(final @Nullable Attachment previous, final int node, final long attachedNs) {
         final KeeperSettings settings = components.settings();
@@ -97,7 +101,7 @@ final class Attachments {
         return attached;
     }
 
-    /** Returns the number of extents with a replica on the node that uses their volume. */
+    /** Returns the number of replicated extents with a replica on the node that uses their volume. */
     long local() {
         return local;
     }

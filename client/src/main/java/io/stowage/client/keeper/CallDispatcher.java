@@ -53,8 +53,11 @@ final class CallDispatcher {
     }
 
     /**
-     * Starts an asynchronous call. When it ends, a poll runs exactly one of the two callbacks. A failure also goes to
-     * the error handler, as "cannot {@code action}".
+     * Starts an asynchronous call to the application. When it ends, a poll runs either {@code onDone} or
+     * {@code onFailure}. A failure, which includes a null result, also goes to the error handler as "cannot
+     * {@code action}".
+     *
+     * @param subject the id of the extent or chunk that the call is for.
      */
     <T> void start(
             final ApplicationCall kind,
@@ -89,8 +92,9 @@ final class CallDispatcher {
     }
 
     /**
-     * Calls a listener. If it throws, the event is retried every second until it is delivered or replaced by a newer
-     * one of the same kind and subject.
+     * Runs {@code event}, a call to one of the application's listeners. If it throws, the error is reported and the
+     * call is retried every second, until it succeeds or a newer event with the same {@code kind} and {@code subject}
+     * (such as a chunk id) replaces it.
      */
     void deliver(final ApplicationCall kind, final long subject, final Runnable event) {
         final Call call = new Call(kind, subject);

@@ -42,7 +42,10 @@ final class CallFailures {
 
     record Pending(long number, Call call, long sinceNs) {}
 
-    /** Failures without a success in between. */
+    /**
+     * A series of failed calls to the application without a success in between: the latest call, the number of
+     * failures, and the times of the first and the latest.
+     */
     private record Series(Call last, long count, long firstNs, long lastNs) {
         Series then(final Series next) {
             return new Series(next.last, count + 1, firstNs, next.lastNs);

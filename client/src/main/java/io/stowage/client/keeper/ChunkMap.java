@@ -116,8 +116,8 @@ final class ChunkMap implements ChunkListing.Listener {
     }
 
     /**
-     * Returns the policy without its node or zone if that has no known chunk. The server would refuse an unknown one,
-     * and a preference must not block a rebuild.
+     * Returns the policy with its attached node cleared if no known chunk is on that node, and likewise its preferred
+     * zone. The server would refuse an unknown one, and a preference must not block a rebuild.
      */
     ExtentPolicy withKnownLocations(final ExtentPolicy policy) {
         final int node = chunksByNode.containsKey(policy.attachedNode()) ? policy.attachedNode() : 0;
@@ -150,7 +150,10 @@ final class ChunkMap implements ChunkListing.Listener {
         return chunk == null || chunk.isLost();
     }
 
-    /** Returns the ids of the chunks from which an extent's current segments can be read. */
+    /**
+     * Returns the ids of the chunks that hold a non-stale segment of the extent, send keepalives, and are neither lost
+     * nor removed.
+     */
     List<Integer> readable(final Extent extent) {
         return extent.currentChunks().stream()
                 .filter(id -> isAlive(id) && !isLost(id))
@@ -163,7 +166,8 @@ final class ChunkMap implements ChunkListing.Listener {
     }
 
     /**
-     * Returns whether this map contains a chunk that the server has just named. If not, requests the chunk list again.
+     * Returns whether this map contains a chunk. If not, requests the chunk list again, unless it is already being
+     * read.
      */
     boolean containsOrRefresh(final int id) {
         final boolean isPresent = chunks.containsKey(id);

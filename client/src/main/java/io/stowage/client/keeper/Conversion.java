@@ -21,7 +21,10 @@ public final class Conversion {
         this.destinations = destinations;
     }
 
-    /** {@return the extent, as the table had it when the conversion began; at generation 0 it may have no data} */
+    /**
+     * {@return the extent, as the table had it when this change of its tier or space class began; at generation 0 it
+     * may have no data}
+     */
     public Extent extent() {
         return extent;
     }
@@ -48,16 +51,18 @@ public final class Conversion {
     }
 
     /**
-     * {@return whether the segments stay where they are and only their space class changes; if so, inform the daemons
-     * and return the extent's generation}
+     * {@return true if the extent stays in its tier, so that no data moves and only its space class changes} In that
+     * case {@link TieredDisks#convert} should just inform the storage daemons and complete with the extent's
+     * generation.
      */
     public boolean isInPlace() {
         return target.tier() == extent.kind().tier();
     }
 
     /**
-     * {@return whether the extent was deleted or needs a repair, a destination has failed, or the server was unreachable for too long; a
-     * long-running conversion should then stop and fail}
+     * {@return whether this change of tier or space class has been cancelled, in which case a long-running one should
+     * stop and fail} Causes include a deleted extent, a changed policy, a repair that takes precedence, a failed
+     * destination, and a server that was unreachable for too long.
      */
     public boolean isCancelled() {
         return isCancelled;

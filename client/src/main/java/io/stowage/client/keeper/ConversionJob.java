@@ -49,8 +49,9 @@ final class ConversionJob {
     }
 
     /**
-     * Returns the readable chunks in order of preference, starting with the one that this job's concurrency slot is
-     * charged to. Reads from it may fail, so the order rotates by one with each failure.
+     * Returns the chunk ids in {@code readable}, rotated into the order in which to read from them. The list starts at
+     * the chunk that this job's concurrency slot is charged to, if any, and one place further for each of the
+     * {@code failures} so far, in case that source caused them.
      */
     List<Integer> sources(final List<Integer> readable, final int failures) {
         final List<Integer> ids = new ArrayList<>(readable);
@@ -64,9 +65,10 @@ final class ConversionJob {
     }
 
     /**
-     * Returns whether all destinations are alive, not in maintenance and not restarted since the conversion began;
-     * always true for a conversion in place. The disk comparison after a restart did not check the new segments, and a
-     * node in maintenance may have been cleared to stop on the basis of the old layout.
+     * Returns whether every destination chunk of a move between tiers is alive, is not in maintenance, and has not
+     * restarted since the move began. Always true if the extent stays in its tier. A restarted disk is checked against
+     * the table, which lacks the new segments; a node in maintenance may have been cleared to stop without counting
+     * them.
      */
     boolean areDestinationsValid(final ExtentProtocol protocol, final ChunkMap chunks) {
         return plan.isInPlace()
@@ -75,8 +77,9 @@ final class ConversionJob {
     }
 
     /**
-     * Cancels the running conversion if its result would be discarded or it delays a rebuild, and returns whether it
-     * did. A conversion that is itself a repair tolerates the loss of sources that it does not read.
+     * Cancels this job's change of tier or space class if a source chunk is lost, or if a destination chunk is down, in
+     * maintenance or has restarted. If the change serves as a repair, only the sources that it reads count. Returns
+     * true only if this call cancelled it.
      */
     boolean cancelIfObsolete(final ExtentProtocol protocol, final ChunkMap chunks) {
         final Conversion running = Objects.requireNonNull(conversion);

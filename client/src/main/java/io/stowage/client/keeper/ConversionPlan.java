@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param pool the pool of their chunks, in which the extent stays.
  */
 record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> segments, ExtentKind target, int pool) {
-    /** The reason for a conversion, most urgent first. */
+    /** The reason for changing an extent's tier or space class, most urgent first. */
     enum Cause {
         /** A missing segment has no destination in the extent's tier. */
         REBUILD,
@@ -32,8 +32,8 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
     }
 
     /**
-     * The key of a conversion queue. Each combination of cause and step has its own queue, so that one without quota or
-     * space blocks no other.
+     * The key of a queue of extents that wait to change their tier or space class. Each combination of cause and step
+     * has its own queue, so that one without concurrency permits or space blocks no other.
      */
     record Lane(Cause cause, Step step) {
         static final List<Lane> ALL = Arrays.stream(Cause.values())
@@ -119,8 +119,9 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
     }
 
     /**
-     * Returns whether converting to the other kind may replace a blocked repair. That is always so for a move, but a
-     * rebuild must not end with less redundancy than the degraded extent still has.
+     * Returns whether an extent may move to the other tier, with the kind {@code other}, because the repair
+     * {@code blocked} has no destination in its own tier. Always true if that repair only moves an intact segment. For
+     * a rebuild, {@code other} must tolerate at least as many segment losses as the degraded extent still does.
      */
     private static boolean keepsRedundancy(final RepairPlan blocked, final ExtentKind other) {
         return blocked.isMove() || other.segments() - other.needed() >= blocked.redundancyLeft();

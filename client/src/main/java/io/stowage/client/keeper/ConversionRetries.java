@@ -10,21 +10,24 @@ import org.agrona.collections.Int2IntCounterMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a failed or refused conversion is retried, and counts the refused ones. A refusal of space delays all
- * conversions with the same cause, step, target kind and pool, so a full tier costs only a few requests however many
- * extents wait.
+ * Decides when a failed or refused conversion (a change of an extent's tier or space class) is retried, and counts the
+ * refused ones. A refusal of space delays all conversions with the same cause, step, target kind and pool, so a full
+ * tier costs only a few requests however many extents wait.
  */
 final class ConversionRetries {
     private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(8);
 
     /**
-     * The maximum backoff for conversions in place. It is longer because their refusals concern only one extent's
-     * chunks, so each extent sends its own requests.
+     * The maximum backoff after a refused change of space class within a tier. It is longer than for moves between
+     * tiers, because such a refusal concerns only one extent's chunks, so each extent sends its own requests.
      */
     private static final long MAX_BACKOFF_IN_PLACE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** A conversion that is not retried within this time after its backoff is forgotten. */
+    /**
+     * The retry state of a change of tier or space class is dropped if it is not retried within this time after its
+     * backoff ends.
+     */
     private static final long EXPIRY_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int EXPIRIES_PER_POLL = 256;
@@ -45,7 +48,10 @@ final class ConversionRetries {
     /** The key for refusals of a conversion in place, which concern only one extent. */
     private record InPlace(long extent) {}
 
-    /** The counter in which an extent with a refused conversion is counted: a map of counters and the key in it. */
+    /**
+     * The counter that includes an extent whose change of tier or space class was refused: a map of counters and the
+     * key in it.
+     */
     private record Refused(Int2IntCounterMap counters, int key) {}
 
     private static final Backoff NONE = new Backoff(0, 0, PolicyObstacle.NONE, 0);
@@ -60,11 +66,13 @@ final class ConversionRetries {
     private final Int2IntCounterMap pinsByPool = new Int2IntCounterMap(0);
     private final Int2IntCounterMap othersByObstacle = new Int2IntCounterMap(0);
 
-    /** The last destinations of each extent whose conversions keep failing. */
+    /** The latest destination chunks of each extent whose change of tier or space class keeps failing. */
     private final Map<Object, List<Integer>> failing = new HashMap<>();
 
     /**
-     * Returns whether a conversion may be tried now. If the backoff after a refusal delays it, counts it as refused.
+     * Returns whether an extent's change of tier or space class may be tried now. Returns false during the backoff
+     * after its own failure, and during that after a refusal of this or an equivalent request; in the latter case the
+     * extent may also be counted as refused.
      */
     boolean admit(final long extent, final ConversionPlan plan, final long nowNs) {
         final Backoff refusal = backoffs.getOrDefault(demand(extent, plan), NONE);
@@ -79,14 +87,18 @@ final class ConversionRetries {
         return backoffs.getOrDefault(extent, NONE).tries;
     }
 
-    /** Returns the destination of the extent's last failed conversion that the next attempt excludes, or 0. */
+    /**
+     * Returns the id of the chunk to exclude from the next attempt to move an extent between tiers, because a failed
+     * attempt wrote to it; 0 if none is excluded.
+     */
     int avoided(final long extent) {
         return backoffs.getOrDefault(extent, NONE).avoided;
     }
 
     /**
-     * Records a failed conversion and starts its backoff. If the destinations are suspect, every second attempt
-     * excludes one of them in turn: the failure does not identify the faulty one, and there may be no alternative.
+     * Starts an exponential backoff after a change of an extent's tier or space class has failed; five failures in a
+     * row make it a health finding. If {@code areSuspect}, every second retry excludes one of the chunks in
+     * {@code destinations}, in turn: the failure does not identify the faulty one, and there may be no alternative.
      */
     void onFailed(final long extent, final List<Integer> destinations, final boolean areSuspect, final long nowNs) {
         final int tries = failures(extent) + 1;
@@ -98,8 +110,8 @@ final class ConversionRetries {
     }
 
     /**
-     * Returns the number of extents whose conversions keep failing, as a single entry keyed by their most common
-     * destination chunk. The map is empty if there are none.
+     * Returns the total number of extents whose change of tier or space class keeps failing, as a single entry keyed by
+     * their most common destination chunk. The map is empty if there are none.
      */
     Map<Integer, Long> failing() {
         return failing.values().stream()
@@ -112,7 +124,11 @@ final class ConversionRetries {
                 .orElse(Map.of());
     }
 
-    /** Records a refusal and starts its backoff. Returns true for the first refusal of a series. */
+    /**
+     * Starts an exponential backoff after a change of an extent's tier or space class was refused. For a move between
+     * tiers, it also delays other extents with an equivalent plan. {@code obstacle} is counted for health findings; if
+     * {@code isTransient}, only after several refusals. Returns true for the first refusal of a series.
+     */
     boolean onRefused(
             final long extent,
             final ConversionPlan plan,
@@ -135,15 +151,16 @@ final class ConversionRetries {
     }
 
     /**
-     * Records that the server granted space for a conversion. Returns true if it ends a series of refusals that also
-     * delayed other extents.
+     * Stops counting an extent as refused, because the server granted space for its change of tier or space class. For
+     * a move between tiers, also ends the backoff that it shares with equivalent moves. Returns true only if there was
+     * such a shared backoff.
      */
     boolean onGranted(final long extent, final ConversionPlan plan) {
         uncount(extent);
         return remove(demand(extent, plan)) && !plan.isInPlace();
     }
 
-    /** Drops the retry state of an extent that is converted or no longer needs a conversion. */
+    /** Drops the retry state of an extent that has changed its tier or space class, or no longer needs to. */
     void forget(final long extent) {
         failing.remove(extent);
         remove(new InPlace(extent));
@@ -152,8 +169,8 @@ final class ConversionRetries {
     }
 
     /**
-     * Returns the number of extents whose conversion is blocked for the given reason, excluding those that
-     * {@link #refusedSinks} or {@link #refusedPins} counts.
+     * Returns the number of extents whose change of tier or space class is blocked for the given reason, excluding
+     * those that {@link #refusedSinks} or {@link #refusedPins} counts.
      */
     int blockedBy(final PolicyObstacle obstacle) {
         return othersByObstacle.get(obstacle.value());
@@ -212,8 +229,9 @@ final class ConversionRetries {
     }
 
     /**
-     * Returns the counter for a refused conversion, or null for a move to the PERFORMANCE tier that the policy does not
-     * require.
+     * Returns the counter in which to count a refused change of tier or space class. Pins to the PERFORMANCE tier, and
+     * moves down that the server refused, are counted by pool; the rest by obstacle. Returns null for an unpinned move
+     * up that the policy does not require.
      */
     private @Nullable Refused classify(final ConversionPlan plan, final PolicyObstacle obstacle) {
         final boolean isSink = plan.step() == ConversionPlan.Step.SINK;

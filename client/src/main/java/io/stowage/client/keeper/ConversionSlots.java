@@ -31,8 +31,9 @@ final class ConversionSlots {
     }
 
     /**
-     * Acquires a permit for one move between tiers; for a move down, on the least busy of the given chunks that has
-     * one. Returns null if none is free, and counts the conversion as waiting in the next {@link #report}.
+     * Acquires a permit for one move between tiers. A move up uses a cluster-wide permit. A move down uses one of the
+     * least busy of {@code chunks} that has one free, ignoring chunks that may not own leases unless none may. Returns
+     * null if none is free, and counts the move as waiting in the next {@link #report}.
      */
     @Nullable
     Slot tryAcquire(final ExtentProtocol protocol, final CommandKind kind, final List<Integer> chunks) {
@@ -64,8 +65,8 @@ final class ConversionSlots {
     }
 
     /**
-     * Reports to the server how many moves between tiers are waiting for a slot (a concurrency permit) of each quota.
-     * Called after a round in which each of them has tried once to get a slot.
+     * Reports to the server how many moves between tiers have failed to get a slot (a concurrency permit) since the
+     * last call, by direction and chunk, and resets those counts. Call it after each waiting move has tried once.
      */
     void report(final ExtentProtocol protocol) {
         reported.keySet().stream()

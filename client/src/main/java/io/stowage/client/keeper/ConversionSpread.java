@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Checks whether a conversion would needlessly reduce an extent's spread over failure domains. The server cannot check
- * this, because it does not know the old layout.
+ * Checks whether a move to the other tier would needlessly reduce an extent's spread over failure domains. The server
+ * cannot check this, because it does not know the old layout.
  *
  * <p>The new kind or the other tier's topology may allow less spread than the extent has, which the policy accepts. A
  * new layout is therefore rejected only if it is worse than the old one at some level, and a chunk of the new tier
@@ -87,7 +87,8 @@ final class ConversionSpread implements ChunkListing.Listener {
 
     /**
      * Returns whether the new layout uses fewer failure domains or survives fewer domain losses than the old one. A
-     * layout with each segment in its own domain never counts as worse.
+     * layout with each segment in its own domain never counts as worse. {@code before} and {@code after} list the
+     * number of segments in each domain, in descending order.
      */
     private static boolean isWorse(final ConversionPlan plan, final List<Long> before, final List<Long> after) {
         return after.size() < plan.target().segments()
@@ -106,8 +107,9 @@ final class ConversionSpread implements ChunkListing.Listener {
     }
 
     /**
-     * Returns whether a conversion should wait for a chunk to accept segments. A drain waits only for a chunk that is
-     * temporarily unavailable, as it does within a tier. Other work also waits for one that is full or has failed.
+     * Returns whether a move between tiers should wait for the chunk at {@code position} rather than accept a worse
+     * spread. The chunk must be in use, be in the plan's pool and offer the target tier. For a drain or rebuild it must
+     * also be only temporarily unavailable: unresponsive or in maintenance, but not lost.
      */
     private boolean isWorthWaitingFor(final Position position, final ConversionPlan plan) {
         final Chunk chunk = chunks.get(position.chunk);
@@ -122,8 +124,9 @@ final class ConversionSpread implements ChunkListing.Listener {
     }
 
     /**
-     * Returns whether moving some segment to {@code other} would leave it with fewer siblings in its failure domain at
-     * this level, and with more at no level. The preferred zone must keep its share of the segments.
+     * Returns whether some segment of {@code layout} could move to the unused chunk {@code other} so that it shares its
+     * failure domain with fewer segments at {@code level}, and with more at no level. A segment may leave the preferred
+     * zone, {@code zone}, only if that keeps its required share, normally a majority.
      */
     private static boolean improves(
             final Position other, final List<Position> layout, final int level, final int zone) {
@@ -141,7 +144,10 @@ final class ConversionSpread implements ChunkListing.Listener {
         return false;
     }
 
-    /** Returns by how much a move changes the number of siblings in a segment's failure domain; negative is better. */
+    /**
+     * Returns how many more segments of {@code layout} would share a segment's failure domain at {@code level} if it
+     * moved from chunk {@code from} to chunk {@code to}. Negative means better spread; 0 within the same domain.
+     */
     private static int siblingDelta(
             final List<Position> layout, final Position from, final Position to, final int level) {
         return from.domain(level) == to.domain(level)

@@ -51,24 +51,24 @@ final class Conversions {
 
     private static final long NO_QUOTA_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Decides which conversion an extent needs, and receives the outcomes. */
+    /** Decides which change of tier or space class an extent needs, and receives the outcomes. */
     interface Planner {
         @Nullable
         ConversionPlan plan(Extent extent);
 
         /**
-         * Returns whether a conversion is urgent, so that it may reduce the extent's spread over failure domains and
-         * need not wait for rebuilds.
+         * Returns whether a change of tier is urgent, so that it may reduce the extent's spread over failure domains
+         * and need not wait for rebuilds.
          */
         boolean isUrgent(ConversionPlan plan);
 
-        /** Called when the server grants space for a conversion in a pool after a series of refusals. */
+        /** Called when the server grants space for a move between the tiers of a pool after a series of refusals. */
         void onUnblocked(int pool);
 
         /**
-         * Called when a conversion job ends, whether or not it succeeded.
+         * Called when an attempt to change an extent's tier or space class ends, whether or not it succeeded.
          *
-         * @param isSaved false if the extent has kept its kind.
+         * @param isSaved true if the change is stored in the extent table; false if the extent is unchanged.
          */
         void onEnded(long extent, ConversionPlan plan, boolean isSaved);
     }
@@ -119,7 +119,10 @@ final class Conversions {
                 : repairs.isIdle(extent);
     }
 
-    /** Queues a conversion, unless the extent already has one. Returns false if it cannot be tried now. */
+    /**
+     * Queues a change of an extent's tier or space class. Returns true if it was queued, or if the extent already has
+     * one queued or running. Returns false if a repair, unreadable segments or a retry backoff prevent it now.
+     */
     boolean offer(final Extent extent, final ConversionPlan plan, final long timeNs) {
         if (jobs.containsKey(extent.id())) {
             return true;
@@ -132,7 +135,10 @@ final class Conversions {
         return true;
     }
 
-    /** Cancels a running conversion whose result would be discarded. */
+    /**
+     * Cancels an extent's running change of tier or space class if the extent was deleted ({@code extent} is null), its
+     * layout has changed, or its policy no longer allows the new tier.
+     */
     void review(final long id, final @Nullable Extent extent) {
         final ConversionJob job = jobs.get(id);
         if (job != null && job.conversion != null && !mayBeSaved(job.plan, extent)) {
@@ -165,7 +171,10 @@ final class Conversions {
         return needsAdvance;
     }
 
-    /** Advances each job by one step if possible, most urgent first. Returns the number of jobs that progressed. */
+    /**
+     * Advances each pending change of an extent's tier or space class by one step if possible, most urgent first, and
+     * reports the demand for concurrency slots. Returns the number of jobs that progressed or ended.
+     */
     int advance(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         needsAdvance = false;
@@ -243,9 +252,10 @@ final class Conversions {
     }
 
     /**
-     * Handles a job that got no slot (concurrency permit), and returns true if that ends the job. A full PERFORMANCE
-     * tier has no elevation quota, so no request is sent that the server could refuse. If the policy requires that
-     * tier, a long wait therefore counts as a refusal.
+     * Handles a move between tiers that got no slot (concurrency permit). Normally it keeps waiting, and the result is
+     * false. A move up that the policy requires is ended as refused, with the result true, after waiting 10 s while no
+     * other move up held a slot. The reason is that a full PERFORMANCE tier grants no slots, so the server never gets a
+     * request to refuse.
      */
     private boolean awaitSlot(final ExtentProtocol protocol, final ConversionJob job) {
         if (job.plan.cause() != Cause.POLICY || job.plan.step() != Step.ELEVATE || slots.isElevating()) {
@@ -285,8 +295,9 @@ final class Conversions {
     }
 
     /**
-     * Handles the reply to a reservation. A usable grant is accepted at once, because deferring it would hold up space
-     * reports for the whole conversion.
+     * Handles the server's reply to the space request for a change of tier or space class, made under space version
+     * {@code version}. Returns ABANDON if it was refused, names an unknown chunk, or needlessly reduces the spread of a
+     * non-urgent move. Otherwise returns ACCEPT; deferring would hold up space reports while the data is copied.
      */
     ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
@@ -349,8 +360,8 @@ final class Conversions {
     }
 
     /**
-     * Starts the backoff after a refusal, and returns true for the first refusal of a series. A refusal that may be due
-     * to an excluded chunk does not delay other extents.
+     * Delays the next attempt after a change of tier or space class was refused, and returns true for the first refusal
+     * of a series. If the request excluded a chunk, which may be the cause, delays only this extent and returns false.
      */
     private boolean backOff(final ConversionJob job, final PolicyObstacle obstacle, final boolean isTransient) {
         if (!job.plan.isInPlace() && retries.avoided(job.extent) != 0) {
@@ -404,8 +415,9 @@ final class Conversions {
     }
 
     /**
-     * Returns whether a conversion's result may be saved: the extent's layout is unchanged, and its policy still allows
-     * the new tier. The pool's mode and the idle time no longer matter.
+     * Returns whether a finished change of tier or space class may be saved: the extent still exists with the layout
+     * that was planned for and, if the tier changes, its policy still allows the new one. How full the tier is and how
+     * long the extent was idle no longer matter.
      */
     private boolean mayBeSaved(final ConversionPlan plan, final @Nullable Extent extent) {
         return extent != null

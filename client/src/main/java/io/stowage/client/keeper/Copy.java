@@ -44,9 +44,9 @@ public final class Copy {
     }
 
     /**
-     * {@return whether the extent was deleted, a source or the destination is lost, a repair waits for this move, or the
-     * server was unreachable for too long; a long-running copy
-     * should then stop and fail}
+     * {@return whether this copy has been cancelled, in which case a long-running one should stop and fail} Causes
+     * include a deleted extent, a lost source or destination, a repair that waits for this move, and a server that was
+     * unreachable for too long.
      */
     public boolean isCancelled() {
         return isCancelled;

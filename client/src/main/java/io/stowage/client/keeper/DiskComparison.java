@@ -93,12 +93,18 @@ final class DiskComparison {
         return unknown;
     }
 
-    /** Returns whether all table lookups and all saves of stale marks have succeeded. */
+    /**
+     * Returns false if a table lookup, or saving a segment as stale, has failed so far in this comparison of a disk
+     * with the extent table. True does not mean that the comparison has finished.
+     */
     boolean isComplete() {
         return isComplete;
     }
 
-    /** Performs the next step. Returns the work done, in table lookups; 0 if there is nothing to do now. */
+    /**
+     * Performs the next step of comparing the disk with the extent table. Returns its approximate cost, in table
+     * lookups; 0 while waiting for the disk's listing and after the comparison has ended.
+     */
     int step(final long nowNs) {
         try {
             return switch (phase) {

@@ -53,7 +53,8 @@ final class DiskComparisons {
     }
 
     /**
-     * Marks a chunk as unverified and schedules the comparison of its disk with the extent table for the given time.
+     * Marks a chunk as unverified and schedules the comparison of its disk with the extent table for {@code atNs},
+     * unless one is due earlier.
      */
     void onChanged(final int chunk, final long atNs) {
         unchangedSinceStart.remove(chunk);

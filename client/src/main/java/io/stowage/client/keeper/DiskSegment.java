@@ -13,7 +13,10 @@ record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation)
         return new DiskSegment(extent, chunk, tier, 0);
     }
 
-    /** Returns whether the given table entry has a segment, stale or not, on this chunk and in this tier. */
+    /**
+     * Returns whether the extent {@code entry} has a segment, stale or not, on this chunk and, if this segment has a
+     * tier, is in that tier. False for null.
+     */
     boolean belongsTo(final @Nullable Extent entry) {
         return entry != null
                 && entry.indexOf(chunk) >= 0

@@ -109,8 +109,10 @@ final class ExtentAccounting {
     }
 
     /**
-     * Saves and indexes a new extent. Its space enters the ledger separately, when the caller accepts the server's
-     * grant.
+     * Saves a new extent in the table and indexes it. Its space is counted separately, when the caller accepts the
+     * server's reservation.
+     *
+     * @param version the space version of that reservation, which determines the space report that will cover it.
      */
     void add(final Extent extent, final long version) throws IOException {
         table.insert(extent, undoInsert);
@@ -138,8 +140,9 @@ final class ExtentAccounting {
     }
 
     /**
-     * Saves an extent with one segment replaced by its finished copy. Once that is stored, releases the old segment's
-     * space and ends the reposition.
+     * Saves an extent with the given generation, and with the segment at {@code index} replaced by the destination of
+     * the finished copy {@code reposition}. Only if that is stored, releases the old segment's space and ends the copy.
+     * {@code outcome} is notified either way.
      */
     void replace(
             final ExtentProtocol protocol,
@@ -162,7 +165,8 @@ final class ExtentAccounting {
     }
 
     /**
-     * Saves a converted extent and, once that is stored, releases the space of its old layout.
+     * Saves an extent with its new tier or space class and, only if that is stored, releases the space of its old
+     * layout. {@code outcome} is notified either way.
      *
      * @param version the space version under which the ledger counts the new segments; 0 if the old ones have only
      *     become thin.
@@ -196,7 +200,10 @@ final class ExtentAccounting {
         }
     }
 
-    /** Returns whether a space report is known to cover all segments of an extent. */
+    /**
+     * Returns whether all segments of an extent are covered by a space report to the server: false if it got one under
+     * a space version that has not been reported yet.
+     */
     boolean isReported(final long id) {
         return version(id) == 0;
     }

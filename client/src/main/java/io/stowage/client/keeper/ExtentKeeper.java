@@ -145,8 +145,8 @@ public final class ExtentKeeper implements AutoCloseable {
 
     /**
      * Keeps enough prefetched placements (chunks and space reserved in advance) to allocate throughout a server outage,
-     * however long the policy stays unused. The {@link Context#prefetch limits} and the server's allowance still apply;
-     * {@link #stocks()} shows whether they suffice. Replaces an earlier request for an equal policy.
+     * however long the policy stays unused. The {@link Context#prefetch limits} and the server's limit on prefetched
+     * space still apply; {@link #stocks()} shows whether they suffice. Replaces an earlier request for an equal policy.
      *
      * @param policy the policy of the future extents.
      * @param extentsPerSecond the peak allocation rate of all volumes with this policy; 0 withdraws the request.
@@ -214,8 +214,8 @@ public final class ExtentKeeper implements AutoCloseable {
      *
      * @param id the extent id.
      * @param chunk the id of the segment's chunk.
-     * @return false if too few current segments would remain to read the extent: the segment stays current, and the
-     *     write has failed.
+     * @return true if the segment is stale now or does not exist; false if too few current segments would remain to
+     *     read the extent: the segment stays current, and the write has failed.
      * @throws IOException if the table fails; call this method again. If the table threw an unchecked exception, the
      *     mark may have been saved.
      */
@@ -224,11 +224,12 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Returns whether an extent is being copied or converted, in which case writes to the extent must wait.
+     * Returns whether an extent is being copied, or is changing its tier or space class, in which case writes to the
+     * extent must wait.
      *
      * @param id the extent id.
-     * @return true from the call of {@link Disks#copy} or {@link TieredDisks#convert} until its result is saved in the table or discarded,
-     *     and while the outcome of a save that threw an unchecked exception is not known.
+     * @return true from the call of {@link Disks#copy} or {@link TieredDisks#convert} until its result is saved in the
+     *     table or discarded, and while the outcome of a save that threw an unchecked exception is not known.
      */
     public boolean isCopying(final long id) {
         return keeper.isCopying(id);

@@ -23,7 +23,7 @@ public record ExtentPolicy(
         int preferredZone,
         @Nullable ExtentKind performance,
         @Nullable ExtentKind capacity) {
-    /** The policy that prefers no node or zone and never converts an extent. */
+    /** The policy that prefers no node or zone and never changes an extent's tier or space class. */
     public static final ExtentPolicy NONE = new ExtentPolicy(0, 0, null, null);
 
     /**

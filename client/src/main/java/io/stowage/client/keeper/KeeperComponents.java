@@ -7,7 +7,8 @@ import org.agrona.ErrorHandler;
 /**
  * The components and state that the classes of one keeper share.
  *
- * @param copying the ids of the extents with a running copy or conversion; each has at most one.
+ * @param copying the ids of the extents with a running segment copy, or change of tier or space class; each has at most
+ *     one.
  */
 record KeeperComponents(
         KeeperSettings settings,
@@ -37,7 +38,10 @@ record KeeperComponents(
                 new HashSet<>());
     }
 
-    /** Returns an extent's policy, without any node or zone that the server might not know. */
+    /**
+     * Returns an extent's policy, with its attached node or preferred zone cleared if no known chunk is there, because
+     * the server might refuse it. Throws {@link TableUnavailableException} if the table fails.
+     */
     ExtentPolicy policy(final Extent extent) {
         return chunks.withKnownLocations(accounting.table().policy(extent));
     }

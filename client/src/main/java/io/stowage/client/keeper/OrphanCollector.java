@@ -62,8 +62,9 @@ final class OrphanCollector {
     }
 
     /**
-     * Returns whether the table accounts for an orphan: it was written under this chunk id, and its extent was deleted
-     * or has at least the orphan's generation. Otherwise the table may be wrong, and the segment must be kept.
+     * Returns whether the extent table explains an unreferenced segment found on the disk of {@code chunk}. Both must
+     * hold: the segment was written under that chunk id; and its extent is either recorded as deleted or has at least
+     * the segment's generation. Otherwise the table may be wrong, and the segment must be kept.
      */
     boolean isAccountedFor(final DiskSegment segment, final int chunk) {
         final Extent extent = accounting.extent(segment.extent());
@@ -111,7 +112,8 @@ final class OrphanCollector {
     }
 
     /**
-     * Starts deleting the orphans that are safe to delete now, and returns the number checked.
+     * Starts deleting the orphans (segments that the extent table does not refer to) that are safe to delete now, and
+     * returns the number checked.
      *
      * @param isVerified tests whether a chunk's disk was compared with the table since it last changed or became
      *     suspect.

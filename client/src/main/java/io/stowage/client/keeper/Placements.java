@@ -44,9 +44,9 @@ final class Placements {
     }
 
     /**
-     * Removes those of the given placements that are still queued, and passes each to a consumer.
+     * Removes the selected placements that are still queued, and passes the chunk ids of each to {@code removed}.
      *
-     * @param offsets the sequence numbers of the placements, relative to {@code from}.
+     * @param offsets bit n selects the placement with the sequence number {@code from + n}.
      */
     void remove(final long from, final BitSet offsets, final Consumer<int[]> removed) {
         final long first = Math.max(from, head);

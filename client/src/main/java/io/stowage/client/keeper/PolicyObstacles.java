@@ -31,9 +31,11 @@ final class PolicyObstacles {
     }
 
     /**
-     * Records whether an extent's policy is blocked by the feature level, or by disks that cannot convert.
+     * Updates whether an extent counts, for health findings, as having a policy that cannot be applied: because the
+     * cluster's feature level is below 4, or because the application lacks {@link TieredDisks}. Each cause goes to the
+     * error handler only once.
      *
-     * @param converts whether the policy calls for a conversion, now or once the extent is idle.
+     * @param converts whether the policy calls for another tier or space class, now or once the extent is idle.
      */
     void review(final long id, final ExtentPolicy policy, final boolean converts) {
         final boolean hasEffect = converts
@@ -54,7 +56,10 @@ final class PolicyObstacles {
         }
     }
 
-    /** Adds an id to the set or removes it. Returns true if it was newly added. */
+    /**
+     * Adds {@code id} to the set if {@code isMember}, and otherwise removes it. Returns true only if it was newly
+     * added.
+     */
     private static boolean update(final LongHashSet extents, final long id, final boolean isMember) {
         if (!isMember) {
             extents.remove(id);

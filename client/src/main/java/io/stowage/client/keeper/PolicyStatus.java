@@ -4,7 +4,7 @@ package io.stowage.client.keeper;
  * Counts that show how far a keeper has applied the policies of its extents. A changed policy counts once the keeper
  * has read it.
  *
- * @param converting extents with a running or queued conversion.
+ * @param converting extents with a running or queued change of tier or space class.
  * @param sunk extents moved to the CAPACITY tier since the keeper started.
  * @param elevated extents moved to the PERFORMANCE tier since the keeper started, including those moved there to be
  *     pinned.

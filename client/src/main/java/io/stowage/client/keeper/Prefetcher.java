@@ -154,7 +154,8 @@ final class Prefetcher {
     // ----------------------------------------------------------------------------------------------------
 
     /**
-     * Saves and returns a new extent with a prefetched placement. Returns null if none is in stock.
+     * Saves and returns a new extent on chunks that were reserved in advance (a prefetched placement) for this kind and
+     * the policy's node and zone. Returns null if none is in stock.
      *
      * @throws IOException if the table fails; the placement stays in stock.
      */
@@ -180,16 +181,17 @@ final class Prefetcher {
     }
 
     /**
-     * Records demand for prefetched placements of the given CAPACITY kind, after the PERFORMANCE tier has refused an
-     * allocation.
+     * Counts one extent of demand for the CAPACITY-tier {@code kind}, so that placements of that kind are reserved in
+     * advance. Called when the PERFORMANCE tier has refused an allocation.
      */
     void onFallback(final ExtentKind kind, final ExtentPolicy policy) {
         onDemand(kind, policy, 1, nowNs);
     }
 
     /**
-     * Creates or keeps alive the stock of prefetched placements for a policy's new extents, and returns it. Returns
-     * null if prefetching is off or there are too many stocks.
+     * Creates or keeps alive the stock of placements reserved in advance for a policy's PERFORMANCE kind, or else its
+     * CAPACITY kind, and returns it. A later poll fills it. Returns null if prefetching is off, or if a new stock would
+     * exceed the limit on their number.
      */
     @Nullable
     Stock warmUp(final ExtentPolicy policy, final long timeNs) {
@@ -325,7 +327,8 @@ final class Prefetcher {
 
     /**
      * Returns the stock of prefetched placements that lacks the largest share of its target, among those that can be
-     * refilled now; null if there is none.
+     * refilled now; null if there is none. {@code extentsLeft} and {@code bytesLeft} are what the configured limits
+     * still allow to be prefetched.
      */
     private @Nullable Stock emptiest(final long extentsLeft, final long bytesLeft) {
         Stock found = null;
@@ -399,8 +402,8 @@ final class Prefetcher {
     }
 
     /**
-     * Handles a request for prefetched placements that was refused or whose reply was lost. The next space report frees
-     * whatever it reserved.
+     * Handles a request for prefetched placements that was refused or whose reply was lost. Pauses that stock's refills
+     * for a second, and requests a space report, which frees whatever was reserved.
      */
     void onFailed(final long correlationId) {
         end(correlationId).refillFromNs = nowNs + AFTER_FAILURE_NS;
@@ -460,10 +463,11 @@ final class Prefetcher {
     }
 
     /**
-     * Releases the prefetched placements of a tier and pool if an allocation there was refused for lack of space. The
-     * server may not know yet that they are unused.
+     * If {@code reason} says that an allocation was refused for lack of space, releases the placements reserved in
+     * advance in the kind's tier and pool, and pauses their refills for 30 s. Does nothing for other reasons.
      *
-     * @return whether space is about to be freed, so that a retry may succeed.
+     * @return true if space was lacking and a retry may succeed: released placements still await a space report, or a
+     *     refill there is in flight.
      */
     boolean releaseSpaceFor(final ExtentKind kind, final Reason reason) {
         if (reason != Reason.CHUNKS_FULL

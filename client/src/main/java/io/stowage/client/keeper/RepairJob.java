@@ -79,8 +79,10 @@ final class RepairJob {
     }
 
     /**
-     * Returns the chunks to read from, initially those that the server chose. The server does not know of read errors
-     * and would keep choosing the same, so the sources rotate with each failure. The slots stay on the server's choice.
+     * Returns the ids of the chunks to read for a segment copy: just the segment's own chunk, or as many of the
+     * extent's other chunks as are needed to rebuild it. The choice starts from {@code ranked}, the server's order of
+     * preference, and rotates with each failure, because the server does not know of read errors. The concurrency slots
+     * stay on the server's choice.
      */
     List<Integer> sources(final Extent extent, final int[] ranked, final ChunkMap chunks) {
         final RepairPlan planned = Objects.requireNonNull(plan);
@@ -122,8 +124,9 @@ final class RepairJob {
     }
 
     /**
-     * Returns whether the extent's tier has no usable destination for this job. A drain that waits for a chunk in
-     * maintenance does not count as blocked.
+     * Returns whether the extent's tier has no usable destination for this repair: either the server keeps choosing a
+     * chunk to which copies fail, or it has found none for {@link #BLOCKED_AFTER_NS}. Waiting for a temporarily
+     * unavailable chunk that would preserve the spread does not count.
      */
     boolean isBlocked(final long nowNs) {
         final boolean isRefused =

@@ -83,11 +83,11 @@ record RepairPlan(
     }
 
     /**
-     * Returns a plan to move another segment of the extent while this plan has no destination. Returns null unless that
-     * segment is current and its chunk, {@code from}, is alive. A balance move also waits while a sibling's chunk is
-     * unresponsive but not yet lost.
+     * Returns a plan to move the extent's segment on chunk {@code from}, while this plan, for another segment, has no
+     * destination. Returns null if that segment is missing, stale or this plan's own, or its chunk is down or lost. For
+     * a balance move, also returns null while any chunk of the extent is unresponsive but not yet lost.
      *
-     * @param move {@link Action#MOVE} for a draining chunk, {@link Action#BALANCE} for any other.
+     * @param move {@link Action#MOVE} if the chunk is draining, else {@link Action#BALANCE}; a mismatch returns null.
      */
     @Nullable
     RepairPlan siblingMove(final Action move, final Extent extent, final ChunkMap chunks, final int from) {
@@ -152,7 +152,10 @@ record RepairPlan(
         return mayWait ? null : Action.REBUILD;
     }
 
-    /** Returns whether this plan replaces a segment that is current and not lost. */
+    /**
+     * Returns whether this plan moves an intact segment, for a drain or for balancing, rather than rebuilding a stale
+     * or lost one.
+     */
     boolean isMove() {
         return action == Action.MOVE || action == Action.BALANCE;
     }

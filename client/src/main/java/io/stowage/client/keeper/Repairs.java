@@ -75,7 +75,10 @@ final class Repairs implements MovableSegments {
         orphans = components.orphans();
     }
 
-    /** Returns whether an extent is intact and has no running or queued copy. */
+    /**
+     * Returns whether an extent has no running or queued copy, and all its segments are up to date on live chunks that
+     * are not being drained.
+     */
     boolean isIdle(final Extent extent) {
         return !jobs.containsKey(extent.id()) && !isCopying(extent.id()) && RepairPlan.isIntact(extent, chunks);
     }
@@ -339,8 +342,9 @@ final class Repairs implements MovableSegments {
     }
 
     /**
-     * Starts the copy for a granted reposition, or releases the grant if its plan is outdated. Returns false if the
-     * copy must wait for a deletion in flight.
+     * Starts a segment copy for which the server has reserved a destination, or releases that reservation if the plan
+     * is outdated or the destination is unknown; returns true in both cases. Returns false, to be called again, while a
+     * deletion of one of the extent's segments is in flight.
      */
     private boolean begin(final ExtentProtocol protocol, final Reposition reposition) {
         final RepairJob job = jobOf(reposition);

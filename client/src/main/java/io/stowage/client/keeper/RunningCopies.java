@@ -54,8 +54,9 @@ final class RunningCopies {
     }
 
     /**
-     * Cancels an extent's running copy if the extent was deleted, or if the copy is a move and a segment has become
-     * stale.
+     * Cancels an extent's running copy if the extent was deleted. Also cancels a move, but not a rebuild, if the
+     * extent's segments have changed since it began, for example by becoming stale. The extent is looked up in
+     * {@code books}.
      */
     void review(final long id, final ExtentAccounting books) {
         final Running running = byExtent.get(id);

@@ -84,7 +84,10 @@ final class SinkCandidates {
         }
     }
 
-    /** Records an access. Returns false if the extent is not a candidate for moving down to the CAPACITY tier. */
+    /**
+     * Restarts an extent's idle time after an access, which postpones its move down to the CAPACITY tier. Returns
+     * false, and does nothing, if it is not a candidate for that move.
+     */
     boolean touch(final long extent, final long nowNs) {
         final Candidate candidate = candidates.get(extent);
         if (candidate != null) {
@@ -100,8 +103,9 @@ final class SinkCandidates {
     }
 
     /**
-     * Advances the scan of a pool by one step. Returns an extent that is due to move down to the CAPACITY tier,
-     * {@link #SKIPPED}, or null at the end, after which the scan restarts.
+     * Advances the least-recently-used scan of a pool by one step. Returns the next extent that is idle enough, in the
+     * given mode, to move down to the CAPACITY tier, or {@link #SKIPPED} if the step only re-sorted a used extent.
+     * Returns null if no further extent is due; the next call restarts the scan.
      */
     @Nullable
     Candidate next(final int poolId, final DrainMode mode, final long nowNs) {

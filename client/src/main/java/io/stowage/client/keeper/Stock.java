@@ -49,7 +49,9 @@ final class Stock {
 
     private long minimum;
 
-    /** The number of placements to hold: this stock's share of the server's allowance and the configured limits. */
+    /**
+     * The number of placements to hold: this stock's share of the server's prefetch limit and the configured limits.
+     */
     int target;
 
     /** The number of placements requested by refills in flight. */
@@ -99,9 +101,9 @@ final class Stock {
     }
 
     /**
-     * Returns how many prefetched placements the CAPACITY-tier fallback stock must hold if this stock can get only
-     * {@code obtainable}. If the application has set a minimum, one batch is added, because both stocks may be a batch
-     * below their targets.
+     * Returns how many prefetched placements the CAPACITY tier must hold instead if this stock can get only
+     * {@code obtainable} of those it wants; 0 if that suffices. A non-zero result is raised by one batch if the
+     * application has set a minimum, because both stocks may be a batch below their targets.
      */
     long shortfall(final long obtainable, final long nowNs) {
         final long lacking = Math.max(0, wanted(nowNs) - obtainable);
@@ -113,8 +115,10 @@ final class Stock {
     }
 
     /**
-     * Returns the number of placements that recent demand, fallbacks and the application's minimum call for; 0 if the
-     * stock is no longer needed.
+     * Returns how many placements this stock should reserve in advance, before limits apply; 0 if it is no longer
+     * needed. That is the larger of twice the recent demand, which counts as at least one batch for an hour after the
+     * last use, and the sum of the PERFORMANCE tier's shortfall and the application's minimum. Also advances the window
+     * over which demand is counted.
      */
     long wanted(final long nowNs) {
         if (nowNs - windowFromNs >= WINDOW_NS) {
@@ -127,7 +131,10 @@ final class Stock {
         return Math.max(demand, fallbackDemand + (minimum == 0 ? 0 : minimum + BATCH));
     }
 
-    /** Returns how many placements to request; 0 until enough are missing for the smallest refill. */
+    /**
+     * Returns how many placements to request for this stock: its target minus those held or already requested, or 0 if
+     * that is less than the smallest refill.
+     */
     int missing() {
         final int missing = target - placements.size() - requested - deferred;
         return missing >= smallestRefill() ? missing : 0;
@@ -138,8 +145,8 @@ final class Stock {
     }
 
     /**
-     * Returns how many placements to release. This is 0 unless the stock exceeds its target by more than half, so that
-     * a refill never causes a release.
+     * Returns how many prefetched placements to release: all above the target if the stock exceeds it by more than
+     * half, otherwise 0. The margin keeps a refill from causing a release.
      */
     int surplus() {
         final int surplus = placements.size() - target;

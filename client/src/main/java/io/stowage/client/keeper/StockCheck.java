@@ -40,9 +40,9 @@ final class StockCheck {
     }
 
     /**
-     * Starts validating the unchecked prefetched placements, or all of them if the server's hash of the placement
-     * conditions has changed. A running pass is not restarted, because that would starve the newer placements while the
-     * cluster keeps changing.
+     * Schedules a validation pass over the prefetched placements: all of them if {@code current}, the server's hash of
+     * the placement conditions, has changed, otherwise only the unchecked ones. Does nothing if it is 0 or a pass is
+     * running; restarting that would starve the newer placements.
      */
     void onFingerprint(final long current) {
         if (current != 0 && remaining() <= 0) {
@@ -92,7 +92,10 @@ final class StockCheck {
         return awaitedCorrelationId == correlationId;
     }
 
-    /** Removes the rejected placements, and passes each to a consumer. */
+    /**
+     * Handles the server's validation of a batch of prefetched placements: removes the rejected ones that are still in
+     * stock, passes the chunk ids of each to {@code removed}, and advances to the next batch.
+     */
     void onReply(final PlacementCheckReplyDecoder.RejectedDecoder rejected, final Consumer<int[]> removed) {
         final BitSet offsets = new BitSet();
         rejected.forEach(row -> offsets.set(row.placement()));

@@ -9,7 +9,7 @@ package io.stowage.client.keeper;
  * @param extents the placements in stock.
  * @param target the size up to which it is refilled, in batches of up to 64.
  * @param wanted the size that demand and requests call for. The target is lower if the keeper's limits or the server's
- *     allowance do not permit it.
+ *     prefetch limit do not permit it.
  */
 public record StockStatus(
         ExtentKind kind, int attachedNode, int preferredZone, long extents, long target, long wanted) {}

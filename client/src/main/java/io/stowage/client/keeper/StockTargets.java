@@ -36,8 +36,8 @@ final class StockTargets {
     }
 
     /**
-     * Records how many prefetched placements the server allows. Returns the kind that the query was for, or null if the
-     * reply is no longer awaited.
+     * Stores {@code extents}, the server's limit on prefetched placements of one extent kind, which caps the stocks of
+     * that kind. Returns the kind that the query was for, or null if the reply is no longer awaited.
      */
     @Nullable
     ExtentKind onAllowance(final long correlationId, final long extents) {

@@ -193,7 +193,8 @@ final class TableAccess {
 
     /**
      * Saves a changed extent, or removes it if {@code extent} is null. An unchecked exception from the table leaves the
-     * outcome unknown until the extent is read back, and is rethrown as an {@link IOException}.
+     * outcome unknown until the extent is read back, and is rethrown as an {@link IOException}. {@code outcome}
+     * receives whether the change was stored, as soon as that is known.
      */
     void write(final long id, final @Nullable Extent extent, final Outcome outcome) throws IOException {
         try {
@@ -209,8 +210,8 @@ final class TableAccess {
     }
 
     /**
-     * Saves an extent that the table has just returned, to make it durable. No segment changes, so a failure does not
-     * leave the stored layout uncertain.
+     * Saves an extent that the table has just returned, to make it durable. A failure is reported and thrown as
+     * {@link TableUnavailableException}; it does not leave the stored layout uncertain, because no segment changes.
      */
     void saveAgain(final Extent extent) {
         storeAgain(extent.id(), extent);
@@ -285,7 +286,7 @@ final class TableAccess {
 
     /**
      * Returns whether the extent read back matches the write. The generation is ignored, because the application may
-     * have raised it meanwhile.
+     * have raised it meanwhile. A null {@code written} is a removal, which matches only a null {@code found}.
      */
     private static boolean isStored(final @Nullable Extent written, final @Nullable Extent found) {
         return written == null

@@ -45,7 +45,8 @@ final class Tiering implements Conversions.Planner {
     private final Map<Lane, DeadlineQueue<Long>> due = new LinkedHashMap<>();
 
     /**
-     * The ids of all pools that ever had an extent that could move down to the CAPACITY tier or needed a conversion.
+     * The ids of all pools that ever had an extent that could move down to the CAPACITY tier or needed another tier or
+     * space class.
      */
     private final Set<Integer> pools = new TreeSet<>();
 
@@ -86,16 +87,17 @@ final class Tiering implements Conversions.Planner {
     }
 
     /**
-     * Records an access. Returns true if the extent is hot and should be considered for a move up to the PERFORMANCE
-     * tier.
+     * Counts an access to an extent. For one that may move down from the PERFORMANCE tier, restarts its idle time and
+     * returns false. For any other, returns true, at most once per time window, if it is hot enough to be considered
+     * for a move up.
      */
     boolean touch(final long extent, final long timeNs) {
         return !candidates.touch(extent, timeNs) && history.touch(extent, timeNs);
     }
 
     /**
-     * Re-evaluates whether an extent needs a conversion, after a possible change of the extent or its policy.
-     * {@code extent} is null if it was deleted.
+     * Re-evaluates whether an extent needs another tier or space class, and queues or cancels that change. Called after
+     * a possible change of the extent or its policy; {@code extent} is null if it was deleted.
      */
     void review(final long id, final @Nullable Extent extent, final ExtentPolicy policy, final long timeNs) {
         nowNs = timeNs;
@@ -129,8 +131,8 @@ final class Tiering implements Conversions.Planner {
     }
 
     /**
-     * Returns whether a segment can safely stay on a chunk while a drain waits: the chunk reports no error, and is
-     * isolated at most for maintenance.
+     * Returns whether a segment can stay on a chunk while a drain waits: the chunk is known, is not in health state
+     * WARNING, and is either not isolated or only in maintenance. It need not be reachable.
      */
     private boolean isSafeToWaitOn(final int id) {
         final Chunk chunk = components.chunks().get(id);
@@ -210,8 +212,9 @@ final class Tiering implements Conversions.Planner {
     }
 
     /**
-     * Plans an extent's conversion again and submits it, or moves it to another queue if its cause or step has changed.
-     * Returns false if the extent must be offered again later.
+     * Plans the change of tier or space class again for an extent taken from the queue {@code lane}, and submits it.
+     * Returns true if it was submitted, is no longer needed, or now belongs to another queue. Returns false if it
+     * cannot start now or the table fails, so that it must be offered again.
      */
     private boolean offer(final long id, final Lane lane) {
         try {
@@ -231,8 +234,8 @@ final class Tiering implements Conversions.Planner {
     }
 
     /**
-     * Adds an extent to the queue for its conversion's cause and step. Idle extents that should move down a tier are
-     * not queued, because a separate scan finds them.
+     * Queues an extent's change of tier or space class for {@code dueNs}, in the queue for the plan's cause and step.
+     * Does nothing for a move down that is due only to idleness or a full tier, because a separate scan finds those.
      */
     private void enqueue(final long id, final ConversionPlan plan, final long dueNs) {
         if (!plan.lane().equals(Lane.IDLE_SINKS)) {

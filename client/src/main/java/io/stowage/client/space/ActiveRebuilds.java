@@ -11,7 +11,10 @@ final class ActiveRebuilds {
     private final Int2IntCounterMap[] bySource = {new Int2IntCounterMap(0), new Int2IntCounterMap(0)};
     private long revision;
 
-    /** Updates the counts for one segment, which is counted only if it is active and can make progress. */
+    /**
+     * Adds a segment's rebuild to the count for its tier and first source chunk if {@code isActive} and it can make
+     * progress; otherwise removes it from the counts. Idempotent.
+     */
     void set(final Reposition segment, final boolean isActive) {
         final int source = isActive && segment.canProgress() ? segment.readable()[0] : 0;
         if (source != segment.countedAt) {

@@ -41,8 +41,8 @@ final class ChangeNotifier {
     }
 
     /**
-     * Notifies the listener if the chunk capabilities have changed. It checks the schema version, because older servers
-     * omit the field and its null value is a valid bit mask.
+     * Notifies the listener if {@code enabled}, the bit mask of enabled chunk capabilities, has changed. Does nothing
+     * if the reply's {@code schemaVersion} predates that field, whose null value would look like a valid mask.
      */
     void chunkCapabilities(final int schemaVersion, final long enabled) {
         if (schemaVersion >= EmHeartbeatReplyDecoder.enabledChunkCapabilitiesSinceVersion()

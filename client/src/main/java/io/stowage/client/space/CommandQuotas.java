@@ -89,7 +89,11 @@ final class CommandQuotas {
         changeSequences[row] = ++lastSequence;
     }
 
-    /** Acquires a slot if the quota allows one more operation, and returns whether it did. */
+    /**
+     * Takes a permit for one move between tiers, and returns true on success. Fails if the server's concurrency limit
+     * is reached, or while moves are suspended because the server does not reply. The limit applies to {@code chunk}
+     * for a move down, and to the cluster for a move up.
+     */
     boolean tryAcquire(final CommandKind kind, final int chunk) {
         final int row = row(kind, chunk);
         if (isSuspended || running[row] >= allowed[row]) {
@@ -102,8 +106,9 @@ final class CommandQuotas {
     }
 
     /**
-     * Releases a slot. If more operations were running than the quota now allows, another extent manager is waiting for
-     * the slot, so the next heartbeat becomes urgent.
+     * Releases the permit for one move between tiers; throws {@link IllegalStateException} if none is held. If more
+     * moves were running than the server now allows, another extent manager is waiting for the permit, so the next
+     * heartbeat is sent early.
      */
     void release(final CommandKind kind, final int chunk) {
         final int row = row(kind, chunk);
@@ -116,7 +121,10 @@ final class CommandQuotas {
         changed(row);
     }
 
-    /** Sets the number of moves between tiers that are waiting for a slot (a concurrency permit). */
+    /**
+     * Sets the number of moves between tiers, {@code commands}, that wait for a concurrency permit of this kind and
+     * chunk. The next heartbeat reports it, and is sent early if moves have just begun to wait and no permit is free.
+     */
     void want(final CommandKind kind, final int chunk, final int commands) {
         final int row = row(kind, chunk);
         final int wanted = Math.clamp(commands, 0, EmHeartbeatEncoder.QuotasEncoder.waitingMaxValue());
@@ -127,7 +135,10 @@ final class CommandQuotas {
         }
     }
 
-    /** Sets the number of operations that an earlier incarnation started and that are still running. */
+    /**
+     * Sets the number of running moves between tiers to {@code commands}, so that those started before this extent
+     * manager restarted count against the concurrency limit of this kind and chunk.
+     */
     void preload(final CommandKind kind, final int chunk, final int commands) {
         final int row = row(kind, chunk);
         runningCount += commands - running[row];
@@ -135,7 +146,10 @@ final class CommandQuotas {
         changed(row);
     }
 
-    /** Resets all quotas for a new session, because the server may have lost its state meanwhile. */
+    /**
+     * Sets all concurrency limits for moves between tiers to 0 in a new session, because the server may have lost its
+     * state. The counts of running and waiting moves are kept, and are reported again in an early heartbeat.
+     */
     void onConnected() {
         for (int row = 0; row < count; row++) {
             grantNumbers[row] = 0;
@@ -152,8 +166,8 @@ final class CommandQuotas {
     }
 
     /**
-     * Blocks new operations, because the server has not replied within the session timeout. Returns whether any
-     * operation is running.
+     * Blocks new moves between tiers, because the server has not replied within the session timeout. Returns whether
+     * any such move is running.
      */
     boolean suspend() {
         isSuspended = true;
@@ -161,8 +175,8 @@ final class CommandQuotas {
     }
 
     /**
-     * Ends a suspension once the server replies again. The quotas may have expired, so they are given up and the
-     * running operations are reported again.
+     * Ends the suspension of moves between tiers, if any, once the server replies again. Their concurrency limits may
+     * have expired, so they are set to 0, and the running and waiting moves are reported again in an early heartbeat.
      */
     void resume() {
         for (int row = 0; row < count && isSuspended; row++) {
@@ -189,16 +203,17 @@ final class CommandQuotas {
     }
 
     /**
-     * Returns whether a heartbeat should be sent early, because an operation here or at another extent manager is
-     * waiting for the quota update.
+     * Returns whether a heartbeat should be sent early, to update the concurrency limits for moves between tiers. A
+     * move here or at another extent manager may be waiting for that.
      */
     boolean isUrgent() {
         return isUrgent;
     }
 
     /**
-     * Adds a row to a heartbeat for each concurrency quota that has unacknowledged changes or is too small. Writes at
-     * most {@code maxRows} rows; the next call continues from there.
+     * Adds a row to a heartbeat for each concurrency limit on moves between tiers that has unacknowledged changes, or
+     * is used up while moves wait. Lowers each such limit to the moves that run or wait. Writes at most {@code maxRows}
+     * rows; the next call continues from there.
      */
     void encode(final EmHeartbeatEncoder heartbeat, final int maxRows) {
         final EmHeartbeatEncoder.QuotasEncoder quotas = heartbeat.quotasCount(Math.min(maxRows, count));
@@ -226,13 +241,19 @@ final class CommandQuotas {
         quotas.resetCountToIndex();
     }
 
-    /** Records that the last encoded heartbeat was sent. Not called if back pressure prevented that. */
+    /**
+     * Marks the concurrency limit changes in the last encoded heartbeat as in flight, so that its reply acknowledges
+     * them, and clears the request for an early heartbeat. Call it only if that heartbeat was sent.
+     */
     void onSent() {
         isUrgent = false;
         System.arraycopy(encoded, 0, inFlight, 0, count);
     }
 
-    /** Marks the changes made before the last heartbeat as acknowledged, because the server has replied to it. */
+    /**
+     * Marks the concurrency limit changes that the last sent heartbeat carried as acknowledged, because the server has
+     * replied to it. They need not be sent again.
+     */
     void onAcknowledged() {
         System.arraycopy(inFlight, 0, acknowledgedSequences, 0, count);
     }

@@ -48,12 +48,20 @@ final class DeltaMessage {
         return buffer;
     }
 
-    /** Returns the maximum number of rows in a message. */
+    /**
+     * Returns the maximum number of rows in a message: the smaller of what fits in {@code maxFrameLength} bytes and
+     * {@code maxRowsPerMessage}, but at least 2.
+     */
     static int rowLimit(final int maxFrameLength, final int maxRowsPerMessage) {
         return Math.max(MIN_ROWS, Math.min((maxFrameLength - OVERHEAD) / ROW_LENGTH, maxRowsPerMessage));
     }
 
-    /** Encodes as many entries as fit, and returns the frame length in bytes. */
+    /**
+     * Encodes the oldest entries of the queue that fit in {@code rowLimit} rows, without removing them, and returns the
+     * frame length in bytes.
+     *
+     * @param version the space version of the report that these changes correct.
+     */
     int encode(
             final CommandIdentity identity,
             final long correlationId,

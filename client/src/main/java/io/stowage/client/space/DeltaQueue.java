@@ -35,7 +35,13 @@ final class DeltaQueue {
         bytes = new long[capacity];
     }
 
-    /** Appends a change. Returns false if the queue is full or the count is too large for a message. */
+    /**
+     * Appends a change to {@code count} segments with {@code countBytes} in total, or merges it into the last entry if
+     * that has the same change and key. Returns false if it cannot be merged and either the queue is full or the count
+     * exceeds an int.
+     *
+     * @param key the packed chunk id and space class.
+     */
     boolean add(final Change change, final long key, final long count, final long countBytes) {
         if (size > 0 && changes[slot(size - 1)] == change && keys[slot(size - 1)] == key) {
             final int last = slot(size - 1);

@@ -98,8 +98,8 @@ final class DeltaSender {
     }
 
     /**
-     * Sends queued changes until the channel or the in-flight limit allows no more, and returns the number of messages
-     * sent.
+     * Sends queued corrections to the last space report until the channel or the in-flight limit allows no more, and
+     * returns the number of messages sent. Sends nothing while a full report is in flight.
      */
     int poll(final FrameSink out, final long nowNs) {
         int sent = 0;
@@ -118,8 +118,9 @@ final class DeltaSender {
     }
 
     /**
-     * Handles the result of a delta (a correction to the last space report), which is {@link ResultCode#NULL_VAL} if no
-     * reply arrived. A failure forces a full report, unless a later report already covers the delta.
+     * Handles the result of a delta (a correction to the space report of {@code version}), which is
+     * {@link ResultCode#NULL_VAL} if no reply arrived. A failure is passed to the listener, and forces a full report
+     * unless a later report already covers the delta.
      */
     void onEnded(
             final long version, final ResultCode result, final Reason reason, final long expected, final long found) {
@@ -141,7 +142,10 @@ final class DeltaSender {
         needsReport = false;
     }
 
-    /** Drops the queue and requests a full report, because the server's rows may no longer match the ledger. */
+    /**
+     * Drops the queued corrections, stops queueing new ones and requests a full space report, because the server's
+     * totals may no longer match this client's.
+     */
     void markOutOfSync() {
         queue.clear();
         inSync = false;
@@ -174,7 +178,10 @@ final class DeltaSender {
         return queue.isEmpty();
     }
 
-    /** Returns the number of queued entries plus unanswered delta messages. */
+    /**
+     * Returns the number of queued corrections to the last space report, plus the number of sent correction messages
+     * that are unanswered.
+     */
     int pending() {
         return queue.size() + requests.deltas();
     }

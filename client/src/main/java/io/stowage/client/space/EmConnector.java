@@ -124,7 +124,8 @@ final class EmConnector {
 
     /**
      * Registers again, because the server no longer knows this extent manager or its reservations. New requests use a
-     * new space version, so that releasing an old reservation cannot reduce a new one.
+     * new space version, so that releasing an old reservation cannot reduce a new one. Does nothing unless the state is
+     * READY.
      */
     void onForgotten() {
         if (state == ExtentState.READY) {
@@ -208,7 +209,11 @@ final class EmConnector {
         becomeReady(highest);
     }
 
-    /** Handles the refusal of the outstanding {@code ConnectEm} or reservations query. */
+    /**
+     * Handles the refusal of the outstanding {@code ConnectEm} or reservations query. A permanent refusal stops the
+     * client, and others are retried after a backoff, with two exceptions. An incarnation that is too old at first
+     * contact is raised and tried again; a server that cannot list reservations is used without that list.
+     */
     void onRefused(
             final ResultCode result, final Reason reason, final long expected, final long found, final long nowNs) {
         if (reason == Reason.INCARNATION_TOO_OLD && !wasConnected) {
@@ -275,8 +280,10 @@ final class EmConnector {
     }
 
     /**
-     * Enters state READY, starting or raising the ledger's version if necessary. {@code usedVersion} is the highest
-     * version that was reported, or used by an earlier incarnation.
+     * Enters state READY and notifies the listener. If necessary, first moves the space version (the counter that ties
+     * reservations to space reports) above {@code usedVersion}, and schedules a report.
+     *
+     * @param usedVersion the highest version that was reported, or used before this extent manager restarted.
      */
     private void becomeReady(final long usedVersion) {
         state = ExtentState.READY;

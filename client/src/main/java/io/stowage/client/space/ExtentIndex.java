@@ -235,7 +235,10 @@ public final class ExtentIndex {
         observer = newObserver;
     }
 
-    /** Marks an extent whose move to improve its spread was refused. The mark is cleared when the extent changes. */
+    /**
+     * Stores {@code mark} in an extent's record, to show that a move to improve its spread was refused. The mark is
+     * cleared when the extent changes. An unknown id is ignored.
+     */
     void mark(final long id, final char mark) {
         changeShape(id, MARK_MASK, mark << MARK_SHIFT);
     }
@@ -326,7 +329,10 @@ public final class ExtentIndex {
         return (char) (records[offset + SHAPE] >>> MARK_SHIFT);
     }
 
-    /** Returns the id of the extent's attached node, or 0 if it has none. */
+    /**
+     * Returns the id of the node that uses the extent whose record starts at {@code offset} in {@code records}, or 0 if
+     * none is set.
+     */
     static int node(final int[] records, final int offset) {
         return has(records, offset, ATTACHED) ? records[next(records, offset) - ATTACHMENT] : 0;
     }
@@ -348,7 +354,10 @@ public final class ExtentIndex {
         return (records[offset + SHAPE] & flag) != 0;
     }
 
-    /** Returns the ordinal of a segment's chunk, or its bitwise complement if the segment is stale. */
+    /**
+     * Returns the chunk ordinal (a dense index, not the chunk id) of segment {@code index} of the extent record at
+     * {@code offset}, or its bitwise complement if the segment is stale.
+     */
     static int segment(final int[] records, final int offset, final int index) {
         return records[offset + SEGMENTS + index];
     }

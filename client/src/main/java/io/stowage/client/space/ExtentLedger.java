@@ -162,7 +162,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Records reserved segments that the application has stored in its extent table.
+     * Adds reserved segments that the application has stored in its extent table to a chunk's totals, so that space
+     * reports include them. No report may cover their version yet.
      *
      * @param version the space version of the request that reserved them.
      * @param chunk the chunk id.
@@ -176,7 +177,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Records reserved destinations of segment copies (rx) that the application has accepted.
+     * Adds accepted destinations of segment copies to a chunk's totals of incoming copies (rx), so that space reports
+     * keep their space reserved. No report may cover their version yet.
      *
      * @param version the space version of the request that reserved them.
      * @param chunk the id of the destination chunk.
@@ -193,7 +195,12 @@ public final class ExtentLedger {
         change(version, chunk, spaceClass, 0, 0, destinations, destinations * segmentBytes);
     }
 
-    /** Records a reserved segment as prefetched, for use by a future extent. */
+    /**
+     * Adds one segment that is reserved for a future extent to a chunk's prefetched total, so that space reports keep
+     * its space reserved.
+     *
+     * @param version the space version of the request that reserved it.
+     */
     void addPrefetched(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         requireKey(chunk, spaceClass);
         changesOf(version).changePrefetched(SpaceRows.key(chunk, spaceClass), 1, 0, segmentBytes);
@@ -202,9 +209,9 @@ public final class ExtentLedger {
     }
 
     /**
-     * Records that the application has used a prefetched segment for an extent. From now on, the segment belongs to the
-     * current {@link #version}. This needs no session: the server counts the segment as prefetched until a report shows
-     * it as stored.
+     * Moves a segment that was reserved in advance from a chunk's prefetched total to its stored total, because the
+     * application has used it for an extent. From now on, the segment belongs to the current {@link #version}. This
+     * needs no session: the server counts the segment as prefetched until a report shows it as stored.
      *
      * @param chunk the chunk id.
      * @param spaceClass the {@link SpaceClass} number.
@@ -253,14 +260,14 @@ public final class ExtentLedger {
     }
 
     /**
-     * Applies a signed change to existing segments, after checking that the ledger holds them. The change goes to the
-     * version's table if that is open, and otherwise to the base, or to the late changes while the base is frozen.
+     * Adds signed amounts to the totals of one chunk and space class, after checking that none becomes negative.
      *
-     * @param version a version that is open or covered by the base.
+     * @param version the space version under which the segments were reserved. If no space report covers it yet, the
+     *     change is kept with that version; otherwise it goes to the reported totals, after any report in flight.
      * @param rxSegments the change in the number of incoming copies.
-     * @return whether the base covers the version, in which case the server needs a delta.
+     * @return true if a report covers the version, so that the server needs a correction (delta).
      * @throws IllegalArgumentException if the ledger holds fewer such segments; nothing is changed.
-     * @throws IllegalStateException if the version is neither open nor covered; nothing is changed.
+     * @throws IllegalStateException if the version was never in use; nothing is changed.
      */
     boolean changeHeld(
             final long version,
@@ -475,7 +482,7 @@ public final class ExtentLedger {
 
     /**
      * Throws if subtracting these amounts would leave a negative count, or bytes without segments, in any report that
-     * covers this version.
+     * covers this version. {@code rxSegments} and {@code rxBytes} are those of incoming copies.
      */
     private void requireHeld(
             final long version,

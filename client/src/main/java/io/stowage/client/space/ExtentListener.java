@@ -120,7 +120,7 @@ public interface ExtentListener {
      * {@link ExtentProtocol#tryAcquireSlot}.
      *
      * @param kind the kind of operation.
-     * @param chunk the id of the lease owner; 0 for cluster-wide slots.
+     * @param chunk the id of the chunk that serves the extents' I/O (their lease owner); 0 for cluster-wide slots.
      * @param slots the number of free slots.
      */
     default void onSlots(final CommandKind kind, final int chunk, final int slots) {}

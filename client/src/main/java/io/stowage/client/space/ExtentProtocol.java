@@ -338,8 +338,8 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Records that the application has deleted segments from its extent table, because they were replaced or their
-     * extents were removed.
+     * Subtracts segments that the application has deleted from this extent manager's totals for a chunk. The server
+     * frees their space when it receives the change, in a delta or in the next space report.
      *
      * @param version the space version of the request that reserved them. For segments that a report already covers, 0
      *     or any version below that of the last report.
@@ -356,7 +356,9 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Records that thick segments have become thin. Their tier and priority do not change.
+     * Moves segments from a thick space class to the matching thin one in this extent manager's totals, after the
+     * application has made them thin. The change reaches the server in a delta or in the next space report. Their tier
+     * and priority do not change.
      *
      * @param version the space version of the request that reserved them. For segments that a report already covers, 0
      *     or any version below that of the last report.
@@ -560,7 +562,7 @@ public final class ExtentProtocol {
      * number changes.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
-     * @param chunk the id of the lease owner.
+     * @param chunk the id of the chunk that serves the extents' I/O (their lease owner).
      * @param commands the number of operations that could start immediately.
      */
     public void wantSlots(final CommandKind kind, final int chunk, final int commands) {
@@ -572,7 +574,7 @@ public final class ExtentProtocol {
      * the concurrency quota. Call it before the first session.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
-     * @param chunk the id of the lease owner.
+     * @param chunk the id of the chunk that serves the extents' I/O (their lease owner).
      * @param commands the number of running operations.
      */
     public void preloadCommands(final CommandKind kind, final int chunk, final int commands) {
@@ -634,7 +636,7 @@ public final class ExtentProtocol {
                 : queries.checkPlacements(out, kind, chunks);
     }
 
-    /** {@return the most chunk ids that {@link #checkPlacements} can send in this session} */
+    /** {@return the most chunk ids that one call of {@link #checkPlacements} can send, or 0 without a session} */
     public int maxCheckedSegments() {
         final FrameSink out = sink;
         return out == null ? 0 : Queries.maxCheckedSegments(out.maxFrameLength());

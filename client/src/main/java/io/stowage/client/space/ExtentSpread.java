@@ -29,11 +29,12 @@ final class ExtentSpread {
     private final int[] copies = new int[MAX_WIDTH];
 
     /**
-     * For each level and copy, the index of the first copy in the same failure domain, which represents that domain.
+     * For each failure domain level and readable segment, the index of the first segment in the same failure domain,
+     * which represents that domain.
      */
     private final int[][] firsts = new int[LEVELS][MAX_WIDTH];
 
-    /** For each level, the number of copies in a failure domain, indexed by the domain's first copy. */
+    /** For each level, the number of readable segments in a failure domain, indexed by the domain's first segment. */
     private final int[][] sizes = new int[LEVELS][MAX_WIDTH];
 
     private long id;
@@ -54,7 +55,7 @@ final class ExtentSpread {
     private int zone;
     private boolean isLocal;
 
-    /** The number of copies in the preferred zone beyond its required share; negative if it has too few. */
+    /** The number of readable segments in the preferred zone beyond its required share; negative if it has too few. */
     private int zoneSurplus;
 
     ExtentSpread(final FleetView view) {
@@ -99,8 +100,8 @@ final class ExtentSpread {
     }
 
     /**
-     * Resets a level so that each copy is in its own failure domain. That is true at most levels of most extents, so
-     * only the other levels need grouping.
+     * Resets the grouping at one failure domain level, so that each of the first {@code copyCount} segments is alone in
+     * its domain. That is true at most levels of most extents, so only the other levels need grouping.
      */
     private void separate(final int level, final int copyCount) {
         for (int i = 0; i < copyCount; i++) {
@@ -161,8 +162,9 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns how many simultaneous domain failures at a level the extent survives in the worst case, capped at
-     * {@link #MAX_LOSSES}.
+     * Returns how many failure domains of a level, such as nodes or racks, can fail at once in the worst case with the
+     * extent still readable. The result is capped at {@link #MAX_LOSSES}, and is 0 for an extent that is already
+     * unreadable.
      */
     int survives(final int level) {
         final int spare = count - needed;
@@ -186,7 +188,7 @@ final class ExtentSpread {
 
     /**
      * Returns the bit mask of the stop checks (requests to take nodes down) whose nodes hold one of the extent's
-     * copies.
+     * current, reachable segments.
      */
     int stopping() {
         int checks = 0;
@@ -197,8 +199,11 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns the number of redundant copies that stay in service if a stop check's nodes stop; negative if the extent
-     * would become unreadable.
+     * Returns how many readable segments the extent would have beyond those needed if a set of nodes stopped; negative
+     * if it would be unreadable. Segments on nodes in maintenance do not count either.
+     *
+     * @param check the bit index of the request to stop those nodes.
+     * @param onlyVerified whether to count only disks that were checked against the extent table.
      */
     int spareAfterStop(final int check, final boolean onlyVerified) {
         int left = 0;
@@ -242,8 +247,8 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns whether the extent has all its segments and no rebuild or drain is going to change it. Spread and
-     * locality moves wait until then.
+     * Returns whether all of the extent's segments are current and reachable, in one pool, and on chunks that are not
+     * being drained. Spread and locality moves wait until then.
      */
     boolean isStable() {
         for (int i = 0; i < count; i++) {
@@ -254,7 +259,10 @@ final class ExtentSpread {
         return !isDegraded();
     }
 
-    /** Returns whether the preferred zone has too few copies, and has a node that could take another. */
+    /**
+     * Returns whether the extent's preferred zone has fewer of its readable segments than required, and also has a node
+     * that accepts segments and holds none of them.
+     */
     private boolean lacksZoneShare() {
         if (zoneSurplus >= 0) {
             return false;
@@ -268,7 +276,8 @@ final class ExtentSpread {
 
     /**
      * Returns the ordinal of the fullest chunk whose replica could move to the attached node without reducing the
-     * spread or the preferred zone's share, or {@link #NO_MOVE}.
+     * spread or the preferred zone's share, or {@link #NO_MOVE}. There is also no move if the extent already has a
+     * replica there, is degraded or being drained, or the node accepts no segments.
      *
      * @param fill returns a chunk's usage, by ordinal.
      */
@@ -334,8 +343,9 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns the first copy that has the same possible destinations as the given one: a copy on the same node, or in
-     * the same rack if each is alone in its brick.
+     * Returns the index of the first segment that has the same possible destinations as the segment with index
+     * {@code copy}, which may be that segment itself. Two segments do if they are on the same node, or in the same rack
+     * and each alone in its brick (chassis).
      */
     private int firstEquivalent(final int copy) {
         for (int other = 0; other < copy && size(copy, BRICK) == 1; other++) {
@@ -362,8 +372,8 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns whether the {@code anchor} copy's domain at a level has a direct subdomain that accepts segments and
-     * holds no copy.
+     * Returns whether the failure domain at {@code level} that holds the segment with index {@code anchor} has a direct
+     * subdomain (a rack of a zone, for example) that accepts new segments and holds no readable segment of this extent.
      */
     private boolean hasEmptySubdomain(final int anchor, final int level) {
         int empty = view.openSubdomains(copies[anchor], tier, level);
@@ -386,8 +396,9 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns whether moving a copy into an empty subdomain of the {@code anchor} copy's domain improves spread: it
-     * would share a domain with fewer siblings at some level, and with more at none.
+     * Returns whether the spread improves if the segment with index {@code copy} moves to an unused part of the failure
+     * domain at {@code level} that holds segment {@code anchor}. It must then share a domain with fewer of the extent's
+     * segments at some level and with more at none, and must not leave a preferred zone that needs it.
      */
     private boolean gains(final int copy, final int anchor, final int level) {
         if (!mayLeaveZone(copy) && (level == POOL || !isInZone(anchor))) {
@@ -406,8 +417,9 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns whether {@code copy} should move in preference to {@code other}. The one in the more crowded domain is
-     * preferred, but the local replica comes last.
+     * Returns whether the segment with index {@code copy} should move in preference to segment {@code other}. A replica
+     * on the node that uses the volume goes last. Otherwise the one whose failure domain holds more of the extent's
+     * segments goes first, comparing from zone down to node; false for a tie.
      */
     private boolean goesFirst(final int copy, final int other) {
         if (isOnNode(copy) != isOnNode(other)) {

@@ -28,8 +28,12 @@ final class FreeRequests {
     }
 
     /**
-     * Removes accepted segments from the ledger and sends their release. Returns the correlation id, or a negative
-     * {@link OfferCode}, in which case the ledger is unchanged.
+     * Subtracts reserved but unwritten segments from this client's totals, and sends their release. Returns the
+     * correlation id, or a negative {@link OfferCode}, in which case nothing is changed.
+     *
+     * @param rx true for destinations of copies, false for new segments.
+     * @param version the space version under which they were reserved; no report may cover it yet.
+     * @param chunks one chunk id per segment, of which {@code count} are read, starting at {@code from}.
      */
     long free(
             final boolean rx,
@@ -54,8 +58,12 @@ final class FreeRequests {
     }
 
     /**
-     * Releases granted space that never entered the ledger. If the release cannot be sent, schedules a report, which
-     * frees the rest.
+     * Releases reserved segments that were never added to this client's totals, in as many messages as needed. If one
+     * cannot be sent, schedules a space report, which frees the rest.
+     *
+     * @param rx true for destinations of copies, false for new segments.
+     * @param version the space version under which they were reserved.
+     * @param chunks one chunk id per segment, of which {@code count} are read, starting at {@code from}.
      */
     void releaseUnused(
             final boolean rx,

@@ -256,8 +256,9 @@ final class GoalPicker {
     }
 
     /**
-     * Scans the current hash bucket of the extent index, and adds the extents that need a move to the candidates.
-     * Returns the cost of the scan.
+     * Scans the current hash bucket of the extent index, adds the extents that need a move to the candidates, and
+     * returns the cost of the scan. Skips pools where these moves are suspended and, except in a retry pass, extents
+     * that were refused before. Ends a retry pass instead, and returns 0, after too many refusals.
      */
     private int collect(final SpreadCensus counts) {
         if (isRetrying && refusals >= MAX_REFUSALS) {

@@ -25,8 +25,9 @@ final class GrantedSpace {
     }
 
     /**
-     * Accepts, prefetches or releases the segments of an allocation reply. {@code slot} is the request's index in the
-     * request table.
+     * Applies {@code action} to the segments that an allocation reply grants: ACCEPT counts them as stored, PREFETCH as
+     * reserved for future extents, ABANDON releases them, and DEFER does nothing. {@code slot} is the request's index
+     * in the request table.
      */
     void takeLocations(
             final ReserveAction action,
@@ -64,8 +65,9 @@ final class GrantedSpace {
     }
 
     /**
-     * Accepts the copy destinations of a reposition reply into the ledger, or releases them. Deferred ones also count
-     * as running, because the server has already assigned their slots.
+     * Applies {@code action} to the copy destinations that a reply grants. ACCEPT adds them to this client's totals and
+     * tracks the copies as running. DEFER only tracks them, because they already hold concurrency permits. Any other
+     * action releases them. {@code slot} is the request's index in the request table.
      */
     void takeDestinations(
             final ReserveAction action,

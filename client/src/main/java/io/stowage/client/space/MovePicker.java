@@ -134,8 +134,9 @@ public final class MovePicker {
         }
 
         /**
-         * Records the end of the move. Even after a failure its bytes are not returned to the quota, because the server
-         * has counted them.
+         * Ends a balance move. After a success, keeps the segment from moving again until balancing has finished; after
+         * several failures in a row, stops moves off its chunk until the next plan. A failed move's bytes still count
+         * as moved, because the server has counted them.
          */
         @Override
         public void onEnded(final boolean succeeded) {
@@ -232,7 +233,10 @@ public final class MovePicker {
         return monitor == null ? 0 : goals[Goal.SPREAD.ordinal()].moved(pool, tier);
     }
 
-    /** Starts a new balance plan, and cancels the remaining quotas and queued moves of the previous one. */
+    /**
+     * Starts the balance plan with the given number. Discards the bytes still to move under the previous plan, and
+     * withdraws its queued moves; running moves continue.
+     */
     void onPlan(final long number) {
         plan = number;
         idlePlans = picks.isEmpty() ? Math.min(IDLE_PLANS, idlePlans + 1) : 0;
@@ -261,8 +265,9 @@ public final class MovePicker {
     }
 
     /**
-     * Chooses a bounded number of balance moves. Reads at most one page of extents per call, because a page may cover a
-     * whole chunk.
+     * Chooses and queues balance moves for a bounded number of steps, and returns the number of steps. Reads at most
+     * one page of extent ids per call, because a page may cover a whole chunk. Schedules a space report once all moves
+     * have ended, if any moved a thin segment.
      */
     private int pickForBalance() {
         int checks = 0;
@@ -295,8 +300,9 @@ public final class MovePicker {
     }
 
     /**
-     * Advances to the next page once the current one is exhausted and, after the last page, to the skipped local
-     * replicas.
+     * Advances one chunk's search for segments to move, whose state is {@code quota}, if all extents of its current
+     * page have been tried. It goes to the next page or, after the last, to the replicas that were skipped because they
+     * are on their volume's node.
      */
     private static void advance(final Quota quota) {
         if (quota.untried == 0 && quota.pages != null && quota.pages.hasNext()) {
@@ -309,7 +315,10 @@ public final class MovePicker {
         }
     }
 
-    /** Removes and returns a pseudo-random untried extent, by one step of a Fisher-Yates shuffle. */
+    /**
+     * Removes and returns a pseudo-random id from the first {@code quota.untried} entries of {@code extents}, by one
+     * step of a Fisher-Yates shuffle.
+     */
     private long draw(final Quota quota, final long[] extents) {
         final int seed = Hashing.hash(Hashing.compoundKey(Hashing.hash(plan) + quota.chunkTier.chunk, quota.untried));
         final int index = Math.floorMod(seed, quota.untried);

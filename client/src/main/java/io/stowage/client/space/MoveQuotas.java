@@ -56,8 +56,9 @@ final class MoveQuotas {
     }
 
     /**
-     * Reads the plan number and the moves, which are the last group of a heartbeat reply. An older server sends
-     * neither.
+     * Passes the bytes that a heartbeat reply wants moved off each chunk for balancing to the picker and the listener.
+     * A new plan number first cancels the earlier requests. If balancing is disabled, only cancels those. The moves
+     * must be the reply's next unread group; an older server sends none.
      */
     void onReply(final EmHeartbeatReplyDecoder reply) {
         final long newest = takesMoves ? reply.plan() : 0;

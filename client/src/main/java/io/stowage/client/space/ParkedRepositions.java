@@ -47,8 +47,9 @@ final class ParkedRepositions {
     }
 
     /**
-     * Requeues the parked rebuilds and moves whose chunks may have changed and, every tenth round, a few others. It
-     * runs once per round instead of once per event, so that a returning rack costs only one pass.
+     * Passes to {@code requeue} the blocked rebuilds and moves that depend on a chunk that has changed, or all of them
+     * after a disconnection. Every tenth call also passes the 16 oldest, in case an event was dropped. It runs once per
+     * retry round instead of once per event, so that a returning rack costs only one pass.
      */
     void wake(final Consumer<Reposition> requeue) {
         if (mayHaveMissedEvents || !changed.isEmpty()) {

@@ -6,7 +6,8 @@ package io.stowage.client.space;
  */
 interface Pick {
     /**
-     * Returns whether the move was withdrawn while its request was in flight, so that it should not wait for a slot.
+     * Returns whether the picker has cancelled this move. If its request is in flight and is then refused, it is
+     * dropped instead of waiting for a concurrency permit.
      */
     boolean isWithdrawn();
 

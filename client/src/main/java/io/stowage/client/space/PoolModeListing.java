@@ -40,8 +40,9 @@ final class PoolModeListing {
     }
 
     /**
-     * Records the server's change counter for the pools' data movement modes. An older server omits it, which decodes
-     * as a negative number.
+     * Stores the server's change counter for the pools' data movement modes; a new value makes a later poll list the
+     * modes again, if the listener wants them. A negative value, from an older server that omits the field, counts as
+     * 0.
      */
     void onVersion(final long newVersion) {
         version = Math.max(0, newVersion);

@@ -322,7 +322,11 @@ final class ReplyAdapter {
         onResult(result, reason, expected, found);
     }
 
-    /** Applies the side effects of a result code: schedules a report, registers again, or stops the client. */
+    /**
+     * Reacts to result codes that affect more than their own request. Schedules a space report if the server needs one,
+     * registers again after {@code UNKNOWN_EM}, and stops the client after {@code FENCED} or {@code WRONG_CLUSTER}.
+     * Ignores all others.
+     */
     private void onResult(final ResultCode result, final Reason reason, final long expected, final long found) {
         switch (result) {
             case STALE_VERSION -> {

@@ -409,16 +409,16 @@ public final class Reposition {
     }
 
     /**
-     * Returns whether this is a move that is dropped rather than retried when refused. A picker chooses it again if it
-     * is still needed.
+     * Returns whether this is a balance, spread or locality move. Such a move is dropped if it is refused for anything
+     * but a lack of concurrency permits; a picker chooses it again if it is still needed.
      */
     boolean isOptional() {
         return isForBalance || isForSpread || isForLocality;
     }
 
     /**
-     * Returns whether this is a rebuild that is blocked by nothing except, possibly, a lack of slots (concurrency
-     * permits).
+     * Returns whether this is a rebuild that has sources, does not keep failing, and was either not refused or refused
+     * only for lack of slots (concurrency permits). False for a move.
      */
     boolean canProgress() {
         return kind == RepositionKind.RECOVER
@@ -444,8 +444,9 @@ public final class Reposition {
     }
 
     /**
-     * Returns the chunks that may serve as sources. A moved replica can also be read from its own chunk; a moved shard
-     * is read only from there, as long as that chunk is alive.
+     * Returns the ids of the chunks that may be read for this copy, without checking their health. For a rebuild, these
+     * are the chunks of the other segments; for a moved replica, those and its own chunk; for a moved erasure-coded
+     * shard, only its own chunk.
      */
     int[] readable() {
         if (kind == RepositionKind.RECOVER) {

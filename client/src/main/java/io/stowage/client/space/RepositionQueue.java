@@ -151,7 +151,8 @@ public final class RepositionQueue {
     }
 
     /**
-     * Sets how many refused segments are being rebuilt by a conversion to the other tier. They stay in the queue and count as missing, but not as waiting for space.
+     * Sets how many refused segments are being rebuilt by moving their whole extent to the other tier. They stay in the
+     * queue and count as missing, but not as waiting for space.
      *
      * @param segments 0 by default.
      */
@@ -283,7 +284,11 @@ public final class RepositionQueue {
         segment.state = State.IDLE;
     }
 
-    /** Records why a segment was refused, and returns whether it has just become unrecoverable. */
+    /**
+     * Stores why the rebuild or move of a segment was refused, and updates the count of unrecoverable segments. Returns
+     * true if it has just become one: the reason has changed to {@code SOURCES_LOST}, and it is not a balance, spread
+     * or locality move.
+     */
     private boolean reason(final Reposition segment, final Reason reason) {
         final int change = (isLost(segment, reason) ? 1 : 0) - (isLost(segment, segment.reason) ? 1 : 0);
         segment.reason = reason;
@@ -333,8 +338,9 @@ public final class RepositionQueue {
     }
 
     /**
-     * Requeues some refused segments: the most urgent ones waiting for slots, those refused longest ago for other
-     * reasons, and parked ones that are due.
+     * Makes a limited number of refused rebuilds and moves ready to be requested again: the most urgent of those that
+     * wait for a concurrency permit, and those refused longest ago for reasons such as lack of space. Those that wait
+     * for a chunk to change state are requeued if it may have.
      */
     private void retry() {
         // With a low concurrency limit, requests are small, and more retries would crowd out the other segments.
@@ -375,8 +381,9 @@ public final class RepositionQueue {
     }
 
     /**
-     * Requests blocked segments for a chunk with free slots: those that can be read from it or, if there are none, any
-     * that might be written to it. Returns false if the request must wait.
+     * Requests copies that were waiting for a slot (a concurrency permit), now that a chunk has free ones. Takes those
+     * that can read from that chunk or, if there are none, the most urgent of all. Returns true if a request was sent
+     * or no copy waits; false if it cannot be sent now or must yield to a more urgent copy.
      */
     private boolean requestForFreedSlots(final Freed atChunk, final long nowNs) {
         final TreeSet<Reposition> readable = blockedAt.get(atChunk.chunk);
@@ -386,8 +393,9 @@ public final class RepositionQueue {
     }
 
     /**
-     * Returns whether a blocked segment must wait for a more urgent one that is ready. This matters only with a
-     * concurrency limit, under which copies compete even if they use different chunks.
+     * Returns whether a copy that waits for a concurrency permit must let a strictly more urgent, not yet requested one
+     * go first. Always false unless {@link #maxRunning(int)} has set a limit, under which copies compete even if they
+     * use different chunks.
      */
     private boolean yieldsToReady(final Reposition segment) {
         return maxRunning != Integer.MAX_VALUE
@@ -455,7 +463,7 @@ public final class RepositionQueue {
 
     /**
      * Handles the reply to one of the queue's requests: starts the granted copies, whose destinations are already in
-     * the ledger, and sets aside or drops the refused ones.
+     * the ledger, and sets aside or drops the refused ones. {@code version} is the space version of the request.
      */
     void onReply(final long correlationId, final long version, final ReserveForRepositionReplyDecoder reply) {
         final InFlightBatch request = end(correlationId);
@@ -514,8 +522,8 @@ public final class RepositionQueue {
     }
 
     /**
-     * Drops a refused optional move; its picker will choose another, or this one again. The refusal reason is kept for
-     * the listener.
+     * Drops a refused balance, spread or locality move without a retry, and notifies the listener. Its picker will
+     * choose another move, or this one again.
      */
     private void drop(final Reposition segment) {
         leave(segment, false);

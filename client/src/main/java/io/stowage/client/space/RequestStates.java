@@ -146,7 +146,12 @@ final class RequestStates {
         return out == null ? 0 : out.maxFrameLength();
     }
 
-    /** Sends a request; returns its correlation id, or a negative code when it was not sent. */
+    /**
+     * Sends an encoded request and tracks it until its reply or timeout. Returns its correlation id, or a negative
+     * {@link OfferCode} if it was not sent.
+     *
+     * @param version the space version in the request; reports of higher versions wait for it to end.
+     */
     long send(
             final RequestKind kind,
             final long correlationId,
@@ -174,8 +179,8 @@ final class RequestStates {
     }
 
     /**
-     * Resends the reservations that were lost in a leader change, under the current space version, until the session
-     * refuses one. Returns the number sent.
+     * Resends the reservations that were lost in a leader change, under the current space version, until one cannot be
+     * sent now. Returns the number sent.
      */
     int repeat(final FrameSink out, final long nowNs) {
         final long version = ledger.version();
@@ -204,8 +209,9 @@ final class RequestStates {
     // ----------------------------------------------------------------------------------------------------
 
     /**
-     * Returns whether a request in flight is waiting for this reply. The log position rules out a late reply to an
-     * attempt from before a leader change.
+     * Returns whether the request with this correlation id is waiting for this reply; false if it has ended, was
+     * already answered, or is still to be resent. {@code position}, the reply's log position, rules out a late reply to
+     * an attempt from before a leader change.
      */
     boolean awaits(final long correlationId, final long position) {
         final int slot = requests.find(correlationId);
@@ -215,14 +221,18 @@ final class RequestStates {
                 && position >= requests.leastPosition(slot);
     }
 
-    /** Returns whether a request of the given kind is in flight and waiting for this reply. */
+    /**
+     * Returns whether a request of the given kind is in flight and waiting for this reply. {@code position}, the
+     * reply's log position, rules out a late reply from a former leader.
+     */
     boolean awaits(final long correlationId, final long position, final RequestKind kind) {
         return awaits(correlationId, position) && requests.kind(requests.find(correlationId)) == kind;
     }
 
     /**
-     * Ends a request whose reply grants nothing (a refusal, or the confirmation of a release or delta), and notifies
-     * its sender.
+     * Ends a request whose reply grants nothing: a refusal, or the confirmation of a release or a report correction.
+     * The result goes to the listener or the component that made the request; that of an automatic release of unused
+     * space is dropped.
      */
     void onReply(
             final long correlationId,
@@ -261,8 +271,9 @@ final class RequestStates {
     }
 
     /**
-     * Passes a reposition reply to the listener and applies its decision; replies to the queue's requests are always
-     * accepted. Returns false if the listener wants the reply delivered again later.
+     * Handles the reply to a request for rebuilds or moves. If the {@link RepositionQueue} sent the request, accepts
+     * the destinations and passes the reply to it. Otherwise asks the listener and applies its decision. Returns false
+     * if the listener wants the reply delivered again later.
      */
     boolean onGranted(final long correlationId, final ReserveForRepositionReplyDecoder reply, final long nowNs) {
         final int slot = requests.find(correlationId);
@@ -357,7 +368,10 @@ final class RequestStates {
         return ended;
     }
 
-    /** Ends all requests in flight with an unknown outcome; returns whether any of them may have reserved something. */
+    /**
+     * Ends all unanswered requests with an unknown outcome, because the session is lost. Returns whether any of them
+     * was a reservation or a release, rather than a correction to a space report.
+     */
     boolean onDisconnected() {
         boolean any = false;
         for (int slot = requests.oldestInFlight(); slot != RequestTable.NONE; slot = requests.oldestInFlight()) {
@@ -369,7 +383,7 @@ final class RequestStates {
 
     /**
      * Handles a leader change. Reservations in flight wait to be resent, with a new deadline; other requests end with
-     * an unknown outcome. Returns whether anything may have been reserved.
+     * an unknown outcome. Returns whether any reservation or release was in flight.
      */
     boolean onLeaderChange(final long nowNs) {
         final long deadlineNs = nowNs + settings.requestTimeoutNs();
@@ -405,8 +419,8 @@ final class RequestStates {
     }
 
     /**
-     * Schedules a cleanup after the reply to a reposition request was lost, because the server may hold slots for
-     * copies that will never run.
+     * Handles a lost reply to a request of the given kind. For rebuilds or moves, schedules a cleanup, because the
+     * server may hold concurrency permits for copies that will never run. Does nothing for other kinds.
      */
     private void loseGrants(final RequestKind kind) {
         if (kind == RequestKind.REPOSITION) {

@@ -152,7 +152,10 @@ final class RequestTable {
         return frameLengths[slot];
     }
 
-    /** Marks a request as lost in a leader change, so that it waits to be resent. */
+    /**
+     * Marks the request at table index {@code slot} as lost in a leader change. It waits to be resent, times out at
+     * {@code deadlineNs}, and meanwhile delays no space report.
+     */
     void lose(final int slot, final long deadlineNs) {
         states[slot] = LOST;
         versions[slot] = NO_VERSION;
@@ -172,7 +175,8 @@ final class RequestTable {
     }
 
     /**
-     * Marks a lost request as resent. A late reply to its first attempt is recognised by a log position below
+     * Marks the request at table index {@code slot} as resent to a new leader, and so as the newest in flight, with a
+     * new space version and deadline. A late reply to its first attempt is recognised by a log position below
      * {@code leastPosition}.
      */
     void reissue(final int slot, final long version, final long deadlineNs, final long leastPosition) {
@@ -277,8 +281,9 @@ final class RequestTable {
     }
 
     /**
-     * Scans a whole list for a request with a lower version. The list is not sorted by version, because a release may
-     * have a lower one than an earlier reservation.
+     * Returns whether the linked list that starts at table index {@code head} has a request with a space version below
+     * {@code version}, ignoring corrections to a report (deltas). The list is not sorted by version, because a release
+     * may have a lower one than an earlier reservation.
      */
     private boolean anyBelow(final int head, final long version) {
         for (int slot = head; slot != NONE; slot = next[slot]) {

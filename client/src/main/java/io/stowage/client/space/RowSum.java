@@ -43,7 +43,8 @@ final class RowSum {
 
     /**
      * Throws if subtracting the given amounts would leave a negative total, bytes without segments, or segments without
-     * bytes. Negative amounts are additions.
+     * bytes. Negative amounts are additions. Stored segments and incoming copies (rx) are checked separately.
+     * {@code key} (chunk and space class) and {@code asOf} (a space version) only appear in the error message.
      */
     void requireLeft(
             final long key,

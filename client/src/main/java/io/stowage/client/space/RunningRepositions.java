@@ -137,7 +137,10 @@ final class RunningRepositions {
         return number;
     }
 
-    /** Starts tracking a running copy. One without a number is ignored: its server does not track slots. */
+    /**
+     * Starts tracking a running segment copy to {@code chunk}, reserved under the space version {@code version}. Does
+     * nothing if its id, {@code number}, is 0 or absent, as from a server that does not track running copies.
+     */
     void add(final long number, final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         if (number != NONE && number != NOT_GIVEN) {
             final Running added = spare.isEmpty() ? new Running() : spare.remove();
@@ -156,8 +159,9 @@ final class RunningRepositions {
     }
 
     /**
-     * Ends a copy and queues the report of its end. Returns its entry, which is valid until the next copy is added, or
-     * null if the number is not running.
+     * Stops tracking a segment copy and, if the server assigned its number, queues the report of its end, which frees
+     * its concurrency permits. Returns its entry, which is valid until the next copy is added, or null if the number is
+     * not running.
      */
     @Nullable
     Running end(final long number) {
@@ -203,7 +207,8 @@ final class RunningRepositions {
     }
 
     /**
-     * Notifies the listener that all copies with a number up to {@code last} must stop, oldest first and once for each.
+     * Notifies the listener that each running copy with a server-assigned number up to and including {@code last} must
+     * stop, oldest first. No copy is named twice, even across calls.
      */
     void stopUpTo(final long last, final ExtentListener listener) {
         for (final long number : countedNumbers()) {
@@ -235,8 +240,8 @@ final class RunningRepositions {
     }
 
     /**
-     * Records, as a heartbeat is sent, whether the count of running copies in its reply will be comparable with the
-     * local one.
+     * Notes, as a heartbeat is sent, whether the server has acknowledged all ended copies. Only then can a higher count
+     * of running copies in its reply trigger a cleanup.
      */
     void onHeartbeatSent() {
         isComparable = acknowledged == endedRanges.size();
@@ -253,8 +258,8 @@ final class RunningRepositions {
     }
 
     /**
-     * Schedules a space report, after which any copies that only the server counts are ended. Needed after a lost
-     * reply, for example.
+     * Schedules a space report, after which the copies that the server counts as running but this client does not know
+     * are ended. Does nothing if such a cleanup is already pending. Needed after a lost reply, for example.
      */
     void scheduleOrphanCleanup() {
         if (settledBy == 0) {
@@ -273,8 +278,8 @@ final class RunningRepositions {
     }
 
     /**
-     * Marks the sent entries as acknowledged. The result is irrelevant, because a server that refuses the message does
-     * not track slots.
+     * Handles the reply to {@code EndRepositions}: the ended copies in that message are not reported again. The result
+     * code is irrelevant, because a server that refuses the message does not track running copies.
      */
     void onReply() {
         awaitedCorrelationId = NONE;
@@ -297,8 +302,9 @@ final class RunningRepositions {
     }
 
     /**
-     * Queues the end of all numbers except those known to be running, as ranges from the highest down, for copies
-     * reserved below the given version.
+     * Queues a report that all segment copies reserved under a space version lower than {@code below} have ended,
+     * except those known to be running, so that the server frees their concurrency permits. The copy numbers are queued
+     * as ranges, from the highest down.
      */
     private void endUnknown(final long below) {
         final long[] known = countedNumbers();
@@ -323,7 +329,10 @@ final class RunningRepositions {
         isComparable = false;
     }
 
-    /** Sends the oldest queued ranges that have the same version limit and fit into one message. */
+    /**
+     * Reports ended copies to the server: sends the oldest unacknowledged ranges of copy numbers that have the same
+     * space version limit and fit into one message. Returns 1 if it was sent, otherwise 0.
+     */
     private int send(final FrameSink out, final long nowNs) {
         final int maxEntries =
                 Math.clamp((out.maxFrameLength() - OVERHEAD) / ENTRY_LENGTH, 1, settings.maxRowsPerMessage());

@@ -35,7 +35,8 @@ final class SlotLease {
     }
 
     /**
-     * Renews the lease on the slots (permits to run copies) after a connect or heartbeat reply, and stops the copies
+     * Renews the lease on the slots (permits to run copies) after a connect or heartbeat reply, for
+     * {@code sessionTimeoutMs} from {@code sentNs}, when its request was sent. Asks the listener to stop the copies
      * with numbers up to {@code expired}. Servers before version 0.3 send neither the timeout nor that number.
      */
     void onReply(final long sentNs, final long sessionTimeoutMs, final long expired) {
@@ -50,7 +51,7 @@ final class SlotLease {
 
     /**
      * Renews the lease on the slots (permits to run copies), because the server has answered a command that was sent at
-     * the given time.
+     * the given time. If the lease had already expired by then, first asks the listener to stop the running copies.
      */
     void renew(final long sentNs) {
         poll(sentNs);

@@ -46,7 +46,10 @@ final class SpaceRows {
         return (int) key & 7;
     }
 
-    /** Adds signed amounts to the totals of one chunk and space class, creating their row if necessary. */
+    /**
+     * Adds signed amounts to the totals of one chunk and space class, creating their row if necessary. {@code key}
+     * packs the chunk id and the class; the rx amounts are those of incoming copies.
+     */
     void change(final long key, final long segments, final long bytes, final long rxSegments, final long rxBytes) {
         final int offset = offsetForChange(key);
         add(offset + SEGMENTS_OFFSET, segments);

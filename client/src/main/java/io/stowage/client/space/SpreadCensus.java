@@ -90,13 +90,19 @@ final class SpreadCensus {
         return scanned == ExtentIndex.BUCKETS;
     }
 
-    /** Returns the cost of evaluating an extent, which counts against the budget {@link #SLICE}. */
+    /**
+     * Returns the cost of evaluating the extent record at {@code offset}: the square of its number of segments, but at
+     * least 9. It counts against the budget {@link #SLICE}.
+     */
     static int cost(final int[] records, final int offset) {
         final int width = Math.max(3, ExtentIndex.width(records, offset));
         return width * width;
     }
 
-    /** Adds an extent to the counts, or subtracts it, unless the scan has yet to reach it. */
+    /**
+     * Adds the extent record at {@code offset} of an index bucket to the fault tolerance and move counts if
+     * {@code sign} is 1, or subtracts it if -1. Does nothing if the scan has yet to reach that bucket.
+     */
     void count(final int bucket, final int offset, final int sign) {
         if (bucket >= scanned) {
             return;
@@ -129,8 +135,10 @@ final class SpreadCensus {
     }
 
     /**
-     * Returns whether the most recently {@link #evaluate evaluated} extent needs a move for a goal. A locality move waits
-     * for any spread move, unless that was refused.
+     * Returns whether the extent record at {@code offset}, which must be the one {@link #evaluate evaluated} last,
+     * needs a move for a goal. For SPREAD, some move must improve its spread. For LOCALITY, all of these must hold: it
+     * has no replica on its volume's node, the volume has been there long enough, it is neither degraded nor being
+     * drained, and it needs no spread move or that was refused.
      */
     boolean wantsMove(final Goal goal, final int[] records, final int offset) {
         if (goal == Goal.SPREAD) {

@@ -172,8 +172,8 @@ final class SpreadPublisher {
     }
 
     /**
-     * Returns the number of active rebuilds in a row's pool and tier. If the application runs rebuilds outside the
-     * queue, their pool is unknown, so every row reports one.
+     * Returns the number of unblocked rebuilds in the pool and tier of {@code row}. Returns 1 for every row if the
+     * application reports missing segments while the queue has no rebuild, because their pool is then unknown.
      */
     private int rebuilds(final SpreadCensus.Row row) {
         if (heartbeat.needsRecover() && !queue.isAnyMissing()) {

@@ -149,7 +149,7 @@ public final class TestCluster implements AutoCloseable {
         leader = memberId;
     }
 
-    /** Returns the {@code host:port} at which clients reach a member. */
+    /** Returns the {@code host:port} at which clients reach member {@code id}. */
     public String ingressEndpoint(final int id) {
         return endpoint(id, 0);
     }

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A test fixture around a {@link Store} whose application has policies and two tiers. Its delays are shorter than the
- * defaults, and it validates each saved conversion.
+ * A {@link Store} with two tiers and a policy for each extent. Its delays are shorter than the defaults, and it
+ * validates each saved change of an extent's tier or space class.
  */
 final class PolicyCluster implements AutoCloseable {
     static final ExtentKind FAST = fast(Provision.THICK, Priority.NORMAL);
@@ -39,7 +39,7 @@ final class PolicyCluster implements AutoCloseable {
     static final long ATTACHMENT_MS = 60_000;
     static final long PERIOD_MS = 5_000;
 
-    /** A save that has changed the kind or the chunks of an extent. */
+    /** An extent before and after a table update that changed its kind or its chunks. */
     record Change(Extent before, Extent after) {
         boolean isConversion() {
             return !before.kind().equals(after.kind());
@@ -51,7 +51,7 @@ final class PolicyCluster implements AutoCloseable {
     final List<Change> changes = new ArrayList<>();
     Consumer<Change> onChange = _ -> {};
 
-    /** The number of segments of a new layout that may be missing from their disks when it is saved. */
+    /** How many of an extent's new segments may lack the latest data when its move to another tier is saved. */
     int missingAtSave;
 
     private final Map<Long, ExtentPolicy> policies = new HashMap<>();
@@ -172,7 +172,10 @@ final class PolicyCluster implements AutoCloseable {
         }
     }
 
-    /** Advances the time by {@code ms} milliseconds, and accesses each of the extents once a second. */
+    /**
+     * Advances the time by {@code ms} milliseconds, rounded up to whole seconds, and reports an access to each extent
+     * in {@code ids} once a second.
+     */
     void use(final Collection<Long> ids, final long ms) {
         for (long left = ms; left > 0; left -= 1_000) {
             ids.forEach(id -> store.keeper.touch(id, store.nowNs()));
@@ -188,7 +191,10 @@ final class PolicyCluster implements AutoCloseable {
         store.await(ids + " are " + kind, () -> ofKind(ids, kind).size() == ids.size());
     }
 
-    /** Waits until no conversion is running or queued, and then calls {@link Store#awaitConsistent}. */
+    /**
+     * Waits until no change of an extent's tier or space class is running or queued, and then calls
+     * {@link Store#awaitConsistent}.
+     */
     void awaitConsistent() {
         store.await("no conversion is left", () -> store.keeper.policyStatus().converting() == 0);
         store.awaitConsistent();
@@ -202,7 +208,9 @@ final class PolicyCluster implements AutoCloseable {
         return 100.0 * tiers().performanceAllocatedBytes() / tiers().performanceBytes();
     }
 
-    /** Returns the ids of the converted extents, once for each conversion. */
+    /**
+     * Returns the IDs of the extents whose kind, such as the tier or space class, has changed, once for each change.
+     */
     List<Long> converted() {
         return changes.stream()
                 .filter(Change::isConversion)
@@ -211,8 +219,8 @@ final class PolicyCluster implements AutoCloseable {
     }
 
     /**
-     * Asserts that no acknowledged write is lost, and that the server counts at least the table's thick segments and
-     * those that conversions are writing.
+     * Asserts that no acknowledged write is lost, and that each chunk's allocated bytes on the server cover its saved
+     * thick segments plus those being written by a move between tiers.
      */
     void assertSafe() {
         for (final Extent extent : store.table.extents()) {

@@ -150,7 +150,10 @@ public final class ScriptedServer implements AutoCloseable {
         return work;
     }
 
-    /** Sends the frame last encoded in {@link #frames()} as an unsolicited event. */
+    /**
+     * Queues the first {@code length} bytes encoded in {@link #frames()} as an event for {@code client}. A later poll
+     * sends it.
+     */
     public void push(final Client client, final int length) {
         send(client, frames.buffer(), length);
     }

@@ -92,13 +92,13 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength();
     }
 
-    /** Sets the enabled capabilities for later replies. */
+    /** Sets the bit masks of enabled capabilities that later replies carry. */
     public void capabilities(final long ofExtentManagers, final long ofChunks) {
         emCapabilities = ofExtentManagers;
         chunkCapabilities = ofChunks;
     }
 
-    /** Sets the number of repositions holding slots, for later connect and heartbeat replies. */
+    /** Sets how many segment copies later connect and heartbeat replies report as running. */
     public void repositions(final int count) {
         repositions = count;
     }
@@ -119,14 +119,15 @@ public final class ServerFrames {
     }
 
     /**
-     * Sets the session timeout and the number of the last expired reposition, for later connect and heartbeat replies.
+     * Sets two fields of later connect and heartbeat replies: the session timeout, and {@code expired}, the sequence
+     * number of the last segment copy whose slots have expired.
      */
     public void expireSlots(final long timeoutMs, final long expired) {
         sessionTimeoutMs = timeoutMs;
         expiredReposition = expired;
     }
 
-    /** Returns the number of the last granted reposition. */
+    /** Returns the sequence number of the last granted segment copy, or 0 if none has been numbered. */
     public long lastReposition() {
         return lastReposition;
     }
@@ -167,7 +168,7 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + reserved.encodedLength();
     }
 
-    /** Sets the log position from which later replies continue. */
+    /** Sets the current log position. Each later reply advances it by 64 and carries the new value. */
     public void position(final long next) {
         position = next;
     }
@@ -221,8 +222,8 @@ public final class ServerFrames {
     }
 
     /**
-     * Sets the plan number for later heartbeat replies, and a move order for the next one only (none if {@code bytes}
-     * is 0).
+     * Sets the balance plan's {@code number} for all later heartbeat replies. The next reply alone also carries an
+     * order to move {@code bytes} off chunk {@code source}, unless {@code bytes} is 0.
      */
     public void plan(final long number, final int source, final long bytes) {
         plan = number;
@@ -272,7 +273,7 @@ public final class ServerFrames {
         modesVersion = version;
     }
 
-    /** Encodes a page of the pool list with one row. */
+    /** Encodes a page of the pool list with one row and the page cursor {@code next}. Returns the frame's length. */
     public int pools(final long correlationId, final int pool, final DrainMode drain, final int next) {
         final PoolsReplyEncoder reply = new PoolsReplyEncoder().wrapAndApplyHeader(buffer, 0, head);
         fill(reply.header(), correlationId, ResultCode.OK, Reason.NONE);

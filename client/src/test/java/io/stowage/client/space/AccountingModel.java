@@ -96,8 +96,8 @@ final class AccountingModel {
     }
 
     /**
-     * Returns the number of reported and reserved segments, including incoming copies, for one chunk, tier and
-     * priority.
+     * Returns the number of reported and reserved segments, including incoming copies, for the chunk, tier and priority
+     * of {@code group}.
      */
     long counted(final LedgerModel.Key group) {
         long sum = countIn(rows, group);
@@ -117,7 +117,7 @@ final class AccountingModel {
         return sum;
     }
 
-    /** Discards the closed session's incomplete report, if any. */
+    /** Discards the incomplete space report, if the session with ID {@code closed} began it. */
     void onSessionClosed(final int closed) {
         if (stagedSession == closed) {
             stagedVersion = 0;

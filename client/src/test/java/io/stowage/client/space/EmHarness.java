@@ -60,7 +60,12 @@ final class EmHarness {
         return ready(0);
     }
 
-    /** Connects the protocol, replies to its startup requests, and accepts its first report. */
+    /**
+     * Connects the protocol, replies to its startup requests, and accepts its first space report.
+     *
+     * @param lastVersion the version of the last report that the server claims to have accepted.
+     * @param reserved the space versions under which the server claims to hold reservations.
+     */
     EmHarness ready(final long lastVersion, final long... reserved) {
         protocol.onConnected(sent);
         protocol.poll(nowNs);
@@ -94,7 +99,10 @@ final class EmHarness {
         return protocol.reserve(request, nowNs);
     }
 
-    /** Requests the rebuild of one segment of chunk 9 for each given space class. */
+    /**
+     * Sends one request to rebuild a segment of chunk 9 in each given space class. Returns the correlation ID, or a
+     * negative code if it was not sent.
+     */
     long recover(final int... spaceClasses) {
         reposition.clear(RepositionKind.RECOVER);
         for (final int spaceClass : spaceClasses) {
@@ -113,7 +121,10 @@ final class EmHarness {
         listener.take();
     }
 
-    /** Polls, replies to the sent delta with the given result, and returns the delta. */
+    /**
+     * Polls the protocol, takes the space correction that it sent, replies with {@code result}, and returns the
+     * correction's rows. Fails if none was sent.
+     */
     DeltaRows delta(final ResultCode result) {
         protocol.poll(nowNs);
         final SentFrames.Frame frame = sent.take();

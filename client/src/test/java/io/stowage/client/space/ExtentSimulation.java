@@ -188,12 +188,15 @@ final class ExtentSimulation implements ExtentListener {
         return inSync;
     }
 
-    /** Stops dropping replies and breaking sessions. */
+    /** Stops the injection of network faults: from now on no reply is dropped and no session is broken. */
     void stopNetworkFaults() {
         lossy = false;
     }
 
-    /** Applies a random change to a location that a report already covers, if there is one. */
+    /**
+     * Picks a random segment or running copy that a space report already covers, and removes the segment, makes it
+     * thin, or ends the copy. Does nothing if there is none.
+     */
     void changeReported() {
         if (tables.stream().anyMatch(each -> each.version < reportedVersion)) {
             Location location = anyLocation();
@@ -204,7 +207,10 @@ final class ExtentSimulation implements ExtentListener {
         }
     }
 
-    /** Polls the protocol and delivers a random number of frames in each direction. */
+    /**
+     * Reconnects at random if disconnected, polls the protocol, and delivers a random number of frames in each
+     * direction. Replies may be dropped.
+     */
     private void run() {
         if (!connected && random.nextInt(3) == 0) {
             connected = true;
@@ -346,8 +352,8 @@ final class ExtentSimulation implements ExtentListener {
     }
 
     /**
-     * Records a change in the model. A change to an already reported version is recorded with the ledger's base
-     * version, so that it belongs to the next report.
+     * Adds {@code count} segments or incoming copies at {@code location} to the expected ledger; a negative count
+     * removes them. If the location's space version is already closed, the change belongs to the next report.
      */
     private void recordEffect(final Location location, final long count) {
         final long version = ledger.isOpen(location.version) ? location.version : ledger.baseVersion();
@@ -360,8 +366,8 @@ final class ExtentSimulation implements ExtentListener {
     }
 
     /**
-     * Occasionally breaks the session or changes the leader. The server may still apply frames of the old session for a
-     * while, but their replies are lost.
+     * With a chance of 1 in 8 while network faults are on, breaks the session or changes the leader. The server may
+     * still apply frames of the old session for a while, but their replies are lost.
      */
     private void maybeBreakSession() {
         if (lossy && random.nextInt(8) == 0) {
@@ -400,7 +406,7 @@ final class ExtentSimulation implements ExtentListener {
         seen.merge(what, 1, Integer::sum);
     }
 
-    /** Ends all running repositions. */
+    /** Ends all running segment copies, each with success or failure at random. */
     void endRepositions() {
         for (final Location each : List.copyOf(tables)) {
             if (each.rx) {

@@ -9,7 +9,8 @@ import java.util.Map;
 final class LedgerModel {
     record Key(int chunk, int spaceClass) {
         /**
-         * Returns the key that thick and thin segments of this chunk, tier and priority share: that of the thick class.
+         * Returns this key with its space class made thick, so that thick and thin segments of one chunk, tier and
+         * priority can be summed under it.
          */
         Key group() {
             return new Key(chunk, spaceClass & ~2);
@@ -53,7 +54,10 @@ final class LedgerModel {
         effects.add(new Effect(version, new Key(chunk, spaceClass), new Sums(segments, bytes, rxSegments, rxBytes)));
     }
 
-    /** Returns the non-zero totals of all changes with a version below the given one. */
+    /**
+     * Sums all changes whose space version is below {@code version}, by chunk and space class. Omits rows that sum to
+     * zero.
+     */
     Map<Key, Sums> below(final long version) {
         final Map<Key, Sums> rows = new HashMap<>();
         for (final Effect effect : effects) {

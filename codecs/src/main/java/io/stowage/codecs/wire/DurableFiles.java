@@ -60,7 +60,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Flushes a file, or a directory and everything in it. */
+    /** Flushes a file, or a directory and everything in it, to disk, and then its parent directory. */
     public static void forceTree(final Path root) throws IOException {
         try (Stream<Path> paths = Files.walk(root)) {
             for (final Path path : paths.toList()) {

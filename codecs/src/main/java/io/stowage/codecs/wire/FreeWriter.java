@@ -21,7 +21,8 @@ public final class FreeWriter {
     private @Nullable ChunksEncoder chunks;
 
     /**
-     * Starts a message without chunks, at offset 0 of a buffer.
+     * Starts a message without chunks, at offset 0 of a buffer. {@code version} is the space version of the
+     * reservation, which determines the space report that covers it.
      *
      * @param isRx true to release copy destinations, false to release new segments.
      * @param spaceClass the {@link SpaceClasses} number.

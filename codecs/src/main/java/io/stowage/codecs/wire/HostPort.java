@@ -55,7 +55,10 @@ public record HostPort(String host, int port) {
         return colon >= 0 && (text.indexOf(':') == colon || text.strip().startsWith("["));
     }
 
-    /** Returns the text before the port, without validating either part; empty if there is no port. */
+    /**
+     * Returns the trimmed text before the last colon outside brackets, without validating it; empty if there is no such
+     * colon.
+     */
     public static String beforePort(final String text) {
         return text.substring(0, Math.max(0, separator(text))).strip();
     }

@@ -75,7 +75,8 @@ public final class IpAddresses {
     /**
      * Returns whether an address can identify a single host.
      *
-     * @return false for wildcard addresses such as {@code 0.0.0.0}, and for multicast and broadcast addresses.
+     * @return false for wildcard addresses such as {@code 0.0.0.0}, and for multicast addresses and the IPv4 addresses
+     *     above them, including {@code 255.255.255.255}.
      */
     public static boolean isHost(final long high, final long low) {
         if (isIpv4(high, low)) {

@@ -34,6 +34,7 @@ public final class ReserveForAllocationWriter {
 
     /**
      * Starts a request without items at offset 0 of a buffer, and returns the command header for the caller to fill in.
+     * {@code version} is the space version, which determines the space report that will cover the reservation.
      */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final long version) {
         // The item count is corrected at the end, so the caller need not know it in advance.

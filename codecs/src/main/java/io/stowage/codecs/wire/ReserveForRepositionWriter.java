@@ -27,7 +27,8 @@ public final class ReserveForRepositionWriter {
     private int itemOffset;
 
     /**
-     * Starts a request without items, at offset 0 of a buffer.
+     * Starts a request without items, at offset 0 of a buffer. {@code version} is the space version of the reservation,
+     * which determines the space report that covers it.
      *
      * @param kind whether the segments are rebuilt or moved.
      * @return the command header, for the caller to fill in.

@@ -24,7 +24,8 @@ public final class SegmentRowsWriter {
     private int rowOffset;
 
     /**
-     * Starts a message without rows, at offset 0 of a buffer.
+     * Starts a message without rows, at offset 0 of a buffer. {@code version} identifies the space report that the
+     * message corrects.
      *
      * @param isRemoval true if the segments were removed, false if they became thin.
      * @return the command header, for the caller to fill in.

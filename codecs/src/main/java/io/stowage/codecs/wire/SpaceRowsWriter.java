@@ -26,7 +26,8 @@ public final class SpaceRowsWriter {
     private int rowOffset;
 
     /**
-     * Starts a message without rows, at offset 0 of a buffer.
+     * Starts a message without rows, at offset 0 of a buffer. {@code version} identifies the space report that the rows
+     * belong to or, in a delta, correct.
      *
      * @param isDelta true for a delta, false for the rows of a full report.
      * @return the command header, for the caller to fill in.
@@ -46,8 +47,8 @@ public final class SpaceRowsWriter {
     }
 
     /**
-     * Adds a row with the totals (in a delta, the changes) of stored segments and incoming copies for one chunk and
-     * space class.
+     * Adds a row with the totals (in a delta, the changes) of stored segments and incoming copies (rx) for one chunk
+     * and space class.
      *
      * @param spaceClass the {@link SpaceClasses} number.
      * @return the row's contribution to the checksum of a report.

@@ -21,7 +21,10 @@ final class CorrelationIdTracker {
     private long last;
     private String lastText = "";
 
-    /** Formats the line of a client command, adding the correlation ID if needed. */
+    /**
+     * Returns a client command's scenario line as JSON text. Adds {@code correlationId} to {@code line} only if the
+     * engine detects duplicates of this command by that ID and a replay would assign a different one.
+     */
     String format(final int templateId, final long correlationId, final ObjectNode line) {
         String text = line.toString();
         if ((DELTAS.contains(templateId) || RELEASES.contains(templateId)) && correlationId != next(templateId, text)) {

@@ -56,8 +56,8 @@ final class Exchange {
     }
 
     /**
-     * Returns the target as an in-process host, or throws {@link BadLine} if it is not one. {@code what} names the
-     * feature that needs the host, for the error message.
+     * Returns the scenario's target as an in-process engine, or throws {@link BadLine} if it is a remote server.
+     * {@code what} names the feature that needs the engine, for the error message.
      */
     ScenarioHost host(final String what) {
         if (target instanceof ScenarioHost host) {
@@ -107,7 +107,10 @@ final class Exchange {
         return FrameWriter.write(message, fields, newBuffer());
     }
 
-    /** Returns the ID of the extent manager that a line specifies, or else of the one that connected last. */
+    /**
+     * Returns the ID of the extent manager that a line specifies, or else of the one that connected last. Throws
+     * {@link BadLine} if there is neither.
+     */
     int em(final Fields fields) {
         if (!fields.has(EM) && state.lastEm() == 0) {
             throw new BadLine("field 'em' is missing, and no extent manager has connected before");
@@ -115,7 +118,10 @@ final class Exchange {
         return fields.uint32(EM, state.lastEm());
     }
 
-    /** Writes the command header, with the role, sender and incarnation that the message type implies. */
+    /**
+     * Writes the command header. Role, sender and incarnation follow from the message type, unless {@code fields}
+     * overrides them.
+     */
     private void writeHeader(final int templateId, final Fields fields) {
         final Role role = Sender.of(templateId).role();
         switch (role) {

@@ -73,8 +73,8 @@ final class Expectation {
     }
 
     /**
-     * Throws {@link BadLine} unless all expected space figures are zero. Used for a tier that is neither offered nor in
-     * use, which the space listing omits.
+     * Throws {@link BadLine} unless the {@code expect} line gives zero for every space figure. Used for a tier that is
+     * neither offered nor in use, which the space listing omits.
      */
     private void requireAllZero(final int chunk, final String tier) {
         for (final Map.Entry<String, JsonNode> field : expected.properties()) {

@@ -62,7 +62,7 @@ final class Fields {
         return value.stringValue();
     }
 
-    /** Reads a string of at most {@code maxBytes} UTF-8 bytes. */
+    /** Reads a required string, and throws {@link BadLine} if it is longer than {@code maxBytes} in UTF-8. */
     String text(final String name, final int maxBytes) {
         final String text = text(name);
         if (text.getBytes(StandardCharsets.UTF_8).length > maxBytes) {
@@ -182,7 +182,7 @@ final class Fields {
         return ids;
     }
 
-    /** Reads a list of numbers from 0 to 63 as a bit mask. */
+    /** Reads a list of bit positions from 0 to 63 as a mask; 0 if the field is absent. */
     long bits(final String name) {
         long bits = 0;
         for (final JsonNode element : elements(name)) {
@@ -191,7 +191,7 @@ final class Fields {
         return bits;
     }
 
-    /** Reads a list of objects; empty if the field is absent. */
+    /** Reads a list of objects, which may have only the field names in {@code known}; empty if the field is absent. */
     List<Fields> objects(final String name, final Collection<String> known) {
         final List<Fields> objects = new ArrayList<>();
         for (final JsonNode element : elements(name)) {

@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A stub host that captures the frame which a scenario line produces. */
+/** A stub engine that captures the encoded message which a scenario line produces, without executing it. */
 final class FrameCapture implements ScenarioHost {
     private static final int CORRELATION_ID_OFFSET =
             MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.correlationIdEncodingOffset();
@@ -49,10 +49,7 @@ final class FrameCapture implements ScenarioHost {
         return isStart(wanted) || Arrays.equals(withoutCorrelation(wanted), withoutCorrelation(captured));
     }
 
-    /**
-     * Returns whether the frame is a ClusterStart. It cannot be compared, because the host receives it as arguments and
-     * not as a frame.
-     */
+    /** Returns whether the frame is a ClusterStart message. */
     private static boolean isStart(final byte[] frame) {
         return new MessageHeaderDecoder().wrap(new UnsafeBuffer(frame), 0).templateId() == FIRST_HOST_TEMPLATE;
     }

@@ -23,13 +23,14 @@ final class FrameText {
         this.isLine = isLine;
     }
 
-    /** Adds all fields to {@code target}, as for a reply. */
+    /** Decodes the frame's fields into {@code target}, omitting only the header and optional fields that are null. */
     static void putAll(final SchemaMessage message, final DirectBuffer frame, final ObjectNode target) {
         new FrameText(frame, false).message(message, target);
     }
 
     /**
-     * Adds the fields to {@code target} as for a scenario line, omitting optional ones that have their default value.
+     * Decodes the frame's fields into {@code target} in the short form of a scenario line, omitting optional ones that
+     * have their default value.
      */
     static void putLine(final SchemaMessage message, final DirectBuffer frame, final ObjectNode target) {
         new FrameText(frame, true).message(message, target);

@@ -59,7 +59,7 @@ public final class JsonSchemas {
         return components.all();
     }
 
-    /** Creates the schema of an object, to which fields can be added. */
+    /** Creates the JSON Schema of an object with no properties yet. */
     public static ObjectNode object(final String description) {
         final ObjectNode schema = SchemaComponents.type("object").put("description", description);
         schema.putObject("properties");

@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Identifies the request field that made the engine refuse a request. A reply has only a reason and two numbers; if
- * these match several fields, none is named.
+ * Identifies the request field that made the engine refuse a request. A reply has only a reason and two numbers, so the
+ * request is searched for a matching value.
  */
 final class RefusedField {
     static final String FIELD = "field";
@@ -47,8 +47,10 @@ final class RefusedField {
     }
 
     /**
-     * Adds to a refusal the path of the request field that caused it, as {@code field} and in the message. Does nothing
-     * if no field can be identified.
+     * Adds to a refusal the path of the request field that caused it, as {@code field} and in the message. Falls back
+     * to the first refused item of a batch; otherwise leaves the reply unchanged.
+     *
+     * @param found the offending value that the engine reported.
      */
     static void name(final JsonNode request, final ObjectNode reply, final long found) {
         final JsonNode items = reply.path("items");
@@ -127,7 +129,10 @@ final class RefusedField {
         };
     }
 
-    /** Finds the second occurrence of the reported chunk within one space class. */
+    /**
+     * Finds the request value that caused DUPLICATE_ROW: the second mention of the offending chunk with the same tier,
+     * provisioning and priority.
+     */
     private Optional<Value> duplicate() {
         final Set<List<String>> seen = new HashSet<>();
         return withFound(Set.of("chunk", "sources[]", "existing[]"))
@@ -139,8 +144,8 @@ final class RefusedField {
     }
 
     /**
-     * Finds the cause of BAD_SIZE: a size over the limit, a count and its bytes of which only one is zero, zero
-     * extents, or more failed than total space.
+     * Finds the request value that caused BAD_SIZE, if any: a size or count over its limit, zero extents, more failed
+     * than total space, or a segment count and its bytes of which only one is zero.
      */
     private Optional<Value> size() {
         return values.stream()

@@ -84,8 +84,8 @@ final class ReplyReader {
     }
 
     /**
-     * Reformats an item of a reservation reply: keeps the filter statistics ({@code funnel}) only if the item failed,
-     * and groups its chunks by extent.
+     * Reformats one item of a reservation reply in place. Removes {@code funnel}, the counts of chunks that passed each
+     * placement rule, if the item succeeded. For an allocation, replaces the flat chunk list by one list per extent.
      */
     private static void formatItem(final ObjectNode item) {
         if (isOk(item.get(RESULT))) {

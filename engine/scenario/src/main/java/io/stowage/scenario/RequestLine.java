@@ -65,7 +65,10 @@ public final class RequestLine {
         return checked(() -> new RequestLine(ScenarioRunner.parse(text)));
     }
 
-    /** Parses the fields of a command whose name is given separately, as in a URL. */
+    /**
+     * Parses a request from the command's {@code name}, as given in a URL, and {@code text}, a JSON object with its
+     * fields.
+     */
     public static RequestLine parse(final String name, final String text) {
         return checked(() -> {
             if (!(ScenarioRunner.parse(text) instanceof ObjectNode json)) {
@@ -100,7 +103,10 @@ public final class RequestLine {
                 .toList();
     }
 
-    /** Validates a request that is already parsed as JSON. */
+    /**
+     * Creates a request from parsed JSON. Throws {@link ScenarioException} if the command or a field name is not
+     * permitted.
+     */
     public static RequestLine of(final ObjectNode json) {
         return checked(() -> new RequestLine(json));
     }

@@ -7,13 +7,15 @@ import java.util.regex.Pattern;
  * The redundancy scheme of an extent: replication or erasure coding.
  *
  * @param replicas the number of replicas; 0 if erasure coded.
- * @param ecData k of EC(k,m); 0 if replicated.
- * @param ecParity m of EC(k,m).
+ * @param ecData the number of data shards; 0 if replicated.
+ * @param ecParity the number of parity shards.
  */
 record Resiliency(short replicas, short ecData, short ecParity) {
     private static final Pattern EC = Pattern.compile("(\\d{1,3})\\+(\\d{1,3})");
 
-    /** Reads {@code "replicas":3} or {@code "ec":"4+2"}. */
+    /**
+     * Reads {@code "replicas":3} or {@code "ec":"4+2"}. Throws {@link BadLine} unless exactly one is present and valid.
+     */
     static Resiliency of(final Fields fields) {
         if (!fields.has("ec")) {
             return new Resiliency((short) fields.number("replicas", 0, Fields.UINT8_MAX), (short) 0, (short) 0);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Selects chunks by state. Each enumerated field of a row can be given with the values to keep, as in {@code "health":["LOST"]}. */
+/**
+ * Filters the chunk listing by state. A request can give the values to keep for any enum field, as in
+ * {@code "health":["LOST"]}; a row must match all given fields.
+ */
 final class RowFilter {
     private static final SchemaBlock ROW =
             SchemaMessage.of(ChunksReplyDecoder.TEMPLATE_ID).body().groups().getFirst();

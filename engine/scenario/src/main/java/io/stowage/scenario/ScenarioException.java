@@ -21,8 +21,8 @@ public final class ScenarioException extends RuntimeException {
     }
 
     /**
-     * Returns the path of the invalid request field, such as {@code rows[3].bytes}; empty if no single field is at
-     * fault.
+     * Returns the path of the invalid field of a standalone request, such as {@code rows[3].bytes}. Empty for a
+     * scenario line, or if no single field is at fault.
      */
     public String field() {
         return field;

@@ -108,10 +108,11 @@ public final class ScenarioRunner {
     }
 
     /**
-     * Runs the next line.
+     * Runs {@code text} as the scenario's next line.
      *
-     * @return its reply, without a line feed; empty for an empty line.
-     * @throws ScenarioException if the line is wrong or its expectation does not hold.
+     * @return its JSON reply, without a line feed; empty for a blank line.
+     * @throws ScenarioException if the line is invalid, its expectation does not hold, or the engine fails its
+     *     self-check.
      */
     public String runLine(final String text) {
         line++;
@@ -195,7 +196,10 @@ public final class ScenarioRunner {
         return command.step().run(fields, exchange);
     }
 
-    /** Advances time in ticks, as a server does. A step longer than the default simulates a server pause. */
+    /**
+     * Runs a {@code tick} line: advances the clock by its milliseconds, logging one tick per {@code step}, and returns
+     * an OK reply with the new time. A step longer than the default simulates a server pause.
+     */
     private ObjectNode tick(final Fields fields) {
         final long millis = fields.number("tick", 0, LONGEST_TICK_MS);
         final long stepMs = fields.number("step", 1, LONGEST_TICK_MS, DEFAULT_STEP_MS);
@@ -207,7 +211,10 @@ public final class ScenarioRunner {
         return Exchange.syntheticReply(target).put("time", target.timestampMs());
     }
 
-    /** Restarts the engine, and checks that it recovers the same state. */
+    /**
+     * Runs a {@code restart} line: rebuilds the engine from the log or a snapshot and returns an OK reply. Throws
+     * {@link BadLine} if the state differs afterwards.
+     */
     private ObjectNode restart(final Fields fields) {
         final String from = fields.text("restart");
         if (!from.equals("log") && !from.equals("snapshot")) {

@@ -151,7 +151,10 @@ public final class ScenarioWriter {
         return line;
     }
 
-    /** Adds the extent manager's ID, and the incarnation of an extent manager or chunk, to a line. */
+    /**
+     * Adds sender fields from the frame's header to a scenario line: ID and restart counter for an extent manager's
+     * command, only the restart counter for a chunk's, and nothing for others.
+     */
     private static void putSender(final int templateId, final ObjectNode line, final DirectBuffer frame) {
         if (!isHost(templateId)) {
             final Sender sender = Sender.of(templateId);

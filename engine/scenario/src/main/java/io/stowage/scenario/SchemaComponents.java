@@ -14,7 +14,10 @@ final class SchemaComponents {
         return new TreeMap<>(named);
     }
 
-    /** Names a schema, so that generators name its type. Returns a reference to it. */
+    /**
+     * Registers a JSON Schema under a name, which code generators use for its type, and returns a {@code $ref} to it.
+     * Throws if a different schema has that name.
+     */
     ObjectNode define(final String name, final ObjectNode schema) {
         final ObjectNode earlier = named.put(name, schema);
         if (earlier != null && !earlier.equals(schema)) {

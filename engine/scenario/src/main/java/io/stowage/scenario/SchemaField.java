@@ -89,7 +89,8 @@ record SchemaField(
     }
 
     /**
-     * Returns the smallest value that a line may give. Checksums and the bit set of widths are signed numbers in JSON.
+     * Returns the smallest value that JSON input may give for this field. Checksums and the {@code widths} bit set are
+     * unsigned in the schema, but may be negative in JSON.
      */
     long minimum() {
         return switch (type) {
@@ -100,12 +101,12 @@ record SchemaField(
         };
     }
 
-    /** Returns the largest value that a line may give. */
+    /** Returns the largest value that JSON input may give for this field. */
     long maximum() {
         return type == PrimitiveType.UINT64 ? Long.MAX_VALUE : type.maxValue().longValue();
     }
 
-    /** Returns the value that is encoded if a line omits the field. */
+    /** Returns the value that is encoded if JSON input omits this field. */
     long defaultValue() {
         return isOptional ? type.nullValue().longValue() : Shorthand.defaultValue(name);
     }
@@ -115,7 +116,7 @@ record SchemaField(
         return Objects.requireNonNull(values.get(value), value);
     }
 
-    /** Returns the name of the enumeration constant with this numeric value. */
+    /** Returns the name of the enumeration constant with this numeric value; throws if there is none. */
     String nameOf(final long number) {
         for (final Map.Entry<String, Long> value : values.entrySet()) {
             if (value.getValue() == number) {

@@ -131,7 +131,7 @@ final class Shorthand {
         return place < 0 ? FIRST.size() : place;
     }
 
-    /** Returns the JSON field names that are permitted for a block. */
+    /** Returns the JSON field names that are permitted for an SBE message or group entry. */
     static Set<String> names(final SchemaBlock block) {
         final Set<String> names = new TreeSet<>();
         block.fields().forEach(field -> names.add(field.name()));
@@ -142,7 +142,10 @@ final class Shorthand {
         return names;
     }
 
-    /** Converts the shorthands {@code widths} and {@code ec} to their schema fields. */
+    /**
+     * Returns the fields with the JSON shorthands expanded: the {@code widths} list becomes a bit set, and
+     * {@code "ec":"4+2"} becomes data and parity shard counts.
+     */
     static Fields expand(final Fields given) {
         final Fields fields = given.has(WIDTHS) ? given.with(WIDTHS, given.bits(WIDTHS)) : given;
         if (!fields.has(EC)) {
@@ -173,7 +176,10 @@ final class Shorthand {
         return rows;
     }
 
-    /** Converts schema fields to the shorthands {@code ec} and {@code widths}, in place. */
+    /**
+     * Rewrites decoded fields in place as JSON shorthands: data and parity shard counts become {@code "ec":"4+2"}, and
+     * the {@code widths} bit set becomes a list.
+     */
     static void shorten(final ObjectNode object) {
         if (object.has(EC_DATA) || object.has(EC_PARITY)) {
             final long data = take(object, EC_DATA);

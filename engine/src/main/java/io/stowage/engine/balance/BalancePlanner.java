@@ -118,8 +118,8 @@ public final class BalancePlanner {
     }
 
     /**
-     * Returns the index of the first pool and tier at or after {@code first} that has capacity or is being rebalanced,
-     * or {@code NONE}.
+     * Returns the first pair of pool and tier at or after {@code first} that has capacity or is being rebalanced, or
+     * {@code NONE}. A pair is encoded as {@code poolRow * TIERS + tier}.
      */
     private int sliceFrom(final int first) {
         for (int slice = first; slice < pools.highWater() * SpaceClass.TIERS; slice++) {
@@ -214,9 +214,9 @@ public final class BalancePlanner {
     }
 
     /**
-     * Returns the extra bytes to request from a chunk, in proportion to its refused moves in this run. An extent
-     * manager with few segments on the chunk has no other to try after a refusal, so its share would go unused.
-     * {@code OUT_LEFT} still limits what actually moves.
+     * Returns how many bytes beyond its surplus to ask extent managers to move off a chunk: two extents per refused
+     * move since rebalancing started. This gives them other segments to try after a refusal. {@code OUT_LEFT} still
+     * limits what actually moves.
      */
     private long spareBytes(final int chunk) {
         return Math.min(MAX_REFUSALS, plan.get(chunk, OfChunk.REFUSALS)) * 2 * config.value(Setting.EXTENT_BYTES);
@@ -245,7 +245,13 @@ public final class BalancePlanner {
         return isSourceOnly ? 0 : imbalance.receiveLimit(target);
     }
 
-    /** Writes one chunk's part of the plan, and returns whether data should move off the chunk. */
+    /**
+     * Writes one chunk's part of the rebalancing plan, and returns whether data should move off the chunk.
+     *
+     * @param moves whether rebalancing moves data in this plan.
+     * @param toFree the bytes to move off the chunk to free space for a drain, or 0.
+     * @param moversShare the fraction of the data whose extent managers accept moves.
+     */
     private boolean write(
             final int position, final int tier, final boolean moves, final long toFree, final double moversShare) {
         final int chunk = targets.chunk(position);

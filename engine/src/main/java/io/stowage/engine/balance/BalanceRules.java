@@ -86,9 +86,9 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns whether the chunks' used-space figures are reliable enough to end rebalancing. A newly arrived thin
-     * segment counts twice until it is measured, so its chunk may look fuller than it is. The wait is limited, because
-     * new segments may keep arriving.
+     * Returns whether the chunks' used-space figures are reliable enough to end rebalancing: all thin segments are
+     * measured, or nothing has moved for {@link #confirmationMs}. An unmeasured thin segment counts twice, and new ones
+     * may keep arriving. Always true below feature level 4.
      */
     boolean areLoadsReliable(final int pool, final int tier, final Imbalance imbalance) {
         return cluster.level() < FeatureLevel.V0_4
@@ -144,7 +144,10 @@ public final class BalanceRules {
         return cluster.isTopologyStable(nowMs, config);
     }
 
-    /** Returns whether balance must wait for the pool's rebuilds, which change the loads that a plan relies on. */
+    /**
+     * Returns whether the pool has rebuilds and rebalancing is configured to wait for them, since they change the loads
+     * that a plan relies on. Always false below feature level 4.
+     */
     boolean waitsForRecovery(final int pool, final long nowMs) {
         return cluster.level() >= FeatureLevel.V0_4
                 && config.value(Setting.BALANCE_WAITS_FOR_RECOVERY) != 0
@@ -159,7 +162,10 @@ public final class BalanceRules {
         return sinceMs(pool, tier, Run.SINCE);
     }
 
-    /** Returns the time since rebalancing of the pool's tier last made progress, measured like {@link #runningMs}. */
+    /**
+     * Returns the time since rebalancing of the pool's tier last made progress, excluding time paused or outside the
+     * time window, or 0 if it is not rebalancing.
+     */
     public long idleMs(final int pool, final int tier) {
         return sinceMs(pool, tier, Run.MOVED_AT);
     }
@@ -212,8 +218,8 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns the fraction of all reported bytes that belongs to responsive extent managers that accept moves. Balance
-     * proceeds without the others.
+     * Returns the fraction of all reported bytes that belongs to responsive extent managers that accept moves, or 0 if
+     * no bytes are reported.
      */
     double movableShare(final long nowMs) {
         long all = 0;

@@ -125,7 +125,10 @@ final class BalanceSearch {
                 && (state == BalanceState.EVEN || (state == BalanceState.BLOCKED && !imbalance.areHealthyUneven()));
     }
 
-    /** Ends the search by accepting the current loads as the targets. */
+    /**
+     * Accepts each chunk's current load as its rebalancing target, and ends any fallback search. {@code activeMs} is
+     * the current time, from which these targets age.
+     */
     void settle(final long activeMs) {
         for (int position = targets.start(); position < targets.end(); position++) {
             plan.set(
@@ -153,8 +156,8 @@ final class BalanceSearch {
     }
 
     /**
-     * Marks a healthy chunk as a source or a destination until rebalancing ends, unless it is already marked. Called
-     * for plans with moves.
+     * Marks a chunk with a healthy disk as a source of moves if it is above its target load, or else as a destination.
+     * An existing mark is kept.
      */
     void assignDirection(final int position) {
         final int chunk = targets.chunk(position);
@@ -177,7 +180,10 @@ final class BalanceSearch {
         }
     }
 
-    /** Returns the stored bytes that should move off a healthy chunk in one plan of the search. */
+    /**
+     * Returns the stored bytes to move off a chunk in one plan of the fallback search: a part of its excess over the
+     * emptiest chunk's fill ratio plus a margin. Returns 0 if the excess is less than an extent.
+     */
     long bytesToMove(final int position) {
         final long levelPpm = Math.min(ChunkLoads.WHOLE_PPM, imbalance.lowestLevelPpm() + get(Feedback.MARGIN_PPM));
         final long surplus = targets.load(position)

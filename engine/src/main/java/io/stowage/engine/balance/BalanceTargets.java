@@ -152,8 +152,9 @@ public final class BalanceTargets {
     }
 
     /**
-     * Sets the domain bounds and the highest allowed fill ratio. That ratio exceeds the high-water mark only if the
-     * nodes cannot hold all data below the mark, or the domains cannot hold the data that stays.
+     * Computes the minimum and maximum bytes per failure domain, and the highest allowed fill ratio. That ratio is
+     * normally the greater of the high-water mark and {@code mean}, the pool's mean fill ratio. It is raised if the
+     * nodes cannot hold all data at that ratio, or the domains cannot hold the data that stays.
      */
     private void boundAndRaise(final double mean) {
         final double usual = highestLevel;
@@ -168,7 +169,8 @@ public final class BalanceTargets {
     }
 
     /**
-     * Computes how far domains must exceed their bounds to take drained and rebuilt data that cannot keep its spread.
+     * Sets {@code overflow} to the bytes by which bricks, racks and zones must exceed their maximum share to take all
+     * drained and rebuilt data. Leaves it at 0 if the data fits anyway, or cannot fit on the nodes at all.
      */
     private void findOverflow() {
         double amount = (double) sum(stayingLoad, start, end);
@@ -233,8 +235,10 @@ public final class BalanceTargets {
     }
 
     /**
-     * Computes the minimum and maximum bytes per domain at each topology level. Bit w of {@code widthSet} is set if
-     * width w is in use.
+     * Computes the minimum and maximum bytes per failure domain at each topology level.
+     *
+     * @param widthSet has bit w set if extents of w segments exist.
+     * @param isOnePerNode whether a node may hold only one segment of an extent.
      */
     private void bound(final long widthSet, final boolean isOnePerNode) {
         for (int at = TopologyOrder.NODE; at < LEVELS; at++) {
@@ -265,8 +269,8 @@ public final class BalanceTargets {
     }
 
     /**
-     * Returns whether the position range counts as a domain that holds segments. An emptied disk may still measure a
-     * few thin bytes, which must not count.
+     * Returns whether any chunk in the position range takes part in rebalancing or keeps reported segments. An emptied
+     * disk may still measure a few thin bytes, which must not count. Always true below feature level 4.
      */
     private boolean mayHoldSegments(final int from, final int to) {
         boolean may = cluster.level() < FeatureLevel.V0_4 || sum(sharingCapacity, from, to) > 0;
@@ -277,8 +281,8 @@ public final class BalanceTargets {
     }
 
     /**
-     * Returns the bytes that a position range holds at a fill ratio, subject to the domain bounds of topology level
-     * {@code at} and below.
+     * Returns the bytes that the chunks in a position range would hold at the fill ratio {@code level}, with each
+     * failure domain of topology level {@code at} and below kept between its minimum and maximum bytes.
      */
     private double heldAt(final int at, final int from, final int to, final double level) {
         if (at == CHUNKS) {
@@ -312,8 +316,9 @@ public final class BalanceTargets {
     }
 
     /**
-     * Returns the fill ratio at which a position range holds {@code amount} bytes. Usually no bound applies, and
-     * {@code guess} is right without a search.
+     * Returns the fill ratio at which the chunks in a position range would hold {@code amount} bytes, within the limits
+     * of failure domains up to topology level {@code at}. Tries {@code guess} first, then bisects between 0 and
+     * {@code highest}.
      */
     private double levelFor(
             final int at, final int from, final int to, final double amount, final double guess, final double highest) {
@@ -396,7 +401,10 @@ public final class BalanceTargets {
         return corrections;
     }
 
-    /** Returns whether the chunk should be as full as the others, subject to its domains' bounds. */
+    /**
+     * Returns whether rebalancing aims to make the chunk as full as the others, as far as spreading extents over
+     * failure domains allows.
+     */
     boolean isLevelled(final int position) {
         return roles[position] == BalanceRole.SHARES || roles[position] == BalanceRole.BOUND;
     }
@@ -424,14 +432,17 @@ public final class BalanceTargets {
         return inputs.capacity(position);
     }
 
-    /** Returns the chunk's load in stored bytes, as defined by {@link ChunkLoads}, using current sparseness figures. */
+    /**
+     * Returns the chunk's load in bytes, as defined by {@link ChunkLoads}. It excludes the unwritten parts of thin
+     * segments.
+     */
     public long load(final int position) {
         return inputs.load(position);
     }
 
     /**
-     * Returns the chunk's minimum target: the bytes of replicas that it keeps because their volumes are attached to its
-     * node.
+     * Returns the bytes below which rebalancing does not empty the chunk: its replicas of volumes attached to its node,
+     * up to a configured share of its capacity.
      */
     long floor(final int position) {
         return floors[position];
@@ -462,7 +473,10 @@ public final class BalanceTargets {
         return roles[position] == BalanceRole.AILING && targets[position] < load(position);
     }
 
-    /** Returns whether the chunk is failing and its data may fill other chunks beyond their targets. */
+    /**
+     * Returns whether data should move off the chunk because its disk is failing, even if that fills other chunks
+     * beyond their target loads. Always false below feature level 4.
+     */
     boolean mayExceedTargets(final int position) {
         return cluster.level() >= FeatureLevel.V0_4 && isFailingSource(position);
     }

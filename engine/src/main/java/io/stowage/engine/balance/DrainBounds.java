@@ -114,8 +114,8 @@ public final class DrainBounds {
     }
 
     /**
-     * Returns the bytes that do not fit even without rebuilds or, if all fit, the bytes that the drain would take from
-     * rebuilds.
+     * Returns the bytes that the drain certainly lacks: those that do not fit even without rebuilds or, if all fit,
+     * those that it would take from rebuilds. Zero or less means that no shortage is proven.
      */
     private long provenMissingBytes() {
         final long withoutRebuilds = unplacedBytes(true, false);
@@ -126,8 +126,12 @@ public final class DrainBounds {
     }
 
     /**
-     * Returns the bytes that do not fit in the best arrangement: a lower bound, or an upper bound if
-     * {@code withLeaving}. A segment being copied counts once.
+     * Estimates the bytes of the pool's tier that do not fit even in the best arrangement. A segment being copied
+     * counts once.
+     *
+     * @param withLost whether data may stay on lost chunks.
+     * @param withLeaving whether data may stay on draining chunks. If so, the result is an upper bound, otherwise a
+     *     lower bound.
      */
     private long unplacedBytes(final boolean withLost, final boolean withLeaving) {
         long outside = 0;
@@ -175,8 +179,8 @@ public final class DrainBounds {
     }
 
     /**
-     * Adds a chunk to the current host's totals. Returns whether the chunk can count as holding a segment after the
-     * drain.
+     * Adds a chunk's bytes to the totals of the pool and the current host. Returns true if {@code leaves} does not
+     * select the chunk for draining, and it holds data or accepts new segments.
      */
     private boolean add(final int position, final IntPredicate leaves, final long segmentBytes) {
         final int chunk = targets.chunk(position);

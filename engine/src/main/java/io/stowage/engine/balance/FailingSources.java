@@ -85,8 +85,8 @@ final class FailingSources {
     }
 
     /**
-     * Returns whether the chunk has had as many refused moves as it has segments. Totals can allow moves that the
-     * locations of siblings prevent.
+     * Returns whether the chunk has had at least as many refused moves as it has segments in the tier, which suggests
+     * that none of them has a valid destination.
      */
     private boolean isStuck(final int chunk, final int tier) {
         return plan.get(chunk, OfChunk.REFUSALS) >= chunks.segments(chunk, tier);
@@ -152,7 +152,10 @@ final class FailingSources {
         }
     }
 
-    /** Assigns a failing chunk's segments to healthy chunks, then to degraded ones. Returns whether any data moves. */
+    /**
+     * Lowers the target load of the failing chunk at position {@code source} by what healthy chunks, and then degraded
+     * ones, can take from it. Returns whether the target is now below its load. It only plans, and moves no data.
+     */
     private boolean evacuate(final BalanceTargets pool, final long[] targets, final int source) {
         final long segments = chunks.segments(pool.chunk(source), pool.tier());
         if (segments == 0) {
@@ -164,8 +167,9 @@ final class FailingSources {
     }
 
     /**
-     * Assigns segments to destinations and returns how many remain. The topologically nearest chunks come first,
-     * because such moves affect the fewest domain bounds.
+     * Plans destinations for up to {@code segments} segments of the chunk at position {@code source}, and returns how
+     * many found none. Uses only degraded chunks if {@code toDegraded}, otherwise only healthy ones. The topologically
+     * nearest come first, because such moves affect the fewest failure domains.
      */
     private long assign(
             final BalanceTargets pool,
@@ -194,7 +198,10 @@ final class FailingSources {
         return left;
     }
 
-    /** Returns how many segments can move between two positions without violating their domains' bounds. */
+    /**
+     * Returns how many segments can move between the chunks at two topology positions before a failure domain falls
+     * below its minimum or exceeds its maximum bytes. There is no limit within a node.
+     */
     private long movableSegments(final int source, final int destination, final long segmentBytes) {
         double bytes = Double.MAX_VALUE;
         for (int level = TopologyOrder.NODE; level < LEVELS; level++) {

@@ -150,8 +150,8 @@ public final class Imbalance {
     }
 
     /**
-     * Classifies one chunk's deviation from its target. A deficit counts only up to the other chunks' surplus; drains
-     * and rebuilds supply the rest.
+     * Updates the flags that start and end rebalancing with one chunk's deviation from its target load. A deficit
+     * counts only up to the other chunks' surplus; drains and rebuilds supply the rest.
      */
     private void classify(final BalanceTargets targets, final int position) {
         final long over = targets.load(position) - targets.target(position);
@@ -188,8 +188,8 @@ public final class Imbalance {
     }
 
     /**
-     * Returns whether a failing chunk still has a segment to move. No tolerance applies, because every segment is at
-     * risk.
+     * Returns whether a failing chunk has segments, and is either to be emptied or at least one extent above its target
+     * load. The usual tolerance does not apply, because every segment is at risk.
      */
     private boolean hasSegmentToMove(final BalanceTargets targets, final int position) {
         final long target = targets.target(position);
@@ -202,7 +202,7 @@ public final class Imbalance {
         return isUneven;
     }
 
-    /** Like {@link #isUneven}, but considers only chunks with healthy disks. */
+    /** Returns whether any chunk with a healthy disk is far enough from its target load for rebalancing to start. */
     boolean areHealthyUneven() {
         return areHealthyUneven;
     }
@@ -215,7 +215,7 @@ public final class Imbalance {
         return isTentativelyUneven;
     }
 
-    /** Like {@link #isEven}, but considers only chunks with healthy disks. */
+    /** Returns whether all chunks with healthy disks are close enough to their target loads for rebalancing to end. */
     boolean areHealthyEven() {
         return areHealthyEven;
     }
@@ -264,7 +264,10 @@ public final class Imbalance {
         return isAnyShort && evacuationBytes == 0 ? Math.max(0, target - segmentBytes() + 1) : target;
     }
 
-    /** Returns whether the chunks' current states allow any segment to move. */
+    /**
+     * Returns whether rebalancing has something to move: a failing chunk can be evacuated, or the available chunks have
+     * both a total surplus and a total deficit of at least one extent.
+     */
     boolean canMove() {
         return canEmptyFailing || Math.min(usableSurplus, usableDeficit) >= config.value(Setting.EXTENT_BYTES);
     }

@@ -33,8 +33,11 @@ final class Level3FailingSources {
     }
 
     /**
-     * Lowers the targets of eligible chunks with health score 0. {@code targets} is indexed by position, and holds the
-     * current loads of these chunks on entry.
+     * Lowers the target loads of available chunks with failing disks (health score 0), as far as the pool's free space
+     * allows.
+     *
+     * @param targets indexed by topology position; on entry, these chunks' current loads.
+     * @param width the largest number of segments per extent.
      */
     void lower(final BalanceTargets pool, final long[] targets, final int width) {
         long freeBytes = 0;

@@ -49,7 +49,11 @@ public final class MoveAccounting {
         rules = new BalanceRules(tables);
     }
 
-    /** Classifies a requested move off the chunk as balance, evacuation, or the extent manager's own choice. */
+    /**
+     * Classifies a requested move off the chunk. It is {@code BALANCE} if requested as such and the chunk is not
+     * draining. Otherwise it is {@code EVACUATION} if the chunk may not receive segments, and {@code OWN}, the extent
+     * manager's own choice, if it may.
+     */
     public MovePurpose purpose(final int chunk, final boolean isForBalance) {
         if (isForBalance && !chunks.isRemoving(chunk)) {
             return MovePurpose.BALANCE;
@@ -58,7 +62,8 @@ public final class MoveAccounting {
     }
 
     /**
-     * Returns whether the plan still calls for moves off the chunk. An extent manager may be acting on an older plan.
+     * Returns whether the rebalancing plan has bytes left to move off the chunk, and such moves are allowed now. An
+     * extent manager may be acting on an older plan.
      */
     public boolean isWanted(final int chunk, final int tier, final long nowMs) {
         if (freesSpace(chunk, tier)) {
@@ -92,7 +97,8 @@ public final class MoveAccounting {
     }
 
     /**
-     * Records whether a destination was found for a planned move. A destination that only lacks a slot counts as found.
+     * Records whether a destination was found for a planned move off the chunk, so that the planner can detect when it
+     * is stuck. A destination that only lacks a copy slot counts as found. Does nothing below feature level 4.
      */
     public void onDestinationSearch(final int chunk, final int tier, final boolean isFound) {
         if (cluster.level() < FeatureLevel.V0_4) {
@@ -127,19 +133,28 @@ public final class MoveAccounting {
         return rules.locality(chunks.pool(chunk), tier, nowMs) == BalanceState.RUNNING;
     }
 
-    /** Records whether the extent manager's latest balance move was refused because too many copies are running. */
+    /**
+     * Records whether the extent manager's latest balance move was refused because too many copies are running. While
+     * that is so, it is sent no more moves of the current plan.
+     */
     public void onAnswered(final int em, final ResultCode result) {
         ems.mover(em, Mover.IS_WAITING, result == ResultCode.NO_SLOT ? 1 : 0);
     }
 
-    /** Counts a granted move off the chunk against the plan. */
+    /**
+     * Deducts a granted move from the bytes that the plan still wants moved off the chunk, and counts it as in flight.
+     */
     public void onGranted(final int chunk, final int tier, final long bytes) {
         plan.add(chunk, tier, OfTier.LEAVING, bytes);
         plan.set(chunk, tier, OfTier.OUT_LEFT, Math.max(0, plan.get(chunk, tier, OfTier.OUT_LEFT) - bytes));
         index.emptiest().chunkChanged(chunk);
     }
 
-    /** Records a refused move off the chunk, for planning and for drain diagnostics. */
+    /**
+     * Records a refused move off the chunk. It counts towards the chunk's refusals, which the planner uses, unless it
+     * only lacked a copy slot or was no longer needed. For a draining chunk, any refusal is also kept as the extent
+     * manager's latest, for diagnostics.
+     */
     public void onRefused(
             final int em, final int chunk, final ResultCode result, final Reason reason, final long nowMs) {
         if (chunks.isRemoving(chunk)) {
@@ -156,11 +171,12 @@ public final class MoveAccounting {
     }
 
     /**
-     * Confirms outgoing moves when a report or delta changes a chunk's nominal bytes. Reports do not distinguish moved
-     * from deleted segments, and the plan does not need to.
+     * Treats a reported decrease in a chunk's nominal bytes as finished moves off it, and updates drain and rebalancing
+     * progress. Reports do not distinguish moved from deleted segments.
      *
-     * @param arrivedBytes the part of the growth that had been reserved. From feature level 4 on it is discounted, so
-     *     that arrivals do not mask departures.
+     * @param growthBytes the net change, negative for a decrease.
+     * @param arrivedBytes reserved bytes that have arrived. From feature level 4 on they are discounted, so that
+     *     arrivals do not mask departures.
      */
     public void onSettled(final int chunk, final int tier, final long growthBytes, final long arrivedBytes) {
         final long bytes = (cluster.level() >= FeatureLevel.V0_4 ? arrivedBytes : 0) - growthBytes;

@@ -52,7 +52,10 @@ public final class MoveShares {
         return steering.get(Field.PLAN);
     }
 
-    /** Appends the extent manager's share of moves to its heartbeat reply. Used from feature level 3 on. */
+    /**
+     * Appends the next part of the extent manager's share of planned moves to its heartbeat reply, or an empty list if
+     * none is due. Also stores {@code takesMoves}, whether it accepts moves at all. Used from feature level 3 on.
+     */
     public void appendMoves(final int em, final boolean takesMoves, final EmHeartbeatReplyEncoder reply) {
         ems.mover(em, Mover.TAKES_MOVES, takesMoves ? 1 : 0);
         final EmHeartbeatReplyEncoder.MovesEncoder moves = reply.movesCount(MOVES_PER_HEARTBEAT);

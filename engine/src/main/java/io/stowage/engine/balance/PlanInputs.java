@@ -65,7 +65,10 @@ final class PlanInputs {
         values = new long[chunks.capacity() * FIELDS];
     }
 
-    /** Reads the inputs for a pool's position range. {@code leaves} selects, by row, the chunks to be drained. */
+    /**
+     * Caches the capacity, load and state of one tier of the chunks in a range of topology positions. {@code leaves}
+     * selects, by table row, the chunks to be drained.
+     */
     void read(final int start, final int end, final int tierCode, final IntPredicate leaves) {
         tier = tierCode;
         thinUsed = thinNominal = segments = 0;

@@ -137,8 +137,9 @@ public final class PoolModes {
     }
 
     /**
-     * Returns how many more extents may move up to the pool's PERFORMANCE tier, assuming that each has the most
-     * segments in use there.
+     * Returns how many more extents may move up to the pool's PERFORMANCE tier before its usage reaches
+     * {@code ELEVATE_LOAD_PPM}, or 0 while such moves are stopped. Each is assumed to have the most segments in use
+     * there.
      */
     private long fittingElevates(final int pool) {
         final long freeBytes = belowElevateLoad(loads.usable(pool, PERFORMANCE), loads.allocated(pool, PERFORMANCE));

@@ -43,7 +43,11 @@ final class SpaceForDrains {
         isRemoving = tables.chunks::isRemoving;
     }
 
-    /** Decides, from the latest targets, whether full chunks should free space for a drain, and returns true if so. */
+    /**
+     * Decides whether full chunks should move data away to unblock a drain, and stores the decision. Returns true if a
+     * draining segment has found no destination since the last call, some chunk is full, and the drain is neither
+     * finished nor known to be infeasible.
+     */
     boolean plan(final long nowMs) {
         final int pool = targets.pool();
         final int tier = targets.tier();
@@ -69,7 +73,10 @@ final class SpaceForDrains {
         return frees;
     }
 
-    /** Returns the stored bytes that should move off the chunk to free space for the drain. */
+    /**
+     * Returns the stored bytes that should move off the chunk to free space for a stuck drain, or 0 if the chunk is not
+     * full or no drain needs space.
+     */
     long bytesToMove(final int position) {
         return shareBytes > 0 && isFull(position) ? shareBytes : 0;
     }

@@ -12,13 +12,14 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 
 /**
- * Adjusts the balance targets with the results stored by {@link BalanceSearch}, as long as the pool's chunks and their
- * roles are unchanged. It changes no table.
+ * Adjusts the chunks' target loads with the results stored by {@link BalanceSearch}, as long as the pool's chunks and
+ * their roles are unchanged. It changes no table.
  *
  * <ul>
- *   <li>After a search, or a run over thin data, each target is shifted to the load that its chunk had at the end.
- *   <li>During a run over thin data, a chunk only sends or only receives, unless it deviates enough to start a run.
- *       Fluctuating usage therefore does not move data back and forth.
+ *   <li>After a search, or after rebalancing thin data, each target is shifted to the load that its chunk had at the
+ *       end.
+ *   <li>While thin data is rebalanced, a chunk only sends or only receives, unless it deviates enough to start
+ *       rebalancing. Fluctuating usage therefore does not move data back and forth.
  * </ul>
  */
 final class TargetCorrections {
@@ -44,7 +45,9 @@ final class TargetCorrections {
     }
 
     /**
-     * Corrects {@code targets} and {@code roles} in place. Both belong to {@code found} and are indexed by position.
+     * Adjusts newly computed target loads in place, using the results of earlier rebalancing, unless the pool's chunks
+     * or their roles have changed since. {@code targets} and {@code roles} are the arrays of {@code found}, indexed by
+     * topology position.
      */
     void apply(final BalanceTargets found, final long[] targets, final BalanceRole[] roles) {
         final int pool = found.pool();

@@ -35,8 +35,8 @@ final class WidthMix {
     }
 
     /**
-     * Returns the segment size if its mean is the same on every chunk, or else 0. A chunk's segment count may include
-     * incoming copies.
+     * Returns the size that all segments of the pool's tier appear to have, judging by each chunk's byte and segment
+     * totals, or 0 if sizes differ or there are no segments. A chunk's segment count may include incoming copies.
      */
     private long commonSegmentBytes(final BalanceTargets targets) {
         final int tier = targets.tier();
@@ -69,8 +69,9 @@ final class WidthMix {
     }
 
     /**
-     * Returns an upper bound on the bytes that must lie outside that many hosts, by assuming that every extent has the
-     * smallest or the largest width.
+     * Returns an upper bound on how many of {@code totalBytes} cannot be stored on a group of {@code hosts} hosts,
+     * because a host holds at most one segment of an extent. It assumes that every extent has the fewest or the most
+     * segments in use.
      */
     long maxBytesOutside(final int hosts, final long totalBytes) {
         return isKnown() && totalBytes < layerBytes * widest()
@@ -79,8 +80,9 @@ final class WidthMix {
     }
 
     /**
-     * Returns a lower bound on the bytes that must lie outside that many hosts, by assuming that every extent has one
-     * of the two widths nearest the mean. Requires {@link #isKnown}.
+     * Returns a lower bound on how many of {@code totalBytes} cannot be stored on a group of {@code hosts} hosts,
+     * because a host holds at most one segment of an extent. It assumes that every extent has one of the two segment
+     * counts nearest the mean. Requires {@link #isKnown}.
      */
     long minBytesOutside(final int hosts, final long totalBytes) {
         final long upToMean = widths & ((2L << Math.min(widest(), totalBytes / layerBytes)) - 1);

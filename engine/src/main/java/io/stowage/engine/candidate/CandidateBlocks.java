@@ -46,12 +46,12 @@ final class CandidateBlocks {
         return (int) Math.min(mib, Integer.MAX_VALUE);
     }
 
-    /** Returns the number of blocks needed for that many positions. */
+    /** Returns the number of four-chunk blocks needed for that many chunk positions. */
     static int count(final int positions) {
         return (positions + LANES - 1) / LANES;
     }
 
-    /** Returns the block that contains a position. */
+    /** Returns the index of the four-chunk block that contains a chunk position. */
     static int of(final int position) {
         return position >> LANES_SHIFT;
     }
@@ -110,14 +110,17 @@ final class CandidateBlocks {
         return true;
     }
 
-    /** Returns the chunk's allocated space plus {@code addedMib} MiB, divided by its health-weighted capacity. */
+    /**
+     * Returns a chunk's allocated space plus {@code addedMib} MiB, divided by its health-weighted capacity.
+     * {@code lane} is the byte offset of the chunk's entry.
+     */
     double filledShare(final int lane, final long addedMib) {
         return (double) (filled(lane) + addedMib) / weight(lane);
     }
 
     /**
-     * Returns 1 if {@code lane} has a smaller {@link #filledShare} than {@code other}, or else 0. Cross-multiplication
-     * makes the comparison exact.
+     * Returns 1 if the chunk whose entry is at offset {@code lane} would be less full than the one at {@code other}
+     * with {@code addedMib} MiB added to each, or else 0. Cross-multiplication makes the comparison exact.
      */
     int lessFilled(final int lane, final int other, final long addedMib) {
         final long here = (filled(lane) + addedMib) * weight(other);

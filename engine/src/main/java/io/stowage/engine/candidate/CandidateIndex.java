@@ -54,8 +54,8 @@ public final class CandidateIndex {
     }
 
     /**
-     * Forces a rebuild before the next decision. Call it after the topology or configuration changes, or a snapshot is
-     * loaded.
+     * Marks the index as stale, so that it is rebuilt before the next placement. Call it after the topology or
+     * configuration changes, or a snapshot is loaded.
      */
     public void invalidate() {
         isStale = true;
@@ -121,7 +121,10 @@ public final class CandidateIndex {
         }
     }
 
-    /** Updates the rebuild headroom after the space reserved for copies to a chunk has changed. */
+    /**
+     * Updates the calculation of the free space kept for rebuilds, after the space reserved for copies to a chunk has
+     * changed. Does nothing if the index is stale.
+     */
     public void copiesChanged(final int chunk, final int tier) {
         if (!isStale) {
             headroom.changed(chunk, tier);
@@ -129,10 +132,10 @@ public final class CandidateIndex {
     }
 
     /**
-     * Adds segments of one extent to the index before they are written to the tables, provided that the next decision
-     * can rely on the index alone.
+     * Adds the sizes of one extent's segments to the index, so that writing them to the tables can be deferred.
      *
-     * @return false if nothing was done; the caller must then update the tables and call {@link #count}.
+     * @return false, with nothing changed, if the next placement might need the tables, for example because a chunk is
+     *     near a space limit. The caller must then update the tables and call {@link #count}.
      */
     public boolean countAhead(final PlacedSegments segments, final int from, final int to) {
         if (freeSpace.isOpen() || !views.fill(segments, from, to)) {
@@ -161,8 +164,9 @@ public final class CandidateIndex {
     }
 
     /**
-     * Applies a space change to a chunk's entries, but not to its pool's totals. Returns true if the chunk is far from
-     * all limits before and after, and both deltas are equal; the caller must then call {@link LegacyLimit#filled}.
+     * Applies a change of {@code delta} allocated bytes and {@code nominalDelta} provisioned bytes to a chunk's
+     * entries, but not to its pool's totals. Returns true if the chunk is far from all space limits before and after,
+     * and both deltas are equal; the caller must then call {@link LegacyLimit#filled}.
      */
     private boolean updateChunk(
             final int chunk, final int tier, final int position, final long delta, final long nominalDelta) {
@@ -226,8 +230,9 @@ public final class CandidateIndex {
     }
 
     /**
-     * Invalidates the index if many chunks change state between two decisions, because a rebuild is then cheaper than
-     * single updates. Grants never cause this, since the index must stay valid throughout a decision.
+     * Counts a chunk's state change if it altered the candidate sets ({@code viewsChanged}), and invalidates the index
+     * after many of them between two placements, because rebuilding it is then cheaper. Allocations never call this,
+     * since the index must stay valid throughout a placement.
      */
     private void invalidateAfterManyChanges(final boolean viewsChanged) {
         statesChanged += viewsChanged ? 1 : 0;
@@ -280,7 +285,7 @@ public final class CandidateIndex {
         return legacy;
     }
 
-    /** {@return a counter that increases when any chunk's state, tiers or capacity change} */
+    /** {@return a counter that increases when any chunk's state, tiers or capacity change, or the index is rebuilt} */
     public long stateChanges() {
         return fill.stateChanges();
     }

@@ -45,7 +45,8 @@ public final class CandidateView {
     }
 
     /**
-     * Returns the index, below {@link #COUNT}, of the set of candidate chunks for a kind of segment.
+     * Returns the index, below {@link #COUNT}, of the set of candidate chunks for a kind of segment. {@code protects}
+     * is true if the segment restores redundancy.
      *
      * @param belowHighWater whether to include only chunks that would stay below the high-water mark.
      */

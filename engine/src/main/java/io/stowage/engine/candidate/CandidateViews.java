@@ -84,8 +84,8 @@ public final class CandidateViews {
     }
 
     /**
-     * Stores how many MiB the chunk can take before it drops out of a candidate set, or {@link #NO_SLACK} if it is
-     * already missing from one of the tier's sets.
+     * Stores, in the entry at offset {@code lane}, how many MiB the chunk can take before it drops out of a candidate
+     * set. Stores {@link #NO_SLACK} if {@code bits}, the mask of its sets, already lacks one of the tier's.
      */
     private void measureSlack(final int chunk, final int tier, final int lane, final int bits) {
         final boolean isInAll = bits == CandidateView.maskOf(tier);
@@ -174,7 +174,10 @@ public final class CandidateViews {
         return changes;
     }
 
-    /** Returns whether the chunk at a position is in a {@link CandidateView}, and so can be drawn. */
+    /**
+     * Returns whether the chunk at a topology position is in the candidate set {@code view}, from which placement draws
+     * at random; see {@link CandidateView}.
+     */
     public boolean contains(final int view, final int position) {
         return ((blocks.mask(position, CandidateView.tier(view)) >>> view) & 1) != 0;
     }
@@ -196,25 +199,27 @@ public final class CandidateViews {
     }
 
     /**
-     * Performs one rejection-sampling test: accepts a position with probability weight / {@code largest}.
+     * Performs one rejection-sampling test: accepts the chunk at a position with probability (its weight) /
+     * {@code largest}.
      *
      * @param random 32 random bits.
-     * @return 1 if accepted; 0 if rejected or not in the view.
+     * @return 1 if accepted; 0 if rejected or not in the candidate set {@code view}.
      */
     public int hit(final int view, final int position, final long random, final int largest) {
         return blocks.hit(view, CandidateView.tier(view), position, random, largest);
     }
 
     /**
-     * Returns the largest weight in MiB among the pool's eligible chunks, or 0 if there are none. The view only selects
-     * the tier; the chunks need not be in it.
+     * Returns the largest sampling weight (health-weighted capacity in MiB) among the pool's eligible chunks, or 0 if
+     * there are none. The candidate set {@code view} only selects the tier; the chunks need not be in it.
      */
     public int maxWeight(final int view, final int pool) {
         return heaviest.largest(pool, CandidateView.tier(view));
     }
 
     /**
-     * Returns whether any chunk in a position range is eligible and offers the view's tier, regardless of free space.
+     * Returns whether any chunk in a position range is in a state that allows new segments and offers the tier of the
+     * candidate set {@code view}, regardless of free space.
      */
     public boolean takesSegments(final int view, final int from, final int to) {
         return heaviest.anyIn(CandidateView.tier(view), from, to);
@@ -231,8 +236,9 @@ public final class CandidateViews {
     }
 
     /**
-     * Finds a cumulative weight in the tree. Building a guide table scans all chunks, so one is built only after as
-     * many searches as there are chunks. That amortizes its cost even if it is outdated at once.
+     * Returns the position of the chunk at which the running sum of sampling weights in the candidate set {@code view}
+     * exceeds {@code weight}, by a tree search. After as many searches as there are chunks, it also builds a faster
+     * lookup table, whose cost is thus amortized even if it is outdated at once.
      */
     private int search(final int view, final long weight) {
         final int tier = CandidateView.tier(view);
@@ -269,8 +275,8 @@ public final class CandidateViews {
     }
 
     /**
-     * Returns 1 if the chunk at {@code position} has a smaller {@link #filledShare} than the one at {@code other}, or
-     * else 0.
+     * Returns 1 if the chunk at {@code position} would be less full than the one at {@code other} with {@code addedMib}
+     * MiB added to each, or else 0; see {@link #filledShare}.
      */
     public int lessFilled(final int position, final int other, final int tier, final long addedMib) {
         return blocks.lessFilled(blocks.lane(position, tier), blocks.lane(other, tier), addedMib);

@@ -61,7 +61,10 @@ public enum ChunkFilter {
         return compareTo(POOL) > 0 && compareTo(TIER) < 0;
     }
 
-    /** Counts a chunk rejected by this filter: increments {@code left} at the ordinal of each earlier filter. */
+    /**
+     * Counts a chunk that this filter rejected as having passed every earlier filter. {@code left} holds, by ordinal,
+     * the number of chunks that passed each filter.
+     */
     public void countPassed(final int[] left) {
         for (int passed = 0; passed < ordinal(); passed++) {
             left[passed]++;

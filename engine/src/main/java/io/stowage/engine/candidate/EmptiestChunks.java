@@ -92,7 +92,10 @@ public final class EmptiestChunks {
         isOpen = false;
     }
 
-    /** Updates a chunk that may have become emptier, or whose state or slots have changed. */
+    /**
+     * Refreshes the entry of a chunk that may have become emptier, or whose state or number of running copies has
+     * changed. Does nothing unless the index is built.
+     */
     public void chunkChanged(final int chunk) {
         if (isOpen) {
             for (int tier = 0; tier < SpaceClass.TIERS; tier++) {

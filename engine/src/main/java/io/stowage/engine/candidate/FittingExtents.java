@@ -11,8 +11,8 @@ public final class FittingExtents {
     private FittingExtents() {}
 
     /**
-     * Returns the number of extents that fit on the first {@code count} hosts, by lowering an upper bound until it is
-     * feasible.
+     * Returns how many extents fit on the first {@code count} hosts if each segment of an extent needs a different
+     * host.
      *
      * @param freeSegments the number of segments that each host can take.
      * @param width the segments per extent, at least 1.

@@ -47,7 +47,10 @@ public final class FreeSlots {
                 Math.min(config.value(Setting.MOVE_SLOTS_PER_CHUNK), config.value(Setting.REPOSITION_LIMIT_PER_CHUNK));
     }
 
-    /** {@return how many more concurrent copies each chunk may run, by topology position} */
+    /**
+     * {@return how many more concurrent copies each chunk may run, by topology position; 0 for chunks that may not
+     * receive segments}
+     */
     public MaxTree tree() {
         return free;
     }

@@ -46,7 +46,10 @@ public final class FreeSpaceIndex {
         return open != 0;
     }
 
-    /** Refreshes a chunk's free bytes in every open part of the index, after its space has changed. */
+    /**
+     * Refreshes a chunk's free bytes for each of the tier's candidate sets that is currently indexed, after its space
+     * has changed.
+     */
     void update(final int chunk, final int tier, final int position) {
         for (int left = open & CandidateView.maskOf(tier); left != 0; left &= left - 1) {
             final int view = Integer.numberOfTrailingZeros(left);
@@ -66,7 +69,8 @@ public final class FreeSpaceIndex {
     }
 
     /**
-     * Returns how many chunks in a position range have space for a segment. The view must be open.
+     * Returns how many chunks in a position range can take a segment under the space limits of the candidate set
+     * {@code view}, which must have been passed to {@link #open}.
      *
      * @param bytes the segment's size, at least 1.
      */

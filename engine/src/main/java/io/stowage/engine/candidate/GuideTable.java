@@ -56,15 +56,18 @@ final class GuideTable {
         }
     }
 
-    /** Returns the position that contains a cumulative weight, from 0 to the total, exclusive. */
+    /**
+     * Returns the first position at which the running sum of weights exceeds {@code weight}, which must be from 0 to
+     * the total, exclusive.
+     */
     int find(final long weight) {
         final int first = guides.getInt((int) (weight >>> sliceShift) * Integer.BYTES);
         return (int) members.getLong(memberOf(weight, first)) & POSITION_MASK;
     }
 
     /**
-     * Returns the offset of the member that contains the weight, scanning from {@code first}. The first step is
-     * branch-free because it is unpredictable.
+     * Returns the byte offset of the first entry, from offset {@code first} on, whose cumulative weight exceeds
+     * {@code weight}. The first step is branch-free because it is unpredictable.
      */
     private int memberOf(final long weight, final int first) {
         int member = first + (Long.BYTES & ~(int) ((weight - end(first)) >> (Long.SIZE - 1)));

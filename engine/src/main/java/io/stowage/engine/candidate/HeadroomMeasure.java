@@ -78,8 +78,9 @@ public final class HeadroomMeasure {
         }
 
         /**
-         * Records a domain if it is the worst so far. It holds {@code held} bytes, and {@code beyond} bytes would not
-         * fit without it.
+         * Keeps the failure domain that starts at {@code position} if its loss would leave the most bytes impossible to
+         * rebuild so far. Ties go to the one with more data; empty domains are ignored. It holds {@code held} bytes,
+         * and {@code beyond} bytes would not fit in the pool without it.
          */
         void consider(final int position, final long held, final long beyond) {
             final long rebuilt = held - Math.clamp(beyond, 0, held);
@@ -197,8 +198,8 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Returns the free bytes that new extents of this width can use. Space on one node that the others cannot match is
-     * stranded; if that leaves less than one extent, returns 0.
+     * Returns the free bytes that new extents of {@code width} segments can use, excluding space on one node that the
+     * others cannot match. Returns 0 if some space is excluded and less than one such extent remains.
      */
     private long unstrandedBytes(final int pool, final int tier, final int width) {
         final long bytes =
@@ -227,7 +228,10 @@ public final class HeadroomMeasure {
         return isGone(chunk) ? 0 : headroom.heldOn(chunk, tier);
     }
 
-    /** Collects the sizes of a level's domains, and counts how many are eligible and how many can be lost. */
+    /**
+     * Collects the sizes of the failure domains of one level, and counts how many can take segments and how many could
+     * be lost and rebuilt. {@code at} is 0 for chunks, or a {@link TopologyOrder} level plus one.
+     */
     private void measureLevel(final int pool, final int tier, final int at) {
         int domains = 0;
         int end = 0;
@@ -256,7 +260,10 @@ public final class HeadroomMeasure {
         return chunks.health(chunk) >= Health.DISCONNECTED.value() || isAssumedRemoved.test(chunk);
     }
 
-    /** Returns how many of the largest domains can be lost and rebuilt, using binary search. */
+    /**
+     * Returns how many of the {@code domains} failure domains of level {@code at} could be lost, largest first, with
+     * all data still rebuilt on the rest.
+     */
     private int countLosable(final int pool, final int tier, final int at, final int domains) {
         System.arraycopy(sizes, 0, sorted, 0, domains);
         Arrays.sort(sorted, 0, domains);
@@ -274,7 +281,10 @@ public final class HeadroomMeasure {
         return least;
     }
 
-    /** Returns whether all data would fit without the {@code count} largest domains. The count must be at least 1. */
+    /**
+     * Returns whether all data would fit, on enough hosts for the widest extent, after losing the {@code count} largest
+     * of the {@code domains} failure domains of level {@code at}. The count must be at least 1.
+     */
     private boolean canLose(final int pool, final int tier, final int at, final int domains, final int count) {
         final long smallest = sorted[domains - count];
         int equal = 0;
@@ -407,18 +417,21 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * {@return the first position of the domain whose loss would be worst, or {@link RowTable#NONE} if all are empty}
+     * {@return the first topology position of the failure domain whose loss would leave the most data impossible to
+     * rebuild, or {@link RowTable#NONE} if all are empty}
      */
     public int worst() {
         return worst.start;
     }
 
-    /** {@return the bytes held by the {@link #worst} domain} */
+    /** {@return the bytes held by the failure domain whose loss would leave the most data impossible to rebuild} */
     public long worstHeldBytes() {
         return worst.heldBytes;
     }
 
-    /** {@return the estimated bytes of the {@link #worst} domain that could be rebuilt} */
+    /**
+     * {@return the estimated bytes that could be rebuilt elsewhere after the loss of the {@link #worst} failure domain}
+     */
     public long worstRebuiltBytes() {
         return worst.rebuiltBytes;
     }
@@ -475,7 +488,7 @@ public final class HeadroomMeasure {
         return freeBytes;
     }
 
-    /** {@return the total valid capacity of the last measured tier} */
+    /** {@return the capacity of all chunks in the last measured pool and tier, whatever their state} */
     public long capacityBytes() {
         return capacityBytes;
     }

@@ -61,7 +61,10 @@ final class HeaviestChunks {
         return weights.max(tier, from, to) > 0;
     }
 
-    /** Computes {@link #largest} from the tree, bypassing the cached value. */
+    /**
+     * Returns the largest sampling weight of any eligible chunk in the pool, or 0 if there is none. Unlike
+     * {@link #largest}, it searches the tree instead of using the cached value.
+     */
     int search(final int pool, final int tier) {
         return (int) weights.max(tier, order.poolStart(pool), order.poolEnd(pool));
     }

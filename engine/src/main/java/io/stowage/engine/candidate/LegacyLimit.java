@@ -16,7 +16,12 @@ public interface LegacyLimit extends NewDataLimit {
     /** Resets all totals, before each chunk is added again with {@link #changed}. */
     void clear();
 
-    /** Updates the totals after a chunk's space, limits or state have changed. */
+    /**
+     * Updates the totals behind the limit on new data after a chunk's space, limits or state have changed.
+     *
+     * @param takesSegments whether the chunk may receive segments in this tier.
+     * @param delta the change in its allocated bytes.
+     */
     void changed(int chunk, int tier, int position, boolean takesSegments, long delta);
 
     /**
@@ -30,7 +35,10 @@ public interface LegacyLimit extends NewDataLimit {
      */
     void begin(int pool, int tier, int width);
 
-    /** Undoes {@link #begin} if no extent was placed. */
+    /**
+     * Restores the pool's recorded segments per extent to the values before {@link #begin}. Call it if no extent was
+     * placed.
+     */
     void rollBack();
 
     /**

@@ -55,7 +55,7 @@ public final class MaxTree {
         return buffer.getLong(at(plane, 0, position));
     }
 
-    /** Sets a value, which must not be negative, and updates the maxima. */
+    /** Sets a value in tree number {@code plane}, and updates the maxima. The value must not be negative. */
     public void set(final int plane, final int position, final long value) {
         long old = buffer.getLong(at(plane, 0, position));
         if (old == value) {
@@ -82,12 +82,15 @@ public final class MaxTree {
         }
     }
 
-    /** Sets a value without updating the maxima, for bulk loading. Call {@link #buildMaxima} after the last one. */
+    /**
+     * Sets a value in tree number {@code plane} without updating the maxima, for bulk loading. Call
+     * {@link #buildMaxima} after the last one.
+     */
     void collect(final int plane, final int position, final long value) {
         buffer.putLong(at(plane, 0, position), value);
     }
 
-    /** Computes the maxima over the first {@code positions} values after bulk loading. */
+    /** Computes the maxima over the first {@code positions} values of tree number {@code plane}, after bulk loading. */
     void buildMaxima(final int plane, final int positions) {
         int entries = positions;
         for (int level = 1; level < height; level++) {
@@ -98,13 +101,16 @@ public final class MaxTree {
         }
     }
 
-    /** {@return the largest value in a position range, or zero if the range is empty} */
+    /** {@return the largest value in a position range of tree number {@code plane}, or zero if the range is empty} */
     public long max(final int plane, final int from, final int to) {
         search(plane, from, to);
         return bestValue;
     }
 
-    /** {@return the first position of the largest value in a range, or {@link RowTable#NONE} if all are zero} */
+    /**
+     * {@return the first position of the largest value in a range of tree number {@code plane}, or
+     * {@link RowTable#NONE} if all are zero}
+     */
     public int positionOfMax(final int plane, final int from, final int to) {
         search(plane, from, to);
         if (bestValue == 0) {
@@ -120,7 +126,10 @@ public final class MaxTree {
         return entry;
     }
 
-    /** Returns how many values in a position range are at least {@code minimum}, which must be positive. */
+    /**
+     * Returns how many values in a position range of tree number {@code plane} are at least {@code minimum}, which must
+     * be positive.
+     */
     int countAtLeast(final int plane, final int from, final int to, final long minimum) {
         return from < to
                 ? countInSubtrees(plane, height - 1, 0, entryAt(height - 1, to - 1) + 1, from, to, minimum)
@@ -128,8 +137,8 @@ public final class MaxTree {
     }
 
     /**
-     * Counts the matching values in the subtrees of a level's entries {@code first} to {@code end}, skipping those
-     * whose maximum is too small.
+     * Counts the values of at least {@code minimum} at positions {@code from} to {@code to}, within the subtrees of a
+     * level's entries {@code first} to {@code end}. Both ranges exclude their end.
      */
     private int countInSubtrees(
             final int plane,
@@ -157,8 +166,8 @@ public final class MaxTree {
     }
 
     /**
-     * Finds the entry with the range's maximum: checks the partial groups at both ends, then repeats one level up for
-     * the rest.
+     * Finds the entry of tree number {@code plane} with the range's maximum, and stores it in the {@code best} fields.
+     * Checks the partial groups at both ends, then repeats one level up for the rest.
      */
     private void search(final int plane, final int from, final int to) {
         bestValue = 0;

@@ -41,12 +41,18 @@ public final class PoolFill {
         allocated[pool * SpaceClass.TIERS + tier] += delta;
     }
 
-    /** Adds to {@link #churnBytes} after the allocated space of {@code count} chunks has changed by {@code bytes} each. */
+    /**
+     * Advances {@link #churnBytes}, the upper bound on changes in free space, after the allocated space of
+     * {@code count} chunks has changed by {@code bytes} each. Adds one extent per chunk to allow for rounding.
+     */
     void addChurn(final int pool, final int tier, final int count, final long bytes) {
         churnBytes[pool * SpaceClass.TIERS + tier] += count * (Math.abs(bytes) + extentBytes);
     }
 
-    /** Records that a chunk's state or capacity has changed, or that the index was rebuilt. */
+    /**
+     * Increments {@link #stateChanges}, which invalidates results cached against it. Call it when a chunk's state or
+     * capacity changes, or the index is rebuilt.
+     */
     void stateChanged() {
         stateChanges++;
     }
@@ -66,7 +72,9 @@ public final class PoolFill {
         return extentBytes;
     }
 
-    /** {@return a counter that increases when any chunk's state or capacity changes} */
+    /**
+     * {@return a counter that increases when any chunk's state or capacity changes, or the candidate index is rebuilt}
+     */
     public long stateChanges() {
         return stateChanges;
     }

@@ -48,8 +48,8 @@ public final class PrefetchAllowance {
     }
 
     /**
-     * Returns for how many future extents one extent manager may reserve space in advance. May scan every chunk of the
-     * pool.
+     * Returns for how many future extents of {@code width} segments one extent manager may reserve space in advance: a
+     * share of those that still fit, or 0 shortly after a {@link #recall}. May scan every chunk of the pool.
      */
     public long extents(
             final int pool, final int spaceClass, final long segmentBytes, final int width, final long nowMs) {
@@ -68,16 +68,16 @@ public final class PrefetchAllowance {
     }
 
     /**
-     * Sets the allowance for advance reservations in a pool's tier to zero for a while, because a request may need
-     * their space.
+     * Makes {@link #extents} return 0 for a pool's tier for the next {@link #RECALL_MS}, so that extent managers give
+     * up space reserved in advance that another request may need.
      */
     public void recall(final int pool, final int tier, final long nowMs) {
         recalledUntilMs[pool * SpaceClass.TIERS + tier] = nowMs + RECALL_MS;
     }
 
     /**
-     * Temporarily disallows advance reservations if any chunk that holds some has no space for the segment. Called when
-     * a rebuild or evacuation finds no destination.
+     * Temporarily disallows advance reservations in the pool's whole tier if any chunk that holds some has no space for
+     * the segment. Called when a rebuild or evacuation finds no destination.
      */
     public void recallIfBlocking(final int pool, final int spaceClass, final long segmentBytes, final long nowMs) {
         final int tier = SpaceClass.tier(spaceClass);

@@ -131,12 +131,18 @@ public final class RebuildHeadroom implements NewDataLimit {
         return Math.max(copies, space.allocated(chunk, tier) - space.capacity(chunk, tier));
     }
 
-    /** Returns the bytes in a pool's tier that count against the limit. */
+    /**
+     * Returns the bytes in a pool's tier that count against the limit on new data: allocated space, except incoming
+     * copies and data beyond a chunk's capacity.
+     */
     public long held(final int pool, final int tier) {
         return fill.allocated(pool, tier) - uncountedInPool[poolTierIndex(pool, tier)];
     }
 
-    /** Returns the bytes on one chunk that count against the limit. */
+    /**
+     * Returns the bytes on one chunk that count against the limit on new data: allocated space, except incoming copies
+     * and data beyond its capacity.
+     */
     long heldOn(final int chunk, final int tier) {
         return space.allocated(chunk, tier) - uncounted[chunk * SpaceClass.TIERS + tier];
     }
@@ -175,8 +181,8 @@ public final class RebuildHeadroom implements NewDataLimit {
     }
 
     /**
-     * Returns the largest limit of any width in {@code inUse}. Limits are cached per width, so no sequence of requests
-     * causes repeated scans of all chunks.
+     * Returns the largest byte limit on new data for any extent width in {@code inUse}, where bit w means extents of w
+     * segments. Limits are cached per width, so no sequence of requests causes repeated scans of all chunks.
      */
     private long largestLimit(final int pool, final int tier, final long inUse) {
         long most = 0;
@@ -208,9 +214,9 @@ public final class RebuildHeadroom implements NewDataLimit {
     }
 
     /**
-     * Returns the most that fits on one domain plus {@code width - 1} other hosts, or {@code found} if that is larger.
-     * Such a pool could not rebuild the domain and would keep no headroom, and adding nodes must not lower the limit.
-     * Only domains that could exceed {@code found} are examined; a large pool has none.
+     * Returns the most bytes that extents of {@code width} segments can fill on one failure domain plus
+     * {@code width - 1} other hosts, or {@code found}, the limit so far, if that is larger. So small a pool could not
+     * rebuild the domain and would keep no space for it, and adding nodes must not lower the limit on new data.
      */
     private long minimalPoolLimit(
             final int pool, final int tier, final boolean nodesApart, final int width, final long found) {

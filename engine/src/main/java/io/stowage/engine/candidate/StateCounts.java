@@ -5,8 +5,9 @@ import io.stowage.engine.state.SpaceClass;
 import java.util.Arrays;
 
 /**
- * Counts the chunks of a pool that pass each filter before the space filter. Grants do not affect these counts, so they
- * are cached until a chunk's state changes.
+ * Counts the chunks of a pool that pass each placement filter before the free space check. Allocations do not affect
+ * these counts, so they are cached until any chunk's state, tiers or capacity change, or the candidate index is
+ * rebuilt.
  */
 public final class StateCounts {
     private final ChunkTable chunks;
@@ -25,7 +26,10 @@ public final class StateCounts {
         countedAt = new long[left.length];
     }
 
-    /** Selects the pool and tier for {@link #passing}, and recounts if necessary. */
+    /**
+     * Selects the pool and tier for {@link #passing}, and counts their chunks that pass each placement filter, unless
+     * the cached counts are still valid.
+     */
     public void count(final int pool, final int tier) {
         counted = pool * SpaceClass.TIERS + tier;
         if (countedAt[counted] != index.stateChanges()) {

@@ -177,7 +177,10 @@ public final class TopologyOrder {
         int of(int row);
     }
 
-    /** Sorts the first {@code length} entries of {@code rows} with a stable counting sort. */
+    /**
+     * Sorts the first {@code length} entries of {@code rows} with a stable counting sort. Each key must be from 0 to
+     * {@code keys - 1}.
+     */
     private void sort(final int length, final int keys, final Key key) {
         java.util.Arrays.fill(counts, 0, keys + 1, 0);
         for (int i = 0; i < length; i++) {
@@ -219,7 +222,10 @@ public final class TopologyOrder {
         }
     }
 
-    /** Returns the byte offset of the last domain pointer at or before a position. */
+    /**
+     * Returns the byte offset, in {@code domainPointers}, of the entry for a position. Eight consecutive positions
+     * share one entry.
+     */
     private static int pointerOffset(final int position) {
         return (position >> POINTER_SHIFT) * Integer.BYTES;
     }

@@ -44,7 +44,8 @@ public final class UsableCapacity {
     }
 
     /**
-     * Returns the usable bytes without the worst domain of {@code level}, or 0 if too few hosts remain.
+     * Returns the bytes that extents could fill in the pool's tier after the most costly loss of one failure domain of
+     * {@code level}, or with no loss for {@code NONE}. Returns 0 if too few hosts remain.
      *
      * @param needsDistinctNodes whether an extent's segments must be on different nodes.
      * @param width the segments per extent, at least 1.

@@ -56,7 +56,10 @@ public final class UsableFreeSpace {
         return nodes == 0 ? 0 : FittingExtents.count(freeSegments, nodes, width);
     }
 
-    /** Computes the free space that extents of this width cannot use, and finds the node with most of it. */
+    /**
+     * Computes the free space that extents of {@code width} segments cannot use because other nodes lack space for
+     * their remaining segments, and finds the node with most of it.
+     */
     void findStranded(final int width) {
         final long fitting = extents(width);
         strandedBytes = strandedOnNodeBytes = missingBytes = 0;
@@ -100,7 +103,10 @@ public final class UsableFreeSpace {
         return strandedOnNodeBytes;
     }
 
-    /** {@return the additional bytes that other nodes need to make all stranded space usable} */
+    /**
+     * {@return the additional free bytes that other nodes need before extents can use all free space of the node that
+     * has the most}
+     */
     public long missingBytes() {
         return missingBytes;
     }

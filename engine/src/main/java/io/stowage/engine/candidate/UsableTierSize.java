@@ -42,8 +42,10 @@ public final class UsableTierSize {
     }
 
     /**
-     * Returns the usable size of the tier. Both size arguments and the result exclude lost and draining chunks. If the
-     * tier has no extents that could be placed on the remaining nodes, the whole size is usable.
+     * Returns how many of the tier's {@code sizeBytes} extents can fill: {@code allocatedBytes} plus the free space
+     * that other nodes can match, reduced if more than the default space is kept for rebuilds. Returns
+     * {@code sizeBytes} if the tier has no extents, or too few hosts for any of them. All sizes exclude lost and
+     * draining chunks.
      */
     public long bytes(final int pool, final int tier, final long sizeBytes, final long allocatedBytes) {
         final int hosts = widths.inUse(pool, tier) == 0 ? 0 : measure(pool, tier);

@@ -58,13 +58,18 @@ final class WeightTree {
         }
     }
 
-    /** Adds to a block's weight during bulk loading. Call {@link #sumUp} after the last one. */
+    /**
+     * Adds to a block's weight in tree number {@code plane} during bulk loading. Call {@link #sumUp} after the last
+     * one.
+     */
     void collect(final int plane, final int block, final long weight) {
         final int at = node(plane, 0, block >> SHIFT) + (block & LANES) * Long.BYTES;
         buffer.putLong(at, buffer.getLong(at) + weight);
     }
 
-    /** Converts the weights collected since {@link #clear} into prefix sums. */
+    /**
+     * Converts the weights collected for the first {@code blocks} blocks of tree number {@code plane} into prefix sums.
+     */
     void sumUp(final int plane, final int blocks) {
         int entries = blocks;
         for (int level = 0; level < height; level++) {
@@ -92,7 +97,7 @@ final class WeightTree {
         return sum;
     }
 
-    /** Adds {@code delta} to a block's weight. */
+    /** Adds {@code delta} to a block's weight in tree number {@code plane}, and updates the prefix sums. */
     void add(final int plane, final int block, final long delta) {
         int entry = block;
         for (int level = 0; level < height; level++) {
@@ -123,7 +128,8 @@ final class WeightTree {
     }
 
     /**
-     * Returns the block that contains a cumulative weight, from 0 to {@link #total} - 1, and sets {@link #remainder}.
+     * Returns the first block of tree number {@code plane} at which the running sum of weights exceeds {@code weight},
+     * and sets {@link #remainder}. The weight must be from 0 to {@link #total} - 1.
      */
     int find(final int plane, final long weight) {
         long left = weight;
@@ -145,7 +151,10 @@ final class WeightTree {
         return entry;
     }
 
-    /** Returns 1 if the weight is less than the child's prefix sum, or else 0. */
+    /**
+     * Returns 1 if the weight is less than the prefix sum before child number {@code lane} of the tree node at byte
+     * offset {@code node}, or else 0.
+     */
     private int isBelow(final long weight, final int node, final int lane) {
         return (int) ((weight - buffer.getLong(node + lane * Long.BYTES)) >>> (Long.SIZE - 1));
     }

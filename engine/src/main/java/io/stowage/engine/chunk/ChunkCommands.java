@@ -85,7 +85,7 @@ public final class ChunkCommands {
         this.replies = replies;
     }
 
-    /** Starts draining a chunk by marking it REMOVING. */
+    /** Starts draining a chunk by marking it REMOVING. Refuses if it is unknown or already REMOVING. */
     public void removeChunk(final CommandContext command) {
         removeChunk.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = find(command, removeChunk.chunk());
@@ -141,7 +141,10 @@ public final class ChunkCommands {
         }
     }
 
-    /** Deletes a REMOVING chunk, provided that it has no segments, reservations or running copies. */
+    /**
+     * Deletes a REMOVING chunk, or refuses if it has segments, reservations or running copies. On request, also deletes
+     * its node if no chunk is left there.
+     */
     public void completeRemoval(final CommandContext command) {
         completeRemoval.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = findRemoving(command, completeRemoval.chunk());
@@ -171,7 +174,7 @@ public final class ChunkCommands {
         replies.send(command, ResultCode.OK);
     }
 
-    /** Moves a chunk without segments to another pool. */
+    /** Moves a chunk to another pool, or refuses if it has segments or reservations. */
     public void moveChunk(final CommandContext command) {
         moveChunk.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = find(command, moveChunk.chunk());

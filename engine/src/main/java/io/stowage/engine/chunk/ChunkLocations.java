@@ -90,7 +90,7 @@ public final class ChunkLocations {
         join(command, chunk);
     }
 
-    /** Returns whether the chunk has segments or reservations. */
+    /** Returns whether the chunk has segments or any allocated space, including reservations. */
     private boolean holdsAny(final int chunk) {
         return chunks.segments(chunk) > 0
                 || space.allocated(chunk, SpaceClass.CAPACITY) + space.allocated(chunk, SpaceClass.PERFORMANCE) > 0;
@@ -116,9 +116,9 @@ public final class ChunkLocations {
     }
 
     /**
-     * Revokes the right of daemons to send keepalives for disks that store their chunk IDs, after a backup is restored,
-     * because those disks may have moved since. Each such chunk counts as unresponsive until its daemon registers
-     * again.
+     * Makes chunk daemons register again before their keepalives are accepted, because disks may have moved since the
+     * restored backup was taken. Affects chunks whose disk stores its ID, and those that never sent a keepalive. An
+     * affected chunk that was sending keepalives becomes DISCONNECTED.
      */
     public void revokeAllClaims(final CommandContext command) {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
@@ -145,7 +145,7 @@ public final class ChunkLocations {
         }
     }
 
-    /** Checks each node's counts of chunks and unresponsive chunks. */
+    /** Recounts each node's chunks and unresponsive chunks, and throws if a stored count differs. */
     public void verify() {
         for (int node = 0; node < nodes.highWater(); node++) {
             if (!nodes.isUsed(node)) {

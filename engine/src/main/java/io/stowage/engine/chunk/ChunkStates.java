@@ -118,7 +118,7 @@ public final class ChunkStates {
         changed(command, chunk, wasEligible);
     }
 
-    /** Removes a chunk from all counts before it is deleted. */
+    /** Subtracts a chunk that is about to be deleted from the cluster's and its node's counts of chunks by state. */
     void removeFromCounts(final int chunk) {
         count(chunks.health(chunk), -1);
         if (isUnresponsive(chunks.health(chunk))) {
@@ -143,7 +143,7 @@ public final class ChunkStates {
         return bits == 0 ? Isolation.NONE : Isolation.SUBHEALTH;
     }
 
-    /** Checks the cluster's counts of chunks by state. */
+    /** Recounts the chunks in each state, and throws if a stored count differs. */
     public void verify() {
         final int[] counts = new int[Count.values().length];
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
@@ -189,8 +189,8 @@ public final class ChunkStates {
     }
 
     /**
-     * Notifies extent managers that a chunk should stop serving extents' I/O as their lease owner because it is
-     * ineligible, or may do so again.
+     * Advises all extent managers to stop using the chunk as lease owner (the chunk that serves an extent's I/O), or,
+     * if {@code isEligible}, that they may use it again.
      */
     private void hintLeases(final CommandContext command, final int chunk, final boolean isEligible) {
         leaseHint

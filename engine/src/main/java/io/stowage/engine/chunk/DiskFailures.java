@@ -24,7 +24,10 @@ final class DiskFailures {
         this.disks = disks;
     }
 
-    /** Ends an evaluation period for the chunk, and returns the warning bits that indicate failure in it. */
+    /**
+     * Ends an evaluation period for the chunk's disk, and returns the warning bits that mean it is failing, or 0.
+     * Earlier I/O errors and SMART failures are carried over until a new measurement refutes them.
+     */
     int endPeriod(final int chunk) {
         final int warnings = disks.get(chunk, Field.WARNINGS);
         final int unrefuted = disks.get(chunk, Field.UNREFUTED_WARNINGS);

@@ -64,10 +64,10 @@ final class DiskIdentity {
     }
 
     /**
-     * Identifies the registering disk, without changing any table.
+     * Decides whether a registering disk is a new chunk, a known one, or must be refused. Changes no table.
      *
      * @param occupant the row of the chunk at the disk's address, or {@link RowTable#NONE}.
-     * @param storesId whether the sender states that it stores the ID on its disk.
+     * @param storesId whether the sender states that it stores the chunk ID on its disk.
      */
     Verdict identify(final CommandContext command, final int occupant, final boolean storesId) {
         final boolean idsCount = cluster.level() >= FeatureLevel.V0_3;
@@ -87,14 +87,15 @@ final class DiskIdentity {
         return isBoundToAddress(known) ? Verdict.SECOND_DISK : Verdict.KNOWN;
     }
 
-    /** Returns the chunk row of a {@link Verdict#KNOWN} disk. */
+    /** Returns the chunk table row of the disk that {@link #identify} last found to be {@link Verdict#KNOWN}. */
     int chunk() {
         return known;
     }
 
     /**
-     * Records which daemon may send the chunk's keepalives. An operator cannot claim for a daemon: if an operator moves
-     * a claimed chunk, the daemon must register again.
+     * Sets whose keepalives are accepted for the chunk after this registration. If a daemon registered: only that
+     * process's if it stores the chunk ID on its disk, otherwise anyone's. If another role changed the address
+     * ({@code isMoved}) of a chunk tied to one process: none until a daemon registers again.
      */
     void claim(final CommandContext command, final int chunk, final boolean isMoved) {
         if (command.header().role() == Role.CHUNK) {
@@ -105,8 +106,9 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns the ID for a new chunk. A disk keeps its previous ID after the state was reset or restored, because
-     * extent managers refer to it by that ID.
+     * Returns the ID for a new chunk: the one that the disk sent if it is free and may be reused, or else the next
+     * unused one. Reuse matters after the state was reset or restored, because extent managers know the disk by that
+     * ID.
      */
     int newId(final CommandContext command) {
         final int sentId = (int) command.header().sender();
@@ -122,7 +124,10 @@ final class DiskIdentity {
         return next;
     }
 
-    /** Returns whether a disk that sends no ID, or an unknown one, is the chunk registered at its address. */
+    /**
+     * Returns whether a registering disk whose {@code sentId} is 0 or unknown is taken to be {@code occupant}, the
+     * chunk row already registered at its address. False if there is no such row.
+     */
     private boolean isOccupant(final CommandContext command, final int sentId, final int occupant) {
         if (occupant == RowTable.NONE) {
             return false;
@@ -136,8 +141,8 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns whether the chunk was registered in advance and no disk has used it yet. That is unknown, and so false,
-     * for an ID that this state did not assign.
+     * Returns whether the chunk was registered in advance and no disk has used it yet. False if its ID was adopted from
+     * a disk rather than assigned here, because its history is then unknown.
      */
     private boolean isVacant(final int chunk) {
         return chunks.claim(chunk) == Claim.ANYBODY
@@ -147,8 +152,8 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns whether this registration is a retry by the daemon process that already owns the chunk, or its delayed
-     * request from an older session.
+     * Returns whether this registration is a duplicate. It must come from the daemon process that already owns the
+     * chunk, and either precede the chunk's first keepalive or arrive on an older session.
      */
     private boolean isRepeated(final CommandContext command, final int chunk) {
         return hasClaimed(command, chunk)
@@ -156,8 +161,9 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns whether the chunk may not move to another address, because it counts as responsive. One that never sent a
-     * keepalive may move to a daemon that stores the ID on its disk, which locks out the earlier registrant.
+     * Returns whether the chunk may not be registered at another address, because it is neither DISCONNECTED nor LOST.
+     * Exception: it may if it never sent a keepalive and the new daemon stores the ID on its disk, which locks out the
+     * earlier registrant.
      */
     private boolean isBoundToAddress(final int chunk) {
         return chunks.isPresent(chunk) && !(hasNoKeepAlive(chunk) && keepsId);

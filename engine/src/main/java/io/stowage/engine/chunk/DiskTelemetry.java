@@ -28,7 +28,10 @@ final class DiskTelemetry {
         disks = tables.disks;
     }
 
-    /** Returns whether {@link #apply} would change anything. */
+    /**
+     * Returns whether the keepalive's disk and link measurements differ enough from the stored ones for {@link #apply}
+     * to store them. Always false below feature level 3.
+     */
     boolean hasChanges(final KeepAliveDecoder keepAlive, final int chunk) {
         if (cluster.level() < FeatureLevel.V0_3) {
             return false;
@@ -82,8 +85,9 @@ final class DiskTelemetry {
     }
 
     /**
-     * Undoes the penalty for a single media error if the count drops by one again, as when a pending sector proves
-     * readable. Earlier errors still count.
+     * Handles a change of the disk's media error count by {@code errorDelta}. A rise of one saves the remaining penalty
+     * time, and a drop of one directly after it restores that, as when a pending sector proves readable. Earlier errors
+     * still count.
      */
     private void trackSingleError(final int chunk, final int errorDelta) {
         final int periods = disks.get(chunk, Field.ERROR_PERIODS);

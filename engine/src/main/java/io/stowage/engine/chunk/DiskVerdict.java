@@ -12,7 +12,8 @@ import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 
 /**
- * Computes a chunk's health score at the end of each period, before the budget of {@link DiskWatch} is applied.
+ * Computes a chunk's health score at the end of each period, before {@link DiskWatch} limits how many scores are
+ * lowered.
  *
  * <pre>
  *  the disk reports that it is failing                0
@@ -52,8 +53,8 @@ final class DiskVerdict {
     }
 
     /**
-     * Updates a chunk's score at the end of a period. {@code peersMicros} is the latency of comparable disks, or 0 if
-     * unknown.
+     * Updates a chunk's computed health score at the end of an evaluation period. {@code peersMicros} is the latency of
+     * comparable disks, or 0 if unknown.
      */
     void evaluate(final int chunk, final int peersMicros) {
         final long micros = disks.get(chunk, Field.LATENCY_MICROS);
@@ -85,7 +86,10 @@ final class DiskVerdict {
         }
     }
 
-    /** Returns whether this period showed neither the fault that set the score, nor one as severe. */
+    /**
+     * Returns whether the disk's health score is lowered, and this period showed either no fault or one that is both
+     * different and less severe.
+     */
     private boolean isMilder(final int chunk) {
         return fault.value() != disks.get(chunk, Field.FAULT)
                 && FULL_SCORE - score < disks.get(chunk, Field.COMPUTED_PENALTY);
@@ -102,8 +106,10 @@ final class DiskVerdict {
     }
 
     /**
-     * Returns whether the disk may still be slow. It uses the peers' last known latency, because there may be no
-     * equally busy peers, for example while the disk is being emptied.
+     * Returns whether possible slowness should keep the disk's health score from rising: it is at least twice as slow
+     * as its peers last were, and its score is below {@code SUSPECT_SCORE}. If either latency is unknown, returns
+     * whether {@code previousFault} is SLOW. The peers' last known latency is used because a disk being emptied may
+     * have no equally busy peers.
      */
     private boolean mayBeSlow(final int chunk, final int previousFault) {
         final long micros = disks.get(chunk, Field.LATENCY_MICROS);
@@ -115,7 +121,9 @@ final class DiskVerdict {
                 && disks.get(chunk, Field.COMPUTED_PENALTY) > FULL_SCORE - SUSPECT_SCORE;
     }
 
-    /** Resets the chunk to a full score with no fault. */
+    /**
+     * Resets the chunk's computed health score to full, and clears its fault and its counts of good and bad periods.
+     */
     void reset(final int chunk) {
         disks.set(chunk, Field.BAD_PERIODS, 0);
         disks.set(chunk, Field.SEVERE_PERIODS, 0);
@@ -166,7 +174,10 @@ final class DiskVerdict {
         disks.set(chunk, Field.COMPUTED_PENALTY, FULL_SCORE - newScore);
     }
 
-    /** Increments a counter of consecutive periods if the condition holds, or else resets it. Returns the new count. */
+    /**
+     * Increments the chunk's counter {@code periods}, up to one day's worth, if {@code holds}; otherwise resets it to
+     * 0. Returns the new count.
+     */
     private int count(final int chunk, final Field periods, final boolean holds) {
         final int count = holds ? Math.min(DiskWatch.PERIODS_PER_DAY, disks.get(chunk, periods) + 1) : 0;
         disks.set(chunk, periods, count);

@@ -59,7 +59,10 @@ public final class DiskWatch {
         verdict = new DiskVerdict(tables);
     }
 
-    /** Evaluates all disks when a period ends. Called on each tick from feature level 3 on. */
+    /**
+     * Updates all disks' health scores if an evaluation period has ended since the previous tick at {@code lastMs}.
+     * Called on each tick from feature level 3 on.
+     */
     public void onTick(final long nowMs, final long lastMs) {
         if (disks.highWater() > 0 && nowMs / PERIOD_MS != lastMs / PERIOD_MS) {
             buildBaseline();

@@ -56,7 +56,10 @@ public final class IsolationCommands {
         }
     }
 
-    /** Sets the maintenance of a node, given by its row. */
+    /**
+     * Turns maintenance on or off for the node in table row {@code node} and all its chunks. From feature level 4 on,
+     * notifies operators and service managers of a change. {@code untilMs} is when maintenance expires.
+     */
     public void maintenance(final CommandContext command, final int node, final boolean on, final long untilMs) {
         final boolean isChange = on != nodes.inMaintenance(node) || (on && untilMs != nodes.maintenanceUntilMs(node));
         nodes.maintenance(node, on, untilMs);

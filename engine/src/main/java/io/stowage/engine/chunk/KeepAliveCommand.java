@@ -152,8 +152,8 @@ public final class KeepAliveCommand {
     }
 
     /**
-     * Stores the keepalive's values. Returns the raw bytes by which the chunk's growth would exceed the licence; if not
-     * 0, the growth is ignored.
+     * Stores the keepalive's values and marks the chunk as alive. Returns 0, or the bytes by which its newly reported
+     * size would exceed the licensed capacity; only that growth is then ignored.
      */
     private long apply(final CommandContext command, final int chunk) {
         final long unlicensed = growRawCapacity(command, chunk);
@@ -255,8 +255,8 @@ public final class KeepAliveCommand {
     }
 
     /**
-     * Raises the chunk's raw capacity to the reported total if the licence allows it. Returns 0, or the bytes by which
-     * the licence would be exceeded.
+     * Raises the chunk's raw capacity to the keepalive's total, if that is larger, and returns 0. If this would exceed
+     * the licence, records a fault instead and returns the excess bytes.
      */
     private long growRawCapacity(final CommandContext command, final int chunk) {
         wrap(command);
@@ -278,7 +278,10 @@ public final class KeepAliveCommand {
         return 0;
     }
 
-    /** Replies to a keepalive that is not written to the log. */
+    /**
+     * Replies OK to a keepalive that is not written to the log. {@code fence} is the log position for the chunk to echo
+     * in its next keepalive.
+     */
     void acknowledge(final CommandContext command, final int chunk, final long fence) {
         reply(command, chunk, 0, fence);
     }

@@ -52,8 +52,9 @@ public final class LivenessWatch {
     }
 
     /**
-     * Counts the time since the previous entry as a pause if it is negative or exceeds {@code TICK_GAP_MS}. That
-     * happens when the clock is set, another member becomes leader, or the log was not being written.
+     * Excludes {@code passedMs}, the time since the previous log entry, from all timeouts if it is negative or exceeds
+     * {@code TICK_GAP_MS}. That happens when the clock is set, another member becomes leader, or the log was not being
+     * written. Does nothing below feature level 2.
      */
     public void onEntry(final long passedMs) {
         if ((passedMs < 0 || passedMs > SHORTEST_GAP_MS) && cluster.level() >= FeatureLevel.V0_2) {
@@ -71,7 +72,10 @@ public final class LivenessWatch {
         }
     }
 
-    /** Applies chunk timeouts, ends expired maintenance, and runs the network watch. */
+    /**
+     * Marks timed-out chunks DISCONNECTED or LOST, ends expired maintenance, and checks for nodes with a degraded
+     * network.
+     */
     public void onTick(final CommandContext command) {
         final long nowMs = command.timestampMs();
         final long lastMs = cluster.lastTickAtMs();

@@ -36,7 +36,10 @@ public final class LossDelay {
         nodes = tables.nodes;
     }
 
-    /** Counts the chunks that are unresponsive now. Call it once before a series of calls to {@link #hold}. */
+    /**
+     * Caches how many DISCONNECTED chunks are in maintenance, and whether the others span several nodes. Call it once
+     * before a series of calls to {@link #hold}.
+     */
     public void scan() {
         inMaintenance = 0;
         areSeveralNodesDown = false;
@@ -58,8 +61,8 @@ public final class LossDelay {
     }
 
     /**
-     * Returns why an unresponsive chunk may not become LOST yet, or {@link SilenceHold#NONE} if its recovery delay is
-     * running. {@code activeMs} is log time minus server pauses.
+     * Returns the reason, maintenance or a mass failure, for which an unresponsive chunk's countdown to LOST is
+     * suspended, or {@link SilenceHold#NONE} if it is not. {@code activeMs} is log time minus server pauses.
      */
     public SilenceHold hold(final int chunk, final long activeMs) {
         final boolean hasTimedHolds = cluster.level() >= FeatureLevel.V0_2;
@@ -73,7 +76,7 @@ public final class LossDelay {
 
     /**
      * Returns the log time at which an unresponsive chunk becomes LOST if nothing changes, or 0 if there is no
-     * deadline.
+     * deadline. {@code hold} is what currently suspends its countdown, if anything.
      *
      * @param pausedMs the total length of server pauses, which timeouts do not count.
      */
@@ -97,8 +100,9 @@ public final class LossDelay {
     }
 
     /**
-     * Returns whether so many chunks are unresponsive that a network or power outage is likely. A single node never
-     * qualifies, however large; below feature level 3, a single chunk never does.
+     * Returns whether a network or power outage is likely: at least two chunks, and more than the configured share, are
+     * DISCONNECTED outside maintenance. From feature level 3 on, they must also span several nodes. Below that level,
+     * too many unresponsive chunks on {@code node} alone also suffice.
      */
     private boolean isMassFailure(final int node) {
         final long unresponsive = (long) cluster.count(Count.DISCONNECTED) - inMaintenance;

@@ -35,7 +35,10 @@ final class NeededNodes {
         widths = tables.extentWidths;
     }
 
-    /** Returns whether placement needs the node, whether or not it is currently isolated for its network. */
+    /**
+     * Returns whether, without this node, one of its pools would have too few failure domains for its widest extents.
+     * Ignores whether the node is already isolated for a degraded network.
+     */
     boolean isNeeded(final int node) {
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
             for (int tier = 0; tier < TIERS; tier++) {
@@ -58,7 +61,11 @@ final class NeededNodes {
         return false;
     }
 
-    /** Returns whether another node in the same domain is eligible, or at least {@code widest} other domains are. */
+    /**
+     * Returns whether placement in the pool and tier can do without {@code node} at one topology level. It can if
+     * another node in the same failure domain accepts segments, or if at least {@code widest} (the most segments per
+     * extent) other domains do.
+     */
     private boolean hasSubstitute(final int node, final int pool, final int tier, final int level, final int widest) {
         int count = 0;
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {

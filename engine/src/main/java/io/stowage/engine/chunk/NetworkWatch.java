@@ -76,7 +76,10 @@ public final class NetworkWatch {
         responsiveInRack = new int[tables.domains.capacity()];
     }
 
-    /** Evaluates all nodes if a period has ended since the previous tick. */
+    /**
+     * Isolates or releases nodes according to their network quality, if an evaluation period has ended since the
+     * previous tick at {@code lastMs}.
+     */
     void onTick(final CommandContext command, final long lastMs) {
         if (health.highWater() > 0 && command.timestampMs() / PERIOD_MS != lastMs / PERIOD_MS) {
             evaluate(command);
@@ -135,8 +138,9 @@ public final class NetworkWatch {
     }
 
     /**
-     * Returns whether half of the rack is already isolated. Nodes that degrade one by one do not look like an uplink
-     * fault, so the whole rack could otherwise be isolated.
+     * Returns whether half of the rack's responsive nodes (rounded down, at least one) are already isolated; always
+     * false below feature level 3. Without this limit, a rack whose nodes degrade one by one could be isolated
+     * entirely.
      */
     private boolean isRackAtItsLimit(final int rack) {
         int isolated = 0;
@@ -146,7 +150,10 @@ public final class NetworkWatch {
         return cluster.level() >= FeatureLevel.V0_3 && isolated >= Math.max(1, responsiveInRack[rack] / 2);
     }
 
-    /** Sums, for each node, the weights of its probers and of those that report a degraded path to it. */
+    /**
+     * Sums, for each node, the credibility of the peers that probe it, and of those that report a degraded path to it.
+     * First discards reports that have expired by {@code activeMs}, which is log time minus server pauses.
+     */
     private void tallyReports(final long activeMs) {
         rings.prepare();
         for (int node = 0; node < nodes.highWater(); node++) {
@@ -199,8 +206,8 @@ public final class NetworkWatch {
     }
 
     /**
-     * Marks racks in which most nodes are bad as having a faulty uplink, and drops their nodes from the candidates.
-     * Returns the number of candidates left.
+     * Assumes a faulty uplink for each rack in which most nodes, and at least two, are due for network isolation, and
+     * flags its nodes. Removes them from the {@code found} isolation candidates, and returns how many remain.
      */
     private int excludeUplinkFaults(final int found) {
         for (int node = 0; node < nodes.highWater(); node++) {

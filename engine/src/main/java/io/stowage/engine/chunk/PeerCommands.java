@@ -41,7 +41,10 @@ public final class PeerCommands {
         this.replies = replies;
     }
 
-    /** Replies with the peers that the chunk's node should probe. */
+    /**
+     * Replies with the peers whose network paths the chunk's node should probe. If a chunk daemon sent the request,
+     * also makes the chunk the one that probes for its node.
+     */
     public void find(final CommandContext command) {
         find.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = chunks.findById((int) find.chunk());

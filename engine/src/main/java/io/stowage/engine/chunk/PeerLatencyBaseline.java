@@ -52,7 +52,7 @@ final class PeerLatencyBaseline {
         disks = tables.disks;
     }
 
-    /** Raises a latency to {@link #FLOOR_MICROS}. The value 0 means "not measured" and is kept. */
+    /** Returns the larger of the latency and {@link #FLOOR_MICROS}, but 0 for 0, which means "not measured". */
     static int withFloor(final int micros) {
         return micros == 0 ? 0 : Math.max(micros, FLOOR_MICROS);
     }
@@ -71,7 +71,10 @@ final class PeerLatencyBaseline {
         }
     }
 
-    /** Accumulates the buckets after all disks have been added. */
+    /**
+     * Makes each workload bucket's totals include all busier buckets of the same disk model. Call it once, after adding
+     * all disks.
+     */
     void finishBuild() {
         for (int cell = modelCount * LOADS - 1; cell > 0; cell--) {
             if (cell % LOADS != 0) {
@@ -81,7 +84,10 @@ final class PeerLatencyBaseline {
         }
     }
 
-    /** Returns the mean latency of an added chunk's peers, or 0 if there are too few. */
+    /**
+     * Returns the geometric mean latency of the other disks of the same model that are at least as busy; 0 if there are
+     * too few or this chunk has no measured latency. The chunk must have been added.
+     */
     int peersMicros(final int chunk) {
         final int cell = cellOf(chunk);
         if (cell < 0 || counts[cell] <= MIN_PEERS) {

@@ -108,7 +108,11 @@ public final class RegisterChunkCommand {
         }
     }
 
-    /** Registers a known chunk again. It may have moved or grown, but cannot change its pool. */
+    /**
+     * Registers a known chunk again and replies. It may have moved or grown, but a change of pool or unlicensed growth
+     * is refused. {@code knownNode} and {@code occupant} are the rows of the node and chunk at the requested address,
+     * if any; a different chunk there loses the address.
+     */
     private void update(final CommandContext command, final int knownNode, final int occupant, final int pool) {
         final int chunk = identity.chunk();
         final long growth = registerChunk.rawCapacityBytes() - chunks.rawCapacityBytes(chunk);

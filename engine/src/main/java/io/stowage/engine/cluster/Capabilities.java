@@ -40,7 +40,10 @@ public final class Capabilities {
         this.replies = replies;
     }
 
-    /** Sets or clears an operator's hold, which prevents capabilities from being enabled. */
+    /**
+     * Handles an operator's command to block or unblock the automatic enabling of some capabilities. Refuses to block
+     * one that is already enabled.
+     */
     public void hold(final CommandContext command) {
         hold.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final boolean ofManagers = CommandContext.isTrue(hold.ofExtentManagers());
@@ -79,8 +82,8 @@ public final class Capabilities {
     }
 
     /**
-     * Clears the capabilities reported at feature level 1, where they had no effect. Running clients will report them
-     * again.
+     * Clears the capabilities of all chunks and extent managers when leaving feature level 1, where they had no effect.
+     * Running clients will report them again.
      */
     public void clearReported() {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {

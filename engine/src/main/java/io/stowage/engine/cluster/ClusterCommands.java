@@ -70,7 +70,10 @@ public final class ClusterCommands {
         }
     }
 
-    /** Skips chunk IDs after a backup is restored, because they may have been assigned since the backup was taken. */
+    /**
+     * Raises the next chunk ID to the command's value after a backup is restored, because lower IDs may have been
+     * assigned since the backup was taken.
+     */
     public void raiseChunkIds(final CommandContext command) {
         raiseChunkIds.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         cluster.raiseChunkIds((int) raiseChunkIds.firstNewChunk());
@@ -91,7 +94,7 @@ public final class ClusterCommands {
         replies.send(command, ResultCode.OK);
     }
 
-    /** Changes a setting. */
+    /** Changes a cluster setting, or refuses an unknown key or a value out of range. */
     public void setConfig(final CommandContext command) {
         setConfig.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long value = setConfig.value();

@@ -27,7 +27,10 @@ public final class MemberListCommand {
         this.replies = replies;
     }
 
-    /** Validates a member list, and stores it unless it is outdated. */
+    /**
+     * Stores which host runs each cluster member. Refuses a list that is malformed or outdated, changes the set of
+     * members, or moves half or more of them.
+     */
     public void setMemberList(final CommandContext command) {
         setMemberList.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long generation = setMemberList.generation();
@@ -68,7 +71,10 @@ public final class MemberListCommand {
         }
     }
 
-    /** Returns the first member of the new list that differs from the current list, or -1 if all match. */
+    /**
+     * Returns the first member ID in the new list that differs from the ID at the same index of the current list, or -1
+     * if all match.
+     */
     private int firstUnknownMember() {
         for (int i = 0; i < entries.count(); i++) {
             if (entries.member(i) != members.member(i)) {

@@ -98,7 +98,10 @@ public final class CommandShape {
         return limit;
     }
 
-    /** Builds the shapes of all messages that can reach the engine, indexed by template ID. */
+    /**
+     * Builds the expected block and group layout of each message that can reach the engine, indexed by template ID;
+     * null for other IDs.
+     */
     private static @Nullable CommandShape[] byTemplate() {
         final Map<Integer, String> names = Messages.names();
         final @Nullable CommandShape[] byTemplate = new CommandShape[Collections.max(names.keySet()) + 1];

@@ -24,9 +24,10 @@ public final class ExtentManagers {
     }
 
     /**
-     * Returns the sender's row, or sends a refusal and returns {@link RowTable#NONE}. A newer incarnation must connect
-     * first, as the SDK does. Within an incarnation only the newest session is accepted: a command on an older one is
-     * delayed, or comes from a second process with the same incarnation.
+     * Returns the table row of the extent manager that sent the command. Sends a refusal and returns
+     * {@link RowTable#NONE} if it is unknown, has since restarted or opened a newer session, or has not connected yet
+     * on this session. A command on an older session is delayed, or comes from a second process with the same
+     * incarnation (restart counter).
      */
     public int identify(final CommandContext command) {
         final long incarnation = command.header().incarnation();
@@ -48,10 +49,10 @@ public final class ExtentManagers {
     }
 
     /**
-     * Sends a refusal and returns true if the sender's session or incarnation is newer than the connected one. This can
-     * happen if the extent manager was removed and then connected again on another session, even by an older
-     * incarnation. The sender would otherwise release space that no longer exists, at the expense of newer
-     * reservations.
+     * Sends a refusal and returns true if the extent manager itself sent the command, a connected session is on record,
+     * and the command's session or incarnation (restart counter) is newer. This can happen if it was removed and then
+     * connected again on another session, even by an older incarnation. The sender would otherwise release space that
+     * no longer exists, at the expense of newer reservations.
      */
     private boolean isUnconnected(final CommandContext command, final int em) {
         final long connected = ems.session(em);
@@ -75,14 +76,17 @@ public final class ExtentManagers {
     }
 
     /**
-     * Returns whether the extent manager itself sent the command. An operator may act on its behalf without fencing its
-     * session.
+     * Returns whether a client in the extent manager role sent the command, rather than the server or an operator
+     * acting on its behalf.
      */
     private static boolean isFromOwnSession(final CommandContext command) {
         return command.sessionId() != 0 && command.header().role() == Role.EXTENT_MANAGER;
     }
 
-    /** Updates the extent manager's incarnation, session and last-seen time after one of its commands took effect. */
+    /**
+     * Updates the extent manager's restart counter and last-seen time after one of its commands took effect. If it sent
+     * the command itself, also stores the session, so that older sessions are refused.
+     */
     public void markSeen(final CommandContext command, final int em) {
         ems.incarnation(em, command.header().incarnation());
         ems.lastSeenMs(em, command.timestampMs());
@@ -94,7 +98,7 @@ public final class ExtentManagers {
         }
     }
 
-    /** Clears all recorded sessions after a server restart, because session IDs may be reused. */
+    /** Forgets each extent manager's session ID after a server restart, because session IDs may be reused. */
     public void clearSessions() {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
@@ -104,8 +108,8 @@ public final class ExtentManagers {
     }
 
     /**
-     * Returns whether the request's space version (the extent manager's report counter) is positive and not below the
-     * last report's. Otherwise it also sends a refusal.
+     * Returns true if {@code version}, the extent manager's report counter in a request, is positive and not below that
+     * of its last space report. Otherwise sends a refusal and returns false.
      */
     public boolean acceptsVersion(final CommandContext command, final int em, final long version) {
         if (version < 1) {

@@ -15,16 +15,16 @@ public final class ReportedCapabilities {
     private ReportedCapabilities() {}
 
     /**
-     * Returns the reported bits that count towards enabling a capability. From feature level 3 on, none count for a
-     * version 0.1 client.
+     * Returns the capability {@code bits} that a client reported, or 0 if it is a version 0.1 client and the feature
+     * level is at least 3. Such a client's bits may be arbitrary.
      */
     public static long effective(final CommandContext command, final ClusterTable cluster, final long bits) {
         return cluster.level() >= FeatureLevel.V0_3 && command.version() < FIRST_SCHEMA ? 0 : bits;
     }
 
     /**
-     * Returns whether an operator sent the command on a daemon's behalf without naming capabilities. The daemon reports
-     * them when it connects.
+     * Returns whether a daemon's capabilities are still unknown, because an operator sent the command on its behalf
+     * with {@code bits} of 0. Always false below feature level 3.
      */
     public static boolean areUnknown(final CommandContext command, final ClusterTable cluster, final long bits) {
         return bits == 0

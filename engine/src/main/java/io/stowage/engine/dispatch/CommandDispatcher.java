@@ -286,7 +286,10 @@ public final class CommandDispatcher {
         }
     }
 
-    /** Records the log time that has passed since the previous entry. Called before every entry except the first. */
+    /**
+     * Checks the log time since the previous entry for a server pause or clock step, which timeouts must not count.
+     * Called before every entry except the first.
+     */
     public void timePassed(final long passedMs) {
         livenessWatch.onEntry(passedMs);
     }
@@ -460,7 +463,10 @@ public final class CommandDispatcher {
         }
     }
 
-    /** Refuses a command that is in the schema but not available, or a query that was written to the log. */
+    /**
+     * Replies NOT_AVAILABLE to a command that the current feature level does not support, or to a query that was
+     * written to the log.
+     */
     private void refuseTemplate(final CommandContext command, final int templateId) {
         replies.send(command, ResultCode.CONFLICT, Reason.NOT_AVAILABLE, 0, templateId);
     }

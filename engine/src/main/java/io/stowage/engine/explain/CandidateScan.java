@@ -124,7 +124,10 @@ final class CandidateScan {
         return Lack.PRIORITIZED_SHARE;
     }
 
-    /** Returns how many copies each responsive source chunk is running, and the limit. Destinations are not counted. */
+    /**
+     * Returns how many segment copies each responsive chunk in {@code sourceIds} is running, and the limit per chunk.
+     * Destinations are not counted.
+     */
     Explanation.Slots slots(final List<Integer> sourceIds) {
         return new Explanation.Slots(
                 slotLimit(),
@@ -136,8 +139,10 @@ final class CandidateScan {
     }
 
     /**
-     * Returns how many copies each responsive source chunk is running. Also counts the destinations that can run
-     * another copy, and those of them that a source can reach.
+     * Returns how many segment copies each responsive source chunk is running. Also counts the chunks that could take
+     * the segment and run another copy, and those of them that a source can reach.
+     *
+     * @param protects true for a rebuild or temporary replica, which may fill a chunk further.
      */
     Explanation.Slots slots(
             final List<Integer> sourceIds,

@@ -80,9 +80,9 @@ public final class Explainer implements PlacementTrace, ReplySink {
     private long found;
 
     /**
-     * Creates an explainer for one reservation.
+     * Creates a tracer that explains the placement decisions of one reservation.
      *
-     * @param detailedExtent the index, within each item, of the extent whose runners-up are listed.
+     * @param detailedExtent the index, within each request item, of the extent whose next-best chunks are listed.
      */
     public Explainer(
             final Tables tables, final CandidateIndex index, final Placement placement, final long detailedExtent) {
@@ -97,7 +97,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
     }
 
     /**
-     * Decodes the request. Call it before the request is applied.
+     * Decodes the reservation request to be explained, unless it is malformed. Call it before the request is applied.
      *
      * @throws IllegalArgumentException if the frame is not a reservation.
      */
@@ -217,13 +217,19 @@ public final class Explainer implements PlacementTrace, ReplySink {
             }
         }
 
-        /** Records only the chosen chunk, without visiting the other candidates. */
+        /**
+         * Captures the location and load of the chunk that placement already chose, without visiting the other
+         * candidates.
+         */
         private void choose() {
             final int position = index.order().position(chosenChunk);
             chosen = candidate(position, placement.choice().loadAt(position));
         }
 
-        /** Returns the best candidates that were not drawn, best first. Ties keep the topology order. */
+        /**
+         * Returns up to {@code RUNNERS_UP} candidates that were neither chosen nor randomly sampled, best first: by
+         * free space if {@code group} is {@code GROUP_TIGHT}, otherwise by load. Ties keep the topology order.
+         */
         private List<Candidate> best(final int group) {
             final List<Integer> ranked = new ArrayList<>();
             for (int i = 0; i < positions.size(); i++) {
@@ -277,8 +283,8 @@ public final class Explainer implements PlacementTrace, ReplySink {
     }
 
     /**
-     * Returns the running copies and their limit as a refused item saw them, or null if the limit does not apply to it.
-     * A refusal changes nothing, so the current values still apply.
+     * Returns the per-chunk limit on concurrent copies, and its usage, for the request item just refused; null if the
+     * request is not subject to that limit. A refusal changes nothing, so the current values still apply.
      */
     private Explanation.@Nullable Slots slots() {
         if (!requested.takesSlots()) {

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The decoded items of a reservation request. The frame must have been validated.
  *
- * @param reposition the kind of reposition, or null for an allocation.
- * @param takesSlots whether the reposition needs free slots.
+ * @param em the requesting extent manager's ID.
+ * @param version its report counter.
+ * @param reposition whether segments are rebuilt or moved; null for an allocation.
+ * @param takesSlots whether the per-chunk limit on concurrent copies applies.
  * @param items the items in request order; a segment size of 0 means the default.
  */
 record RequestedItems(

@@ -83,7 +83,10 @@ public final class ExtentManagerCommands {
         this.replies = replies;
     }
 
-    /** Connects an extent manager, creating it if it is new. Its reservations and reported space are kept. */
+    /**
+     * Connects an extent manager, creating it if it is new; its reservations and reported space are kept. Refuses,
+     * among others, one that lacks an enabled capability or has been superseded by a newer process or session.
+     */
     public void connect(final CommandContext command) {
         connect.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int id = (int) command.header().sender();
@@ -210,8 +213,9 @@ public final class ExtentManagerCommands {
     }
 
     /**
-     * Records a fault that an extent manager reports in a heartbeat, or clears it if there is no cause. {@code cause}
-     * is a raw enum value, so that one from a newer client is reported too.
+     * Shows operators a fault from an extent manager's heartbeat, or clears it if {@code cause} is 0 or absent.
+     * {@code cause} is a raw enum value, so that one from a newer client is shown too; {@code figure} is the
+     * accompanying ID or count.
      */
     private void noteCause(
             final CommandContext command, final int em, final TroubleKind kind, final short cause, final long figure) {
@@ -224,7 +228,10 @@ public final class ExtentManagerCommands {
         }
     }
 
-    /** Records or clears a segment fault reported in a heartbeat. It is only shown to operators. */
+    /**
+     * Shows operators that an extent manager has {@code segments} segments with a fault of this kind, with
+     * {@code chunk} as the ID of an affected chunk. Clears the fault if the count is 0 or absent.
+     */
     private void recordFault(
             final CommandContext command, final int em, final TroubleKind kind, final long segments, final long chunk) {
         if (segments == 0 || segments == EmHeartbeatDecoder.staleSegmentsNullValue()) {
@@ -236,7 +243,10 @@ public final class ExtentManagerCommands {
         }
     }
 
-    /** Stores the heartbeat's counts of missing segments. Absent fields count as zero. */
+    /**
+     * Stores the heartbeat's counts of segments that extent manager {@code em} is missing or waiting to rebuild. Absent
+     * fields count as zero.
+     */
     private void storeMissing(final int em) {
         storeMissing(em, Missing.AT_RISK, heartbeat.missingAtRisk());
         storeMissing(em, Missing.ONE_LEFT, heartbeat.missingOneLeft());

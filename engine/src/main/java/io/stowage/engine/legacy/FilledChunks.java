@@ -37,7 +37,10 @@ final class FilledChunks implements RebuildSpace.ChunkSpace {
         worst = new WorstLoss(order, pools, fill, new RebuildSpace(order, pools, this, tables.chunks.capacity()), this);
     }
 
-    /** Returns the most bytes of new data after which the worst loss can still be rebuilt. */
+    /**
+     * Estimates the most bytes of new data, spread in proportion to the chunks' free space, after which the worst loss
+     * of one failure domain of {@code level} can still be rebuilt.
+     */
     long fillable(final int pool, final int tier, final RebuildHeadroom.Level level) {
         final long extent = LegacyHeadroom.width(pools, pool, tier) * config.value(Setting.EXTENT_BYTES);
         int least = 0;

@@ -182,8 +182,9 @@ public final class LegacyHeadroom implements LegacyLimit, RebuildSpace.ChunkSpac
     }
 
     /**
-     * Sets the pool's widest and narrowest extent widths. The result for the previous width stays cached, because
-     * computing it scans all chunks, and each item of a command may request a wider extent and be refused.
+     * Sets the most and the fewest segments per extent for the pool and tier passed to {@link #begin}. The unusable
+     * space computed for the previous width stays cached, because computing it scans all chunks, and each item of a
+     * command may request a wider extent and be refused.
      */
     private void changeWidth(final int widest, final int narrowest) {
         final int pool = requestedPool;
@@ -225,7 +226,7 @@ public final class LegacyHeadroom implements LegacyLimit, RebuildSpace.ChunkSpac
         return demandOf(chunk, tier);
     }
 
-    /** Returns the chunk's limit for rebuilds, or its allocated bytes if they are more. */
+    /** Returns the bytes up to which rebuilds may fill the chunk, or its allocated bytes if they are more. */
     private long sizeOf(final int chunk, final int tier) {
         return Math.max(space.allocated(chunk, tier), limits.limit(chunk, tier, true));
     }
@@ -235,7 +236,10 @@ public final class LegacyHeadroom implements LegacyLimit, RebuildSpace.ChunkSpac
         return Math.max(limits.nominal(chunk, tier), space.allocated(chunk, tier));
     }
 
-    /** Returns the first position of the enclosing domain, which identifies that domain. */
+    /**
+     * Returns the first topology position of the chunk's failure domain, of the kind for whose rebuild space is kept.
+     * Returns {@code position} itself if that kind is a chunk, or none.
+     */
     private int domainAt(final int position) {
         return level == Level.NONE || level == Level.CHUNK ? position : order.start(position, level.ordinal() - 2);
     }
@@ -275,8 +279,8 @@ public final class LegacyHeadroom implements LegacyLimit, RebuildSpace.ChunkSpac
     }
 
     /**
-     * Returns whether headroom is kept: false if it is disabled, or if too few nodes would remain for the widest
-     * extent.
+     * Returns whether new data must leave free space for a rebuild: false if that is disabled, or if too few nodes
+     * would remain for the widest extent after the loss of a failure domain.
      */
     private boolean isKept(final int pool, final int tier) {
         if (level == Level.NONE) {

@@ -65,7 +65,10 @@ final class RebuildSpace {
         isLost = new boolean[chunks];
     }
 
-    /** Marks or unmarks the chunks of a position range as lost. */
+    /**
+     * Marks or unmarks the chunks of a position range as lost for the what-if calculation in {@link #left}. Their real
+     * state does not change.
+     */
     void markLost(final int from, final int to, final boolean isGone) {
         Arrays.fill(isLost, from, to, isGone);
     }
@@ -103,7 +106,8 @@ final class RebuildSpace {
     }
 
     /**
-     * Like {@link #left} with one domain lost, but uses the totals from {@link #sum} and scans only that domain.
+     * Returns how much new data fits while the failure domain at positions {@code from} to {@code to} could still be
+     * rebuilt if lost. Needs the totals from {@link #sum}, so that it normally scans only that domain.
      *
      * @param nodesApart whether an extent's segments must be on different nodes.
      * @return bytes, negative if not everything can be rebuilt, or {@link #TOO_FEW_HOSTS}.
@@ -240,7 +244,8 @@ final class RebuildSpace {
     }
 
     /**
-     * Returns the free bytes outside the w - 1 emptiest hosts in the last calculation, where w is the largest width.
+     * Returns the pool's free bytes without its w - 1 emptiest hosts, as of the last calculation, where w is the most
+     * segments per extent.
      */
     long freeOutside() {
         return freeOutside;

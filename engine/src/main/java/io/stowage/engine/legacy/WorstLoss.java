@@ -56,8 +56,8 @@ final class WorstLoss {
     }
 
     /**
-     * Swaps the two cache entries after the widest or narrowest width has changed, and invalidates the first unless it
-     * matches the new widths.
+     * Swaps the current and previous cached results of a pool's tier, after its most or fewest segments per extent have
+     * changed. Invalidates the result that becomes current, unless it was computed for the new values.
      */
     void widthsChanged(final int pool, final int tier) {
         final int at = (pool * SpaceClass.TIERS + tier) * STRIDE;
@@ -109,10 +109,11 @@ final class WorstLoss {
     }
 
     /**
-     * Computes the bytes that new data can use while any one domain can still be rebuilt.
+     * Computes the bytes that new data can use while the loss of any one failure domain of {@code level} can still be
+     * rebuilt.
      *
-     * @return a negative value if the limit is already exceeded, or {@link Long#MAX_VALUE} if no eligible domain can be
-     *     rebuilt, so that no headroom is kept.
+     * @return a negative value if the limit is already exceeded, or {@link Long#MAX_VALUE}, meaning no limit, if losing
+     *     any usable domain would leave too few hosts for a rebuild anyway.
      */
     long find(final int pool, final int tier, final Level level, final boolean nodesApart) {
         least = Long.MAX_VALUE;

@@ -115,7 +115,10 @@ public abstract class Commander {
         return buffer;
     }
 
-    /** Begins a command or query with every field zero. */
+    /**
+     * Wraps {@code encoder} around the shared buffer, zeroes its fields, writes the header for {@code sender}, and
+     * returns it. Nothing is sent until {@link #submit}.
+     */
     public final <E extends MessageEncoderFlyweight> E begin(final E encoder, final Sender sender) {
         blank(encoder);
         address(commandHeader.wrap(buffer, BODY_OFFSET), sender);
@@ -249,7 +252,7 @@ public abstract class Commander {
                 .encodedLength());
     }
 
-    /** Isolates a chunk, or ends its isolation. */
+    /** Excludes a chunk from placement if {@code on}, or else lifts its manual and network isolation. */
     public final ResultCode isolate(final Sender sender, final int chunk, final boolean on) {
         return submit(begin(isolate, sender).chunk(chunk).on(bool(on)).encodedLength());
     }
@@ -283,7 +286,7 @@ public abstract class Commander {
         return submit(begin(removeEm, sender).em(em).encodedLength());
     }
 
-    /** Begins a query for the space of a chunk. */
+    /** Starts encoding a query for the space of a chunk; {@link #submit} sends it. */
     public final SpaceQueryEncoder spaceQuery(final Sender sender, final int chunk) {
         return begin(spaceQuery, sender).chunk(chunk);
     }
@@ -300,8 +303,8 @@ public abstract class Commander {
     // ---- Chunks
 
     /**
-     * Begins a keepalive for the sender's chunk. {@code fence} is the log position in the last keepalive reply before
-     * measuring, or -1 if there is none.
+     * Starts encoding a keepalive for the sender's chunk. {@code fence} is the log position in the last keepalive reply
+     * before measuring, or -1 if there is none.
      */
     public final KeepAliveWriter keepAlive(final Sender sender, final long fence) {
         address(keepAlive.wrap(buffer, sender.id(), fence).header(), sender);
@@ -322,20 +325,29 @@ public abstract class Commander {
         return submit(heartbeat.encodedLength());
     }
 
-    /** Begins a reservation for new segments. */
+    /**
+     * Starts encoding a request to reserve space for new segments. {@code version} is the extent manager's report
+     * counter.
+     */
     public final ReserveForAllocationWriter allocation(final Sender sender, final long version) {
         address(allocation.wrap(buffer, version), sender);
         return allocation;
     }
 
-    /** Begins a reservation for segments that are rebuilt or moved. */
+    /**
+     * Starts encoding a request to reserve destinations for segments that are rebuilt or moved. {@code version} is the
+     * extent manager's report counter.
+     */
     public final ReserveForRepositionWriter reposition(
             final Sender sender, final long version, final RepositionKind kind) {
         address(reposition.wrap(buffer, version, kind), sender);
         return reposition;
     }
 
-    /** Begins a release of reservations for new segments or, if {@code isRx}, for reposition destinations. */
+    /**
+     * Starts encoding a release of space reserved for new segments or, if {@code isRx}, for incoming copies.
+     * {@code version} is the report counter under which it was reserved.
+     */
     public final FreeWriter free(
             final Sender sender,
             final boolean isRx,
@@ -346,18 +358,21 @@ public abstract class Commander {
         return free;
     }
 
-    /** Sends the first message of a full space report. */
+    /** Sends the first message of an extent manager's full space report, which {@code version} numbers. */
     public final ResultCode reportBegin(final Sender sender, final long version) {
         return submit(begin(reportBegin, sender).version(version).encodedLength());
     }
 
-    /** Begins a message with rows of the space report in progress. */
+    /** Starts encoding a batch of per-chunk totals for the open space report numbered {@code version}. */
     public final SpaceRowsWriter reportRows(final Sender sender, final long version) {
         address(spaceRows.wrap(buffer, false, version), sender);
         return spaceRows;
     }
 
-    /** Closes the open report; the checksum is the sum of what {@link SpaceRowsWriter#row} returned. */
+    /**
+     * Sends the last message of the space report numbered {@code version}. {@code checksum} is the sum of what
+     * {@link SpaceRowsWriter#row} returned for its {@code rowCount} rows.
+     */
     public final ResultCode reportEnd(
             final Sender sender, final long version, final int rowCount, final long checksum) {
         return submit(begin(reportEnd, sender)
@@ -367,13 +382,18 @@ public abstract class Commander {
                 .encodedLength());
     }
 
-    /** Begins a delta, which corrects the last space report. */
+    /**
+     * Starts encoding a correction to the last space report. {@code version} is the extent manager's report counter.
+     */
     public final SpaceRowsWriter delta(final Sender sender, final long version) {
         address(spaceRows.wrap(buffer, true, version), sender);
         return spaceRows;
     }
 
-    /** Begins a list of segments that were removed, if {@code isRemoval}, or else became thin. */
+    /**
+     * Starts encoding a report of segments that were removed, if {@code isRemoval}, or else changed from thick to thin
+     * provisioning. {@code version} is the extent manager's report counter.
+     */
     public final SegmentRowsWriter segments(final Sender sender, final boolean isRemoval, final long version) {
         address(segmentRows.wrap(buffer, isRemoval, version), sender);
         return segmentRows;

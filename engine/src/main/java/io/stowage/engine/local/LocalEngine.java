@@ -108,7 +108,7 @@ public final class LocalEngine extends Commander implements ReplySink, AutoClose
         hostEntry(blank(tick).encodedLength());
     }
 
-    /** Raises the feature level. */
+    /** Raises the engine's feature level through a log entry. A level that is not higher is ignored. */
     public void raiseLevel(final int level) {
         hostEntry(blank(new RaiseLevelEncoder())
                 .release(FeatureLevel.release(level))
@@ -116,7 +116,10 @@ public final class LocalEngine extends Commander implements ReplySink, AutoClose
                 .encodedLength());
     }
 
-    /** Closes a session, or all sessions if the ID is 0. */
+    /**
+     * Logs that a client session has closed, or all sessions if the ID is 0, so that the engine discards their
+     * unfinished reports.
+     */
     public void closeSession(final long sessionId) {
         hostEntry(blank(sessionClosed).sessionId(sessionId).encodedLength());
     }

@@ -10,8 +10,8 @@ import io.stowage.engine.table.RowTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the {@link Region} from which the next segment may be chosen: the pool without the excluded chunks,
- * optionally narrowed by the preferred zone or to the critical nodes.
+ * Maintains the set of chunks from which the next segment's chunk may be chosen: the pool without the excluded chunks.
+ * It can be narrowed by zone, or to the nodes that every extent must use to avoid stranding free space.
  */
 final class AllowedRegion {
     private final ClusterTable cluster;
@@ -47,7 +47,7 @@ final class AllowedRegion {
         all();
     }
 
-    /** Removes any zone or critical-node restriction, before an extent is placed or retried. */
+    /** Allows the whole pool again, except the request's excluded chunks, before an extent is placed or retried. */
     void startAgain() {
         if (request.preferredZone() != RowTable.NONE || isConfined) {
             release();
@@ -61,9 +61,9 @@ final class AllowedRegion {
     }
 
     /**
-     * Restricts placement to the critical nodes, which every extent must use to avoid stranding free space. Called when
-     * there are enough for all segments. Returns false if that is impossible: below feature level 4, with a preferred
-     * zone or too many nodes to exclude.
+     * Restricts placement to the {@code needed} nodes, which every extent must use to avoid stranding free space, and
+     * returns whether that succeeded. It always succeeds from feature level 4 on, and when no other node has free
+     * space. In the remaining cases it fails if a zone is preferred or there are too many nodes to exclude.
      */
     boolean confineTo(final CriticalNodes needed) {
         final int others = needed.others();
@@ -97,8 +97,12 @@ final class AllowedRegion {
     }
 
     /**
-     * Returns where the next segment should go (preferred zone, preferred chunk, other zones or anywhere) as a
-     * {@link PlacementTrace} scope, based on how many segments the preferred zone already has.
+     * Returns where the next segment should go, as a {@link PlacementTrace} scope: anywhere if no zone is preferred,
+     * otherwise the preferred zone until it has its share, then the other zones. A preferred chunk outside that zone
+     * goes first while the other zones lack their share.
+     *
+     * @param spread the segments placed so far.
+     * @param preferred the preferred chunk's row, or {@code NONE}.
      */
     int scope(final Spread spread, final int preferred) {
         final int zone = request.preferredZone();
@@ -134,7 +138,9 @@ final class AllowedRegion {
         }
     }
 
-    /** Allows the whole pool, subject to the same exclusions as {@link #only}. */
+    /**
+     * Allows the whole pool. The request's excluded chunks, and any restriction set by {@link #confineTo}, still apply.
+     */
     void all() {
         only(order.poolStart(request.pool()), order.poolEnd(request.pool()));
     }
@@ -157,7 +163,7 @@ final class AllowedRegion {
     }
 
     /**
-     * Excludes everything outside the critical nodes. They are unsorted, but fewer than twice an extent's width, so a
+     * Excludes all chunks outside the {@code needed} nodes from placement. The nodes are unsorted but few, so a
      * quadratic search is cheap.
      */
     private void excludeAllBut(final CriticalNodes needed) {

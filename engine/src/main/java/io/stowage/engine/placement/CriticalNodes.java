@@ -92,8 +92,8 @@ final class CriticalNodes {
     }
 
     /**
-     * Returns false if the cache proves that no node has so much of the free space that the next extent must use it.
-     * Does not scan the chunks.
+     * Returns whether some node may have so much of the free space that the next extent must use it. Reads only the
+     * cache, so false is certain, while true means that {@link #find} must check.
      */
     boolean mayExist() {
         return fill.churnBytes(poolTier) >= cache[at + MOVED]
@@ -131,8 +131,9 @@ final class CriticalNodes {
     }
 
     /**
-     * Caches how long no node can be critical: until space changes reach half the gap between {@code fitting} and the
-     * largest node.
+     * Caches by how much the pool's space may change before a node could have so much of the free space that every
+     * extent must use it. This is half the gap between {@code fitting}, the number of extents that fit, and the most
+     * free segments on any node; 0 if such a node exists.
      */
     private void remember(final long fitting) {
         long largest = 0;
@@ -159,15 +160,18 @@ final class CriticalNodes {
         return separationLevel == CHUNKS ? start + 1 : order.end(start, separationLevel);
     }
 
-    /** Removes a critical node from the list, once it has a segment of the extent or has been tried. */
+    /**
+     * Removes entry {@code critical} from the list of nodes that the extent must use, once that node has a segment or
+     * has been tried. Other entries may change their index.
+     */
     void drop(final int critical) {
         starts[critical] = starts[--count];
         starts[count] = starts[--nodes];
     }
 
     /**
-     * Returns the number of non-critical nodes with free space. Their indexes for {@link #start} follow those of the
-     * critical nodes, and change when one is dropped.
+     * Returns the number of nodes that have free space but that the extent need not use. Their indexes for
+     * {@link #start} begin at {@link #count}, and change with each {@link #drop}.
      */
     int others() {
         return nodes - count;

@@ -17,9 +17,9 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
 /**
- * Prevents an evacuation from reducing spread unnecessarily, from feature level 4 on. If the chosen destination reduces
- * the spread, a chunk that does so at fewer levels gets the segment instead. If that chunk is temporarily unavailable,
- * the move waits, which is safe because the source still has the segment.
+ * Prevents a move off an ineligible chunk from needlessly reducing an extent's spread over failure domains, from
+ * feature level 4 on. If the chosen destination reduces the spread, a chunk that does so at fewer levels gets the
+ * segment instead. If all such chunks are temporarily unavailable and the source is healthy, the move waits.
  *
  * <p>Only the domains that would preserve the spread are scanned, and only for a move that is about to reduce it.
  */
@@ -67,10 +67,12 @@ final class EvacuationSpread {
     }
 
     /**
-     * Checks whether an evacuation's chosen destination needlessly reduces the spread over failure domains.
+     * Replaces an evacuation's destination if it needlessly reduces the spread over failure domains, from feature level
+     * 4 on.
      *
      * @param isZoneShort whether the preferred zone lacks its share without this segment.
-     * @return that chunk, a better one, or {@link RowTable#NONE} if the move has to wait.
+     * @return the row of {@code chosen} or of a better chunk, or {@link RowTable#NONE} if the move should wait for a
+     *     better chunk that is temporarily unavailable.
      */
     int review(final PlacementRequest newRequest, final int source, final int chosen, final boolean isZoneShort) {
         if (cluster.level() < FeatureLevel.V0_4) {
@@ -100,16 +102,17 @@ final class EvacuationSpread {
     }
 
     /**
-     * Returns whether moving to the chunk reduces the spread at a level. Sharing the preferred zone with siblings is
-     * intended and does not count.
+     * Returns whether the chunk's failure domain at a level holds more of the extent's other segments than the source's
+     * does. At zone level it is false if {@code staysInZone}, because sharing the preferred zone is intended.
      */
     private boolean reducesSpread(final int chunk, final int source, final int level, final boolean staysInZone) {
         return !(staysInZone && level == TopologyOrder.ZONE) && spread.hasMoreSiblings(chunk, source, level);
     }
 
     /**
-     * Allows the domains that preserve the spread at level {@code regained}, and at every level at which {@code chunk}
-     * preserves it.
+     * Limits the search to chunks that spread the extent as well as {@code source} does at topology level
+     * {@code regained}. At other levels they need only match the worse of {@code source} and {@code chunk}, the best
+     * destination so far. If {@code staysInZone}, they must be in the preferred zone.
      */
     private void allow(final int source, final int chunk, final int regained, final boolean staysInZone) {
         allowed.begin(request);
@@ -123,8 +126,8 @@ final class EvacuationSpread {
     }
 
     /**
-     * Returns the best allowed chunk that can take the segment now, or {@code NONE}. Also records whether a temporarily
-     * unavailable one could.
+     * Returns the row of the best allowed chunk that can take the segment now, or {@code NONE}, and records whether a
+     * temporarily unavailable one could. If {@code isBelowHighWater}, the chunk must stay below the high-water mark.
      */
     private int scan(final boolean isBelowHighWater) {
         isAnyAwaited = false;
@@ -151,7 +154,9 @@ final class EvacuationSpread {
                         || (health == Health.HEALTHY.value() && chunks.isolation(chunk) != 0));
     }
 
-    /** Returns whether the chunk's isolation is shown as SUBHEALTH. Maintenance takes precedence. */
+    /**
+     * Returns whether the chunk is isolated because of a degraded network (SUBHEALTH), and is not also in maintenance.
+     */
     private boolean isIsolatedForHealth(final int chunk) {
         return chunks.isolation(chunk) != 0 && (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) == 0;
     }
@@ -167,7 +172,10 @@ final class EvacuationSpread {
                 && (!isBelowHighWater || limits.staysBelowHighWater(chunk, tier, bytes));
     }
 
-    /** Returns whether {@code chunk} is the better destination: by having a free slot, then by lower usage. */
+    /**
+     * Returns whether {@code chunk} is a better destination than {@code other}: by having a free copy slot, if the move
+     * needs one, then by lower usage. True if {@code other} is {@code NONE}.
+     */
     private boolean isBetter(final int chunk, final int other) {
         if (other == RowTable.NONE) {
             return true;
@@ -181,8 +189,9 @@ final class EvacuationSpread {
     }
 
     /**
-     * Returns whether a segment can safely stay on the chunk for a while. A failing disk is unsafe even if the limit on
-     * lowered health scores has left its score unchanged.
+     * Returns whether a segment can safely stay on the chunk for a while: it is HEALTHY, is not isolated for a degraded
+     * network, and its disk is not failing. A disk counts as failing even if the limit on lowered health scores has
+     * left its score unchanged.
      */
     private boolean isSafeToWaitOn(final int chunk) {
         return chunks.health(chunk) == Health.HEALTHY.value()

@@ -93,8 +93,8 @@ final class FreeSpaceForecast {
     }
 
     /**
-     * Returns whether the chunk's first keepalive is expected soon. Always false below feature level 3, where that
-     * state has no timeout.
+     * Returns whether the chunk is in use, not isolated, and still awaiting its first keepalive. Always false below
+     * feature level 3, where that wait has no timeout.
      */
     private boolean isStarting(final int chunk) {
         return isAwaited(chunk, Health.INITIALIZING) && cluster.level() >= FeatureLevel.V0_3;

@@ -78,8 +78,8 @@ public final class FunnelCount {
     }
 
     /**
-     * Counts the pool's chunks with space for a segment. The result is reused for equal items until something is
-     * granted.
+     * Counts the pool's chunks that can take a segment of size {@code bytes} under the space limits of the candidate
+     * set {@code view}. The last result is reused while the arguments and the free-space index are unchanged.
      */
     private int countSpace(final int pool, final int view, final long bytes) {
         if (countedAt != freeSpace.changes() || countedPool != pool || countedView != view || countedBytes != bytes) {
@@ -94,8 +94,9 @@ public final class FunnelCount {
     }
 
     /**
-     * Returns true if the request lacks failure domains rather than space. That is the case if every eligible chunk is
-     * excluded or too close to a placed segment, or if strict spread alone rules out a chunk with space.
+     * Returns whether the refused request lacks failure domains rather than space. That is so in two cases: the tier
+     * has eligible chunks, but each is excluded or too close to a placed segment; or a chunk with space is ruled out
+     * only by the request's strict spread.
      */
     public boolean lacksDomain() {
         return (tier > 0 && !isSeparable) || sharing > 0;

@@ -93,8 +93,8 @@ final class Load {
     }
 
     /**
-     * Returns whether the chunk at {@code position} is less loaded than the one at {@code other}, by all criteria of
-     * the current request.
+     * Returns whether the chunk at {@code position} is strictly less loaded than the one at {@code other}, by all
+     * criteria of the current request. {@code load} and {@code otherLoad} are their results from {@link #of}.
      */
     boolean isLess(final int position, final double load, final int other, final double otherLoad) {
         if (weighsRunning || isPrioritized) {
@@ -114,7 +114,10 @@ final class Load {
                 : byRunning;
     }
 
-    /** Returns the load of the chunk at a position, including the new segment. */
+    /**
+     * Returns the fill ratio of the chunk at a position, including the new segment. For a thin segment in a tier that
+     * is short of space, returns the used share of the chunk's oversubscription limit if that is larger.
+     */
     double of(final int position) {
         final double filled = views.filledShare(position, tier, segmentMib);
         return weighsNominal ? Math.max(filled, nominalShare(index.order().chunk(position))) : filled;

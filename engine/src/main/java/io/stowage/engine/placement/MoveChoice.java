@@ -88,7 +88,7 @@ public final class MoveChoice {
     }
 
     /**
-     * Chooses the destination. {@link Placement#beginExtent} must have been called.
+     * Chooses the destination of a moved segment. {@link Placement#beginExtent} must have been called.
      *
      * @param from the source chunk's row.
      * @return the destination's row, or {@link RowTable#NONE}; the cause is then in {@link #awaited}, {@link #refusal}
@@ -114,9 +114,9 @@ public final class MoveChoice {
     }
 
     /**
-     * Chooses a destination for a segment on a failing disk, ignoring the targets, which may not suit this segment. Any
-     * chunk qualifies that is not failing or excluded from balance, preserves the spread and stays below the high-water
-     * mark.
+     * Returns the healthiest, then emptiest, destination for a segment on a failing disk, ignoring balance targets. It
+     * must be neither failing nor excluded from balance, preserve the spread over failure domains, and stay below the
+     * high-water mark. Returns {@code NONE} if there is none, or it is busy with other copies.
      */
     private int leaveFailingDisk() {
         allowKeepingSpread();
@@ -142,9 +142,10 @@ public final class MoveChoice {
     }
 
     /**
-     * Like {@link #choose}, but for a move that spreads an extent over more failure domains. The destination must stay
-     * below the high-water mark, and either be in a preferred zone that lacks its share, or improve the spread at the
-     * highest possible level.
+     * Returns the destination row for a move off chunk {@code from} that improves an extent's spread over failure
+     * domains, or {@code NONE} if the move is refused or must wait. The destination must stay below the high-water
+     * mark, and either be in a preferred zone that lacks its share, or improve the spread at the highest possible
+     * level.
      *
      * @param local the chunk on the volume's node, which is used if it qualifies, or {@link RowTable#NONE}.
      */
@@ -188,10 +189,11 @@ public final class MoveChoice {
     }
 
     /**
-     * Like {@link #choose}, but moves a replica to the node where its volume is attached. The move must preserve the
-     * spread over failure domains and the preferred zone's share.
+     * Checks a move of a replica from chunk {@code from} to the node where its volume is attached. Returns
+     * {@code local}, or {@code NONE} if the replica is already on that node, the destination is missing or busy, or the
+     * move would reduce the spread over failure domains or the preferred zone's share.
      *
-     * @param local the chunk on the volume's node, which is the only possible destination, or {@link RowTable#NONE}.
+     * @param local the destination chunk on the volume's node, or {@link RowTable#NONE}.
      */
     public int chooseForLocality(final PlacementRequest newRequest, final int from, final int local) {
         begin(newRequest, from, MovePurpose.OWN);
@@ -216,8 +218,10 @@ public final class MoveChoice {
     }
 
     /**
-     * Like {@link #choose}, but frees space for a drain on a full chunk. Among the chunks with more free space, it
-     * picks the best by spread, then disk health, then free space.
+     * Returns the destination row for a segment that leaves the full chunk {@code from} to free space for a drain, or
+     * {@code NONE} if the move is refused or must wait. Among the chunks with more free space, it picks the best by
+     * spread, then disk health, then free space. Worse spread or a degraded disk is accepted only after a plan made no
+     * progress.
      */
     public int chooseToFreeSpace(final PlacementRequest newRequest, final int from) {
         begin(newRequest, from, MovePurpose.BALANCE);
@@ -324,8 +328,9 @@ public final class MoveChoice {
     }
 
     /**
-     * Returns the emptiest chunk that can take the segment, or {@code NONE}. It tries several, because the index
-     * accounts for neither the segment's size nor clients waiting for slots.
+     * Returns the row of the emptiest chunk that has space for the segment and, if {@code needsSlot}, can run another
+     * copy. Returns {@code NONE} if a limited number of tries finds none. Several are needed, because the index
+     * accounts for neither the segment's size nor clients waiting for copy slots.
      */
     private int emptiestThatTakes(final boolean needsSlot) {
         for (int i = 0; i < RegionChoice.MAX_DRAWS / 2; i++) {
@@ -354,7 +359,11 @@ public final class MoveChoice {
         return position;
     }
 
-    /** Refuses a balance move, with a reason that shows whether another segment of the source is worth trying. */
+    /**
+     * Refuses a balance move and returns {@code NONE}. The recorded reason is {@code SIBLINGS_IN_THE_WAY} if the pool
+     * has an emptier chunk below its target load, so that another segment is worth trying, or else
+     * {@code NOTHING_TO_BALANCE}.
+     */
     private int refuseBalance() {
         whole.reset(request.pool(), order.poolStart(request.pool()), order.poolEnd(request.pool()));
         final int position = emptiestIn(whole, false);
@@ -407,7 +416,10 @@ public final class MoveChoice {
         return !spread.hasMoreSiblings(chunk, source) && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
     }
 
-    /** Returns whether the preferred zone has less than its share of segments, not counting the one being moved. */
+    /**
+     * Returns whether the request has a preferred zone that holds less than its share of the extent's segments, not
+     * counting the one being moved.
+     */
     private boolean isZoneShort() {
         return request.preferredZone() != RowTable.NONE
                 && spread.countInZone(request.preferredZone()) < PlacementRequest.shareOfZone(request.width());
@@ -422,8 +434,8 @@ public final class MoveChoice {
     }
 
     /**
-     * Returns whether the chunk will be no fuller than the source after the move. During a balance search it must be
-     * emptier by a margin.
+     * Returns whether the chunk will be no fuller than the source after the move. A balance move made during the
+     * fallback search for unreachable targets must leave it emptier by a margin.
      */
     private boolean isDownhill(final int chunk) {
         final long weight = loads.ofSegment(source, request.spaceClass(), request.segmentBytes());

@@ -122,8 +122,8 @@ public final class Placement {
     }
 
     /**
-     * Returns whether the candidate index alone decides the current extent, provided that it has a candidate. If not,
-     * all earlier grants must be written to the space tables first.
+     * Returns whether the current extent can be placed by reading only the candidate index, assuming that the index has
+     * a suitable chunk. If not, all earlier reservations must be written to the space tables first.
      */
     public boolean usesIndexOnly() {
         return choice.usesIndexOnly() && !mayHaveCriticalNodes;
@@ -143,8 +143,9 @@ public final class Placement {
     }
 
     /**
-     * Returns the level at which the next segment needs its own domain. With strict spread, this is the highest level
-     * with an unused domain in the pool, except that zones may be shared if one is preferred.
+     * Returns the topology level at which the next segment needs its own failure domain: NODE, unless the request
+     * demands strict spread. Then it is the highest level with a domain that the extent does not use yet, except that
+     * zones may be shared if one is preferred.
      */
     private int strictLevel() {
         int level = TopologyOrder.NODE;
@@ -184,7 +185,8 @@ public final class Placement {
     /**
      * Chooses the chunk of the next segment and counts it as placed.
      *
-     * @return row in the chunk table, or {@link RowTable#NONE} if no chunk is left.
+     * @return row in the chunk table, or {@link RowTable#NONE} if no chunk is suitable or the request must wait for a
+     *     copy slot.
      */
     public int next() {
         if (lastPosition != RowTable.NONE) {
@@ -232,7 +234,11 @@ public final class Placement {
         return chosen;
     }
 
-    /** Returns whether a rebuilt segment goes to its preferred chunk, either now or once that has a free slot. */
+    /**
+     * Returns whether a rebuilt segment goes to its preferred chunk. That chunk must be able to take it, and give the
+     * best spread within {@code scope}, the part of the pool to try first. If it is busy with other copies, the request
+     * must be willing to wait.
+     */
     private boolean isRenewedInPlace(final int scope) {
         final int chunk = choice.preferred();
         return chunk != RowTable.NONE
@@ -248,7 +254,10 @@ public final class Placement {
         return ChunkFilter.beforeSpace(chunks, chunk, request.pool(), tier) == ChunkFilter.NONE && isFeasible(chunk);
     }
 
-    /** Returns whether no other feasible chunk would give a better spread than this one. */
+    /**
+     * Returns whether no other feasible chunk would spread the extent over failure domains better than this one.
+     * Feasible chunks in {@code scope}, such as the preferred zone, rank above those in the rest of the pool.
+     */
     private boolean isBestSpread(final int chunk, final int scope) {
         if (request.preferredZone() != RowTable.NONE) {
             allowed.confine(scope);
@@ -290,8 +299,8 @@ public final class Placement {
     }
 
     /**
-     * Returns whether to wait for a suitable chunk that is busy with other copies instead of trying fuller chunks.
-     * Moves wait, unless they protect data.
+     * Returns whether to wait rather than try fuller chunks: a suitable chunk was busy with other copies, and the
+     * request does not restore redundancy.
      */
     private boolean waitsForSlot() {
         return lacksSlot() && !request.protects();
@@ -357,7 +366,10 @@ public final class Placement {
         return chooseIn(scope, group);
     }
 
-    /** Like {@link #choose}, but uses the currently allowed region as it is. */
+    /**
+     * Chooses a chunk of the free-space class {@code group} among those currently allowed, which must already match
+     * {@code scope}. Returns its topology position, or {@link RowTable#NONE}.
+     */
     private int chooseIn(final int scope, final int group) {
         if (group == PlacementTrace.GROUP_TIGHT) {
             return choice.isOversize() ? RowTable.NONE : chooseTight(scope);
@@ -464,14 +476,17 @@ public final class Placement {
         return order.id(position);
     }
 
-    /** Reports an item's result to the trace. */
+    /**
+     * Reports the result of one item of a placement request to the trace listener. {@code expected} and {@code found}
+     * are the figures that explain a refusal.
+     */
     public void endItem(final ResultCode result, final Reason reason, final long expected, final long found) {
         trace.onItem(result, reason, expected, found);
     }
 
     /**
-     * {@return the lowest {@link TopologyOrder} level allowed for the last segment's spread; above NODE only with
-     * strict spread}
+     * {@return the {@link TopologyOrder} level at which the last segment needed its own failure domain; above NODE only
+     * if the request demands strict spread}
      */
     public int lowestLevel() {
         return lowestLevel;
@@ -489,7 +504,10 @@ public final class Placement {
         return Math.min(request.segments(), spread.count() - request.existingCount() + unused);
     }
 
-    /** Returns whether the hard rules allow the next segment on a chunk, which must be eligible. */
+    /**
+     * Returns whether the next segment may go to a chunk: it is not excluded, is far enough from the extent's other
+     * segments, and has space. The caller must check the chunk's state, pool and tier.
+     */
     public boolean isFeasible(final int chunk) {
         return isSeparable(chunk)
                 && isSpreadEnough(chunk)
@@ -497,14 +515,17 @@ public final class Placement {
     }
 
     /**
-     * Returns the allowed chunks that share no host with a placed segment, regardless of space. The next choice
-     * restarts from the first spread step.
+     * Returns the allowed chunks that share no host with a placed segment, regardless of space. As a side effect, the
+     * next search for a chunk restarts from the widest failure domain separation.
      */
     Region separable() {
         return apartAt(TopologyOrder.NODE);
     }
 
-    /** Like {@link #separable}, but also applies strict spread. */
+    /**
+     * Returns the allowed chunks that share no failure domain of the {@link #lowestLevel} with a placed segment,
+     * regardless of space.
+     */
     Region spreadEnough() {
         return apartAt(lowestLevel);
     }
@@ -524,7 +545,10 @@ public final class Placement {
         return !request.isExcluded(chunk) && spread.isSeparate(chunk);
     }
 
-    /** Returns whether the chunk satisfies strict spread with respect to the segments placed before the latest one. */
+    /**
+     * Returns whether the chunk's failure domain at the {@link #lowestLevel} holds none of the extent's earlier
+     * segments. Always true if that level is NODE, which is checked separately.
+     */
     private boolean isSpreadEnough(final int chunk) {
         return lowestLevel == TopologyOrder.NODE || spread.isAlone(chunk, lowestLevel);
     }

@@ -12,8 +12,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Decides whether a placement whose space is already counted would still be granted. It is rejected if it breaks a hard rule, or if {@link Placement}, given the
- * other segments, would prefer another chunk for one of them. What placement decides by load and chance is not reviewed. Changes no state.
+ * Decides whether the chunks reserved in advance for an extent are still a good placement. They are rejected if they
+ * break a hard rule, or if {@link Placement}, given the other segments, would prefer another chunk for one of them.
+ * What placement decides by load and chance is not reviewed. Changes no state.
  */
 public final class PlacementCheck {
     private static final long MIXER = 0x9E37_79B9_7F4A_7C15L;
@@ -179,8 +180,9 @@ public final class PlacementCheck {
     }
 
     /**
-     * Searches for a better chunk, starting with the widest failure domain separation and relaxing it until the chunk
-     * itself or an alternative qualifies.
+     * Searches for a chunk that placement would prefer to this one, starting with the widest failure domain separation
+     * and relaxing it until the chunk itself or an alternative qualifies. If {@code belowHighWater}, only chunks below
+     * the high-water mark qualify.
      */
     private Found searchSteps(final int chunk, final boolean belowHighWater) {
         final int position = order.position(chunk);
@@ -220,8 +222,8 @@ public final class PlacementCheck {
     }
 
     /**
-     * Returns whether placement avoids the chunk: a failing disk loses every random draw, and a degraded one is not
-     * chosen for being local.
+     * Returns whether placement avoids the chunk: its disk is failing (health score 0), or it is both degraded and on
+     * the node where the volume is attached.
      */
     private boolean isAvoided(final int chunk) {
         return tables.disks.score(chunk) == 0 || (chunks.node(chunk) == localNode && tables.disks.isDegraded(chunk));
@@ -232,8 +234,8 @@ public final class PlacementCheck {
     }
 
     /**
-     * Returns whether the chunk could receive the segment. The candidate views cover only segments up to the extent
-     * size, so the space limits are checked too.
+     * Returns whether the chunk is eligible and has space for both a whole extent and the segment, which may be larger.
+     * If {@code belowHighWater}, it must also stay below the high-water mark.
      */
     private boolean isCandidate(final int position, final boolean belowHighWater) {
         final int chunk = order.chunk(position);

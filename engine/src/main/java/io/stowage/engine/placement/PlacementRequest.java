@@ -30,10 +30,11 @@ public final class PlacementRequest {
     public PlacementRequest() {}
 
     /**
-     * Resets the request for a new item.
+     * Resets the request for a new item, whose segments are of size {@code bytes}. If {@code protecting}, they restore
+     * redundancy and may use the space that new data must leave free.
      *
      * @param count the number of segments to place per extent.
-     * @param strict whether to refuse rather than share a domain while the pool has an unused one.
+     * @param strict whether to refuse rather than share a failure domain while the pool has an unused one.
      */
     public void reset(
             final int poolRow,
@@ -75,10 +76,10 @@ public final class PlacementRequest {
     }
 
     /**
-     * Requests a rebuild in place: the preferred chunk gets the segment regardless of load, unless another chunk gives
-     * a better spread.
+     * Requests a rebuild in place: the preferred chunk gets the segment regardless of load, provided that it is
+     * eligible, has space, and no other chunk gives a better spread over failure domains.
      *
-     * @param waits whether to wait for a slot on that chunk rather than go elsewhere.
+     * @param waits whether to wait if that chunk is busy with other copies, rather than go elsewhere.
      */
     public void renew(final boolean waits) {
         renews = true;
@@ -183,7 +184,10 @@ public final class PlacementRequest {
         return (excludedCount | existingCount) == 0 && preferred == RowTable.NONE && preferredZone == RowTable.NONE;
     }
 
-    /** Returns whether two requests are equivalent. Both must satisfy {@link #isUnconstrained}. */
+    /**
+     * Returns whether two requests have the same pool, space class, segment count and size, and limits. Preferred,
+     * excluded and existing locations are not compared, so neither request may have any.
+     */
     boolean isEquivalentTo(final PlacementRequest other) {
         return pool == other.pool
                 && spaceClass == other.spaceClass
@@ -194,7 +198,10 @@ public final class PlacementRequest {
                 && strictSpread == other.strictSpread;
     }
 
-    /** Returns how many of an extent's segments its preferred zone should hold: a majority, but only one of two. */
+    /**
+     * Returns how many of an extent's segments its preferred zone should hold: the smallest majority, or 1 if there are
+     * exactly two.
+     */
     static int shareOfZone(final int segments) {
         return Math.min(segments / 2 + 1, Math.max(1, segments - 1));
     }

@@ -78,12 +78,16 @@ public interface PlacementTrace {
     void onCandidate(int position, double load);
 
     /**
-     * Called when a segment has been placed, or cannot be.
+     * Called when a segment has been placed, or cannot be. {@code preferred} is true if it went to the chunk that the
+     * request preferred.
      *
      * @param chunk the chosen row, or {@link io.stowage.engine.table.RowTable#NONE} if no chunk is left.
      */
     void onChosen(int chunk, boolean preferred);
 
-    /** Called when a request item has been decided. All calls since the previous item belong to it. */
+    /**
+     * Called when a request item has been granted or refused. All calls since the previous item belong to it.
+     * {@code expected} and {@code found} are the figures that explain a refusal.
+     */
     void onItem(ResultCode result, Reason reason, long expected, long found);
 }

@@ -34,7 +34,10 @@ public final class RefusalReason {
 
     private final boolean[] isExcluded;
 
-    /** The last refused request of this command, cached until something is granted. */
+    /**
+     * The last refused request of this command. Its reason is reused for an equal request, unless {@link #invalidate}
+     * was called since.
+     */
     private final PlacementRequest last = new PlacementRequest();
 
     private boolean isForecastValid;
@@ -57,9 +60,10 @@ public final class RefusalReason {
     }
 
     /**
-     * Starts a command.
+     * Prepares to explain the refusals of a new command, and discards the cached results.
      *
-     * @param reporterRow the extent manager's row if it sent the command itself, or else {@link RowTable#NONE}.
+     * @param reporterRow the extent manager's row if it sent the command itself, so that its reports do not count as
+     *     overdue, or else {@link RowTable#NONE}.
      */
     public void begin(final int reporterRow, final long nowMs) {
         reporter = reporterRow;
@@ -72,7 +76,10 @@ public final class RefusalReason {
         isForecastValid = false;
     }
 
-    /** Returns why {@code count} extents of a request do not fit in the current state. Equal items reuse the result. */
+    /**
+     * Returns why {@code count} extents of a request do not fit in the current state. The result is reused for
+     * consecutive equal requests that name no chunk or zone.
+     */
     public Reason of(final PlacementRequest refused, final int count) {
         if (!isForecastValid
                 || last.pool() != refused.pool()
@@ -172,7 +179,10 @@ public final class RefusalReason {
         return missing <= 0;
     }
 
-    /** Returns how many segments a position range can take, up to one per extent. */
+    /**
+     * Returns how many of the request's segments the failure domain in a position range can take under an assumption,
+     * at most one per requested extent.
+     */
     private long segmentsOn(final int start, final int end, final Assumption assumed) {
         long segments = 0;
         for (int position = start; position < end && segments < extents; position++) {
@@ -198,8 +208,8 @@ public final class RefusalReason {
     }
 
     /**
-     * Returns the first position of a chunk's domain within the request's pool, or {@link RowTable#NONE}. The chunk may
-     * be in another pool.
+     * Returns the first topology position of a chunk's failure domain within the request's pool, or
+     * {@link RowTable#NONE} if that domain has no chunk there. The chunk itself may be in another pool.
      */
     private int startOf(final int chunk, final int level) {
         if (level == CHUNKS) {

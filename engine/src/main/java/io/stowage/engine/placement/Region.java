@@ -236,8 +236,8 @@ final class Region {
     }
 
     /**
-     * Draws two positions, like two calls of {@link #draw}, and returns the less loaded one. Usually the first batch of
-     * tries yields both.
+     * Draws two chunks at random, weighted by capacity, and returns the position of the less loaded one, or
+     * {@link RowTable#NONE} if the region has no candidate.
      */
     int drawLessLoaded(final Load load) {
         final long drawn = cluster.random();
@@ -254,7 +254,10 @@ final class Region {
         return first == RowTable.NONE ? RowTable.NONE : load.lessLoaded(first, draw());
     }
 
-    /** Makes one batch of rejection-sampling tries, so that their cache misses overlap. */
+    /**
+     * Picks four random positions in the region, accepts each with a probability proportional to its weight, and stores
+     * the outcome in {@code tries} and {@code hits}. Batching lets their cache misses overlap.
+     */
     private void tryGroup() {
         final long drawn = cluster.drawMany(TRIES / 2);
         final long drawn01 = ClusterTable.random(drawn, 0);
@@ -294,8 +297,9 @@ final class Region {
     }
 
     /**
-     * Draws by searching for a random cumulative weight. If the region is empty it rewinds the generator, because an
-     * explaining engine tries empty steps that a serving one skips.
+     * Draws a chunk's position by searching for a random cumulative weight. If the region has no candidate, returns
+     * {@code NONE} and rewinds the random generator to {@code drawnBefore}, because a traced replay tries empty regions
+     * that normal placement skips.
      */
     private int search(final long drawnBefore) {
         if (weigh() == 0) {
@@ -340,7 +344,10 @@ final class Region {
         return best;
     }
 
-    /** Returns how many excluded chunks have space for a segment. The view must be open in the free-space index. */
+    /**
+     * Returns how many chunks in the region's excluded ranges could take a segment of size {@code bytes} under the
+     * space limits of the candidate set {@code view}, which must be open in {@code values}.
+     */
     int countExcluded(final FreeSpaceIndex values, final int view, final long bytes) {
         int found = 0;
         for (int i = 0; i < count; i++) {
@@ -349,7 +356,10 @@ final class Region {
         return found;
     }
 
-    /** Returns whether any chunk of the region is eligible for the view's tier, regardless of free space. */
+    /**
+     * Returns whether any chunk of the region is in a state that allows new segments and offers the tier of the
+     * candidate set {@code view}, regardless of free space.
+     */
     boolean takesSegments(final int view) {
         int from = low;
         for (int i = 0; i <= count; i++) {

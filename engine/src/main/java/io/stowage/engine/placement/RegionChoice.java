@@ -89,7 +89,10 @@ public final class RegionChoice {
         return lacksSlot;
     }
 
-    /** Returns how many suitable chunks found for the current extent were at their limit of concurrent copies. */
+    /**
+     * Returns how many suitable chunks found for the current extent were at their limit of concurrent copies, up to
+     * {@link #MAX_DRAWS}.
+     */
     int busyCount() {
         return busyCount;
     }
@@ -99,8 +102,8 @@ public final class RegionChoice {
     }
 
     /**
-     * Returns whether the candidate index alone decides, provided that it has a candidate. If not, {@code space.Grant}
-     * must bring the tables up to date first.
+     * Returns whether the chunk can be chosen by reading only the candidate index, assuming that the index has a
+     * suitable one. If not, {@code space.Grant} must write its deferred reservations to the tables first.
      */
     boolean usesIndexOnly() {
         return load.isPlain() && preferred == RowTable.NONE && !isOversize && !isTraced;
@@ -197,8 +200,8 @@ public final class RegionChoice {
     }
 
     /**
-     * Draws candidates for a segment larger than an extent. If no drawn chunk has enough space, it tries the one with
-     * the most.
+     * Sets {@code best} to the least loaded of a few random chunks of the candidate set {@code view} that have space
+     * for a segment larger than an extent. If no drawn chunk has enough, it tries the one with the most free space.
      */
     private void drawOversize(final int view, final boolean belowHighWater) {
         int found = 0;
@@ -222,8 +225,9 @@ public final class RegionChoice {
     }
 
     /**
-     * Picks the best of several random chunks that can run one more copy. If there is none, it tries the chunks that
-     * are running the fewest copies.
+     * Sets {@code best} to the least loaded of several random chunks of the candidate set {@code view} that can run one
+     * more copy. If there is none, it tries the chunks that are running the fewest copies, and sets {@code lacksSlot}
+     * if it found only busy ones.
      */
     private void drawWithSlot(final int view, final boolean belowHighWater) {
         if (region.weigh() == 0) {
@@ -255,7 +259,10 @@ public final class RegionChoice {
         lacksSlot = best == RowTable.NONE && busyCount > 0;
     }
 
-    /** Tries the chunk with the most free space, after all chunks tried so far were too small for the segment. */
+    /**
+     * Chooses the region's chunk with the most free space under the limits of the candidate set {@code view}, if the
+     * segment fits and the chunk can run another copy. Called when all chunks tried so far were too small.
+     */
     private void considerEmptiestWithSlot(final int view, final boolean belowHighWater) {
         freeSpace.open(view);
         final int emptiest = region.positionOfMax(freeSpace.tree(), view);

@@ -27,7 +27,10 @@ public final class Speculation {
         this.placement = placement;
     }
 
-    /** Records a granted request as the prediction for the next one, unless it names specific chunks or a zone. */
+    /**
+     * Makes a granted request the one whose placement is precomputed while the engine is idle. A request that names
+     * specific chunks or a zone is ignored.
+     */
     public void expect(final PlacementRequest granted) {
         if (granted.isUnconstrained() && !(isExpecting && expected.isEquivalentTo(granted))) {
             expected.reset(
@@ -42,8 +45,8 @@ public final class Speculation {
     }
 
     /**
-     * Precomputes a placement, at most once after each command. Does nothing if the candidate index is stale, or does
-     * not suffice for the choice.
+     * Precomputes the chunks for the predicted next request, at most once after each command. Does nothing if there is
+     * no prediction, or the candidate index is stale or does not suffice for the choice.
      *
      * @return whether this call computed a placement.
      */

@@ -67,12 +67,15 @@ final class Spread {
         separateNodes = nodesApart;
     }
 
-    /** Records a segment on a chunk. */
+    /** Records that the extent has a segment on a chunk, so that later segments avoid its failure domains. */
     void add(final int chunk) {
         add(chunk, chunks.pool(chunk) == pool ? order.position(chunk) : RowTable.NONE);
     }
 
-    /** Records a segment on a chunk. The position is {@code NONE} if the chunk is in another pool. */
+    /**
+     * Records that the extent has a segment on a chunk, so that later segments avoid its failure domains. The topology
+     * position is {@code NONE} if the chunk is in another pool.
+     */
     void add(final int chunk, final int position) {
         placed[count] = chunk;
         positions[count] = position;
@@ -101,8 +104,8 @@ final class Spread {
     }
 
     /**
-     * Returns the domain key for a segment in another pool: the domain's first position in this pool, or a unique
-     * negative value if it has none.
+     * Returns a key for the failure domain, at topology level {@code at}, of a segment in another pool: the domain's
+     * first position in this pool, or a unique negative value if it has no chunk here.
      */
     private int keyOfForeign(final int at, final int segment) {
         final int node = chunks.node(placed[segment]);
@@ -110,7 +113,10 @@ final class Spread {
         return start < order.endOf(pool, node, at) ? start : -2 - keyOf(at, node);
     }
 
-    /** Adds a domain when its first segment is counted. */
+    /**
+     * Starts a segment count of zero for the failure domain {@code key} at topology level {@code at}. A negative key
+     * denotes a domain with no chunk in the pool.
+     */
     private void addDomain(final int at, final int key) {
         final int domain = domains[at]++;
         final boolean isInPool = key >= 0;
@@ -120,8 +126,8 @@ final class Spread {
     }
 
     /**
-     * Returns the first position of a segment's domain. It equals the end position if the domain has no chunk in the
-     * pool.
+     * Returns the first position of a segment's failure domain at topology level {@code at}. It equals the end position
+     * if the domain has no chunk in the pool.
      */
     private int startOf(final int at, final int segment) {
         return positions[segment] == RowTable.NONE
@@ -136,7 +142,8 @@ final class Spread {
     }
 
     /**
-     * Returns a pool-independent key for a node's domain at a level. A node without a brick counts as its own brick.
+     * Returns a pool-independent key for a node's failure domain at topology level {@code at}. A node without a brick
+     * counts as its own brick.
      */
     private int keyOf(final int at, final int node) {
         return switch (at) {
@@ -148,18 +155,18 @@ final class Spread {
         };
     }
 
-    /** Returns the number of segments recorded. */
+    /** Returns the number of the extent's segments added so far, including those that already existed. */
     int count() {
         return count;
     }
 
-    /** Returns how many of the pool's domains at a level hold a segment. */
+    /** Returns how many of the pool's failure domains at topology level {@code at} hold a segment of the extent. */
     int domains(final int at) {
         indexLevel(at);
         return domainsInPool[at];
     }
 
-    /** Returns the number of segments in a zone. */
+    /** Returns the number of the extent's segments in a zone. */
     int countInZone(final int zone) {
         int found = 0;
         for (int i = 0; i < count; i++) {
@@ -178,7 +185,7 @@ final class Spread {
         return true;
     }
 
-    /** Returns whether the chunk's domain at a level holds no segment of the extent. */
+    /** Returns whether the chunk's failure domain at topology level {@code at} holds no segment of the extent. */
     boolean isAlone(final int chunk, final int at) {
         final int domain = keyOf(at, chunks.node(chunk));
         for (int i = 0; i < count; i++) {
@@ -189,19 +196,28 @@ final class Spread {
         return true;
     }
 
-    /** Excludes, at every level, the domains with more siblings than the given chunk's domain. */
+    /**
+     * Removes from {@code allowed}, at every topology level, the failure domains that hold more of the extent's
+     * segments than the chunk's domain.
+     */
     void excludeWorse(final Region allowed, final int chunk) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
             excludeWorse(allowed, chunk, at);
         }
     }
 
-    /** Excludes the domains of one level with more siblings than the given chunk's domain. */
+    /**
+     * Removes from {@code allowed} the failure domains of topology level {@code at} that hold more of the extent's
+     * segments than the chunk's domain.
+     */
     void excludeWorse(final Region allowed, final int chunk, final int at) {
         excludeBeyond(allowed, at, siblingsInDomain(chunk, at));
     }
 
-    /** Excludes the domains of one level with at least as many siblings as the given chunk's domain. */
+    /**
+     * Removes from {@code allowed} the failure domains of topology level {@code at} that hold at least as many of the
+     * extent's segments as the chunk's domain. Domains that hold none always remain.
+     */
     void excludeUnlessBetter(final Region allowed, final int chunk, final int at) {
         excludeBeyond(allowed, at, siblingsInDomain(chunk, at) - 1);
     }
@@ -215,7 +231,10 @@ final class Spread {
         }
     }
 
-    /** Returns whether, at any level, the domain of {@code chunk} holds more siblings than that of {@code other}. */
+    /**
+     * Returns whether, at any topology level, the failure domain of {@code chunk} holds more of the extent's segments
+     * than that of {@code other}.
+     */
     boolean hasMoreSiblings(final int chunk, final int other) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
             if (hasMoreSiblings(chunk, other, at)) {
@@ -225,7 +244,10 @@ final class Spread {
         return false;
     }
 
-    /** Returns whether, at one level, the domain of {@code chunk} holds more siblings than that of {@code other}. */
+    /**
+     * Returns whether, at topology level {@code at}, the failure domain of {@code chunk} holds more of the extent's
+     * segments than that of {@code other}.
+     */
     boolean hasMoreSiblings(final int chunk, final int other, final int at) {
         return siblingsInDomain(chunk, at) > siblingsInDomain(other, at);
     }
@@ -249,7 +271,10 @@ final class Spread {
         restrict(allowed);
     }
 
-    /** Sets the region to the allowed chunks whose domain at the given level holds no segment. */
+    /**
+     * Sets the region to the allowed chunks whose failure domain at {@code lowestLevel} holds no segment of the extent.
+     * At NODE level, if segments may share a node, only the occupied chunks are excluded.
+     */
     void separate(final Region allowed, final int lowestLevel) {
         level = lowest(lowestLevel);
         bound = NO_BOUND;
@@ -265,8 +290,8 @@ final class Spread {
     }
 
     /**
-     * Sets the region to the chunks with the next best failure domain separation. Returns false if none remains at or
-     * above {@code lowestLevel}.
+     * Sets the region to the allowed chunks with the next best failure domain separation. Returns false if none remains
+     * at or above {@code lowestLevel}, or if no segment is placed yet, so that there is nothing to relax.
      */
     boolean next(final Region allowed, final int lowestLevel) {
         if (count == 0) {
@@ -297,7 +322,10 @@ final class Spread {
         return level;
     }
 
-    /** Returns the smallest segment count above {@code beyond} among a level's domains, or {@link #NO_BOUND}. */
+    /**
+     * Returns the smallest number above {@code beyond} of the extent's segments in any one failure domain of topology
+     * level {@code at}, or {@link #NO_BOUND} if no domain holds more than {@code beyond}.
+     */
     private int nextBound(final int at, final int beyond) {
         indexLevel(at);
         int next = NO_BOUND;
@@ -316,8 +344,8 @@ final class Spread {
     }
 
     /**
-     * Excludes from the region, for each newly added segment, the largest domain that the current step must avoid
-     * because of it.
+     * For each segment added since the last call, excludes its failure domain at the current search level from the
+     * region. Excludes the enclosing domain instead if that holds more than {@code bound} segments.
      */
     private void excludeOccupied() {
         if (level != TopologyOrder.ZONE) {

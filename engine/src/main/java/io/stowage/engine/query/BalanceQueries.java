@@ -29,7 +29,8 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
 /**
- * Answers queries about the state and targets of balance. Each reply recomputes the targets, which scans every chunk.
+ * Answers queries about the progress of rebalancing and each chunk's target fill. Each reply recomputes the targets,
+ * which scans every chunk.
  */
 final class BalanceQueries {
     /** The schema version that added the {@code WAITS_FOR_*} states. Older clients get STARTING instead. */

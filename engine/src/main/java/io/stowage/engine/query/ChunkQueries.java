@@ -114,8 +114,8 @@ final class ChunkQueries {
     }
 
     /**
-     * Writes the chunk's I/O load, or marks it unknown. An unresponsive chunk's values are outdated, and older daemons
-     * send zeros if they do not measure.
+     * Writes the chunk's I/O rates into its reply row. Marks them unknown if the chunk is not sending keepalives, or if
+     * they are all zero and its daemon does not state that it measures them.
      */
     private void encodeLoad(final ChunksReplyEncoder.RowsEncoder row, final int chunk) {
         final int health = chunks.health(chunk);
@@ -171,8 +171,8 @@ final class ChunkQueries {
     }
 
     /**
-     * Returns whether a chunk's tier is listed: it is offered, or still has space counted. The index combines the chunk
-     * row and the tier.
+     * Returns whether a chunk's tier appears in the space listing: the chunk offers it, or still has space counted
+     * there. {@code index} is {@code chunkRow * TIERS + tier}.
      */
     private boolean hasTier(final int index) {
         final int chunk = index / SpaceClass.TIERS;

@@ -40,8 +40,9 @@ final class DrainFillBound {
     }
 
     /**
-     * Returns the bound in parts per million, for the most recently computed targets. Returns {@code NOT_KNOWN} if a
-     * chunk may become full, because its segments can then go to any other chunk.
+     * Returns an upper bound, in parts per million, on the fill of the pool's fullest chunk after the drain that
+     * {@code targets} was computed for. Returns {@code NOT_KNOWN} if data must move and either no chunk remains or one
+     * may become full, because segments can then go anywhere.
      */
     long ppm(final int pool, final BalanceTargets targets) {
         long totalBytes = 0;

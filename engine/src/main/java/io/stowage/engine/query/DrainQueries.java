@@ -145,7 +145,7 @@ final class DrainQueries {
         replies.send(query, drainReply.encodedLength());
     }
 
-    /** Answers a {@code RemovalQuery}, a short form of the drain query for one chunk. */
+    /** Answers a query for how much data one chunk holds and whether it can be moved elsewhere. Removes nothing. */
     void removal(final CommandContext query) {
         removalQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
         clear();
@@ -268,8 +268,8 @@ final class DrainQueries {
     }
 
     /**
-     * Returns the free space missing to preserve zone and rack spread. Less than half an extent is treated as rounding
-     * error.
+     * Returns the additional free bytes that the drain needs to keep extents spread over zones and racks. Returns 0
+     * below feature level 4, or if it is less than half an extent, which is rounding error.
      */
     private long spreadMissingBytes() {
         if (cluster.level() < FeatureLevel.V0_4) {
@@ -281,7 +281,10 @@ final class DrainQueries {
         return bytes < config.value(Setting.EXTENT_BYTES) / 2 ? 0 : bytes;
     }
 
-    /** Computes the drain's feasibility and missing space from the latest targets and headroom measurement. */
+    /**
+     * Sets {@code feasibility} and {@code missingBytes} for the drain. The balance targets and the headroom must have
+     * been computed for its pool and tier.
+     */
     private void evaluate(final long nowMs) {
         if (cluster.level() >= FeatureLevel.V0_4) {
             feasibility = bounds.evaluate(leaves, nowMs);
@@ -297,7 +300,10 @@ final class DrainQueries {
         return headroom.missingBytes() == 0 && hosts() >= Math.max(1, headroom.widest());
     }
 
-    /** Returns whether the drain is known to be feasible, which it always is if the chunks are empty. */
+    /**
+     * Returns true if the chunks to drain are empty ({@code heldBytes} is 0), or the last evaluation found the drain
+     * certain to succeed.
+     */
     private boolean isFeasible(final long heldBytes) {
         return heldBytes == 0 || feasibility == Feasibility.YES;
     }
@@ -306,7 +312,10 @@ final class DrainQueries {
         return headroom.eligibleDomains(RebuildHeadroom.nodesApart(config) ? NODE : CHUNK);
     }
 
-    /** Returns whether the drain leaves the widest extents fewer domains of a level to spread over. */
+    /**
+     * Returns whether the failure domains of this topology level that remain after the drain are fewer than both those
+     * that hold data now and the segments of the widest extent.
+     */
     private boolean losesDomainsAt(final int level) {
         int now = 0;
         int afterwards = 0;

@@ -160,8 +160,9 @@ final class ExtentManagerQueries {
     }
 
     /**
-     * Returns the most commands of a kind that the extent manager can be running. From feature level 3 on, a quota
-     * counts above a lowered limit only if that many were reported as running.
+     * Returns the most sinks or elevates (moves between tiers) that the extent manager can be running under the quotas
+     * granted to it. From feature level 3 on, each quota is capped at the larger of the configured limit and the number
+     * reported as running.
      */
     private int quotasOf(final int em, final CommandKind kind) {
         final long limit =
@@ -186,8 +187,8 @@ final class ExtentManagerQueries {
     }
 
     /**
-     * Returns the fewest segments that any of the extent manager's extents on a chunk may have, or 0 if unknown. This
-     * is tracked only per pool and tier.
+     * Returns a lower bound on the total number of segments of any extent that the extent manager has on this chunk; 0
+     * if it has none or the number is unknown. Extent widths are tracked only per pool and tier.
      */
     private int narrowestOn(final int em, final int chunk) {
         long all = 0;

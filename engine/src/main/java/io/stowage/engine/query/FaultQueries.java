@@ -77,8 +77,8 @@ final class FaultQueries {
     }
 
     /**
-     * Adds faults for clients that have not reported since a restore. They are derived from the tables, because no
-     * message arrives to renew them.
+     * Adds to {@code target} a fault for each extent manager that has not reported since a backup was restored, and one
+     * summary fault while any such report or a chunk's keepalive is outstanding.
      */
     private void addRestore(final Troubles target, final long nowMs) {
         int outdated = 0;

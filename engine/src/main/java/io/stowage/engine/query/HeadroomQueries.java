@@ -27,8 +27,8 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
 /**
- * Answers queries for the losses that each pool could rebuild and the data that still fits. Scans every chunk for each
- * tier.
+ * Answers queries for how many chunks, nodes, bricks, racks or zones each pool could lose and still rebuild, and how
+ * much new data fits. Scans every chunk for each tier.
  */
 final class HeadroomQueries {
     private static final int CHUNK = 0;
@@ -92,7 +92,10 @@ final class HeadroomQueries {
         replies.send(command, reply.encodedLength());
     }
 
-    /** Marks the pool and tier combinations that have capacity, and returns the number of combinations. */
+    /**
+     * Marks in {@code hasCapacity} the pool and tier combinations that have capacity. Returns the total number of
+     * combinations, marked or not.
+     */
     private int findCapacity() {
         final int rowCount = pools.highWater() * SpaceClass.TIERS;
         for (int row = 0; row < rowCount; row++) {

@@ -61,8 +61,8 @@ final class LeavingSegments {
     }
 
     /**
-     * Counts reported segments by chunk lookup or by scanning the extent manager's rows, whichever is shorter. One lost
-     * disk must not cause a scan of all rows in a large cluster.
+     * Adds up the segments that the extent manager has reported on LOST or REMOVING chunks. Looks up those chunks or
+     * scans its whole report, whichever is cheaper, so that one lost disk causes no long scan in a large cluster.
      */
     private void countReported(final int em) {
         if (leavingCount * SpaceClass.COUNT < ems.spaceRows(em)) {

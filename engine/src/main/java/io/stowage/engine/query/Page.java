@@ -15,9 +15,10 @@ final class Page {
     private int next;
 
     /**
-     * Selects the rows of a page.
+     * Selects one page of the rows below {@code highWater} that match {@code isUsed}, and sets the next cursor, which
+     * is 0 after the last page. Each row takes {@code entryLength} bytes of the reply.
      *
-     * @param after the query's cursor, or 0 for the first page.
+     * @param after the row to start at, inclusive.
      * @param pageSize the maximum number of entries, or 0 for as many as fit.
      */
     void select(

@@ -22,7 +22,7 @@ import io.stowage.engine.table.RowTable;
 
 /**
  * Answers queries for how many placements an extent manager may reserve in advance (prefetch), and which of them it
- * must release. For a kind of extent that cannot be granted, the allowance is 0; a reservation request returns the
+ * must release. For a kind of extent that cannot be granted, the number is 0; only a reservation request returns the
  * reason.
  */
 final class PrefetchQueries {
@@ -126,8 +126,8 @@ final class PrefetchQueries {
     }
 
     /**
-     * Fills in the placement request from a query's parameters. Returns false if they are invalid or the licence has
-     * expired.
+     * Fills in the placement request for an extent with {@code width} segments of {@code bytes} each. Returns false if
+     * a parameter is invalid or the licence has expired.
      */
     private boolean describe(
             final long poolId, final int spaceClass, final int width, final long bytes, final long nowMs) {

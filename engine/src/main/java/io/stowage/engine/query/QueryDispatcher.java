@@ -101,7 +101,10 @@ public final class QueryDispatcher {
         memberListQueries.statusOfHost(host);
     }
 
-    /** Answers a query. */
+    /**
+     * Answers a query, or refuses one that is malformed or meant for another cluster. {@code commandCount}, the number
+     * of log entries applied, is shown in status replies.
+     */
     public void dispatch(final CommandContext query, final long commandCount) {
         final Reason fault = CommandShape.check(query.buffer(), 0, query.length());
         if (fault != Reason.NONE) {

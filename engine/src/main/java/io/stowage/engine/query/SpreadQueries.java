@@ -109,8 +109,9 @@ final class SpreadQueries {
     }
 
     /**
-     * Marks the pool tiers in which the extent manager is known to have data, without scanning its rows. Returns true
-     * if all tiers with capacity are then marked, as in most clusters.
+     * Flags in {@code isUnreported} the pool tiers in which the extent manager has recorded extent widths, and all with
+     * capacity if its space report is missing. Returns true if every tier with capacity is then flagged, so that its
+     * data need not be scanned.
      */
     private boolean markKnownTiers(final int em) {
         boolean isAllMarked = true;

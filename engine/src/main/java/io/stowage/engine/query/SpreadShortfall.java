@@ -48,8 +48,8 @@ final class SpreadShortfall {
     }
 
     /**
-     * Returns the stored bytes that cannot keep their spread at a {@link TopologyOrder} level, based on the latest
-     * targets.
+     * Estimates how many drained bytes will find no free space that keeps extents of {@code width} segments spread over
+     * the domains of a {@link TopologyOrder} level. Uses the latest balance targets.
      */
     long missingBytes(final int level, final int width) {
         collect(level);
@@ -92,8 +92,8 @@ final class SpreadShortfall {
     }
 
     /**
-     * Returns whether the chunk's free space counts. It does even if the chunk is unresponsive or in maintenance,
-     * because a drain waits for it.
+     * Returns whether a drain can count on the chunk's free space: false only if it reports a warning or is isolated
+     * for a reason other than maintenance. A drain waits for a chunk that is unresponsive or in maintenance.
      */
     private boolean isUsableEventually(final int chunk) {
         return chunks.health(chunk) != Health.WARNING.value()
@@ -101,8 +101,8 @@ final class SpreadShortfall {
     }
 
     /**
-     * Returns the domain with the largest product of data and free space, apart from the first {@code count} blocking
-     * ones, or {@link RowTable#NONE} if none has both.
+     * Returns the failure domain with the largest product of stored and spare bytes, skipping the {@code count} domains
+     * already in {@code blocking}; {@link RowTable#NONE} if no other has both.
      */
     private int mostBlocked(final int count) {
         int most = RowTable.NONE;
@@ -122,8 +122,9 @@ final class SpreadShortfall {
     }
 
     /**
-     * Estimates the drained bytes that have a sibling in each of the first {@code count} blocking domains and do not
-     * fit in their own.
+     * Estimates the drained bytes that do not fit in their own failure domain, and cannot go to any of the first
+     * {@code count} domains in {@code blocking} because their extent has a segment in each. {@code width} is the
+     * segments per extent, and {@code total} the bytes stored in all domains.
      */
     private long overflow(final int count, final int width, final long total) {
         double overflow = 0;

@@ -3,9 +3,10 @@ package io.stowage.engine.query;
 import io.stowage.engine.state.ClusterTable;
 
 /**
- * Estimates a range for the remaining time of a drain or balance run. At first it uses slot counts and past copy times,
- * and later also the observed rate. The range extends further up than down, because the end is slower, when few chunks
- * or extent managers are still working. {@code stowage bench rebalance} measures how often it is right.
+ * Estimates a range for the remaining time of a drain or rebalance. At first it uses the number of concurrent copies
+ * and past copy times, and later also the observed rate. The range extends further up than down, because the end is
+ * slower, when few chunks or extent managers are still working. {@code stowage bench rebalance} measures how often it
+ * is right.
  */
 final class TimeLeft {
     /** The observed rate is used once the total divided by this has moved. */
@@ -29,10 +30,11 @@ final class TimeLeft {
     }
 
     /**
-     * Computes the range; both ends are 0 if it is unknown.
+     * Sets the shortest and longest expected time to move {@code leftBytes}, given that {@code movedBytes} took
+     * {@code runningMs}. Both are 0 if nothing is left or there is no basis for an estimate.
      *
      * @param rounds the successive rounds of copies that the busiest chunk still needs.
-     * @param waitMs a fixed delay added to the upper end.
+     * @param waitMs a fixed delay added to the longest time.
      */
     void estimate(
             final long leftBytes, final long movedBytes, final long runningMs, final long rounds, final long waitMs) {

@@ -42,8 +42,8 @@ public final class ExtentManagerLiveness {
     }
 
     /**
-     * Returns the time until the extent manager's slots (permits to run copies) expire: 0 if it is responsive or holds
-     * none, or -1 if they never do.
+     * Returns the time until the extent manager's slots (permits to run copies) expire, at least 1 ms. Returns 0 if it
+     * is responsive or holds none; otherwise -1 below feature level 3, where slots never expire.
      */
     public long slotExpiryInMs(final int em, final long nowMs) {
         if (!holdsSlots(em) || unresponsiveMs(em, nowMs) == 0) {

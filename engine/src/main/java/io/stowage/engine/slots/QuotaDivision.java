@@ -18,10 +18,7 @@ final class QuotaDivision {
      */
     private static final long QUANTUM_MS = 10_000;
 
-    /**
-     * Sets how many concurrent commands a quota allows, and raises the upper bound on its running commands if
-     * necessary.
-     */
+    /** Receives a new limit on the concurrent commands of the extent manager that owns a quota table row. */
     @FunctionalInterface
     interface Changes {
         void allow(int row, int commands);
@@ -58,8 +55,9 @@ final class QuotaDivision {
     }
 
     /**
-     * Reduces the extent managers' concurrency allowances to a total of {@code limit}, even if that leaves some with
-     * none.
+     * Reduces how many concurrent commands of a {@code kind} the extent managers may run on a chunk, or cluster-wide,
+     * to a total of at most {@code limit}. The largest shares are cut first, to zero if necessary. Each cut is applied
+     * through {@code changes}.
      */
     void cutTo(final int chunk, final int kind, final int limit, final Changes changes) {
         final int first = rows.firstSharing(chunk, kind);
@@ -105,8 +103,9 @@ final class QuotaDivision {
     }
 
     /**
-     * Returns the quota row that has waited longest with an allowance of zero, if the shared limit permits giving it
-     * one command. Otherwise returns {@link #NO_ROW}.
+     * Returns the quota row of the extent manager that has waited longest without being allowed any command, if the
+     * shared concurrency limit permits giving it one. Otherwise returns {@link #NO_ROW}. {@code first} heads the list
+     * of rows that share the limit.
      */
     private int longestStarving(final int first) {
         int longest = NO_ROW;
@@ -118,7 +117,10 @@ final class QuotaDivision {
         return longest != NO_ROW && (free > 0 || (free == 0 && rows.bound(longest) > 0)) ? longest : NO_ROW;
     }
 
-    /** Compares two rows by time and then by extent manager, so that the result does not depend on their list order. */
+    /**
+     * Returns whether the quota {@code row} has been waiting for, or holding, its permits longer than {@code other}.
+     * Ties go to the lower extent manager row, so that the result does not depend on list order.
+     */
     private boolean isEarlier(final int row, final int other) {
         return rows.sinceMs(row) < rows.sinceMs(other)
                 || (rows.sinceMs(row) == rows.sinceMs(other) && rows.em(row) < rows.em(other));
@@ -141,7 +143,10 @@ final class QuotaDivision {
         }
     }
 
-    /** Returns the row with the largest unmet demand. Ties go to the earliest. */
+    /**
+     * Returns the quota row, in the list starting at {@code first}, whose running and waiting commands most exceed what
+     * it is allowed, or {@link #NO_ROW} if none does. Ties go to the oldest timestamp.
+     */
     private int largestDemand(final int first) {
         int largestDemand = NO_ROW;
         for (int row = first; row != NO_ROW; row = rows.nextSharing(row)) {
@@ -154,9 +159,10 @@ final class QuotaDivision {
     }
 
     /**
-     * Returns the quota row that should give up a concurrency permit: the one with the most, with ties going to the
-     * longest holder. Unless over the limit, a last permit is taken only after it has been used, or it would circulate
-     * forever.
+     * Returns the quota row, in the list starting at {@code first}, that should give up a concurrency permit, or
+     * {@link #NO_ROW}. It is the one with the most permits; ties go to the longest holder. Unless {@code isOverLimit},
+     * a last permit is taken only if it is in use and has been held for {@link #QUANTUM_MS}, or it would circulate
+     * unused.
      */
     private int holder(final int first, final boolean isOverLimit) {
         int holder = NO_ROW;

@@ -66,7 +66,10 @@ public final class Quotas implements QuotaDivision.Changes {
         return (int) Math.min(config.value(Setting.ELEVATE_LIMIT), bound == 0 ? Long.MAX_VALUE : bound - 1);
     }
 
-    /** Stores the running and waiting commands from a heartbeat, and redistributes the affected quotas. */
+    /**
+     * Stores how many moves between tiers an extent manager's heartbeat reports as running and waiting, and divides the
+     * affected concurrency limits among the extent managers again.
+     */
     public void report(final CommandContext from, final int em, final EmHeartbeatDecoder.QuotasDecoder reported) {
         command = from;
         senderEm = em;
@@ -83,8 +86,8 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /**
-     * Returns the table row of the chunk that a quota applies to. Returns {@code CLUSTER} for moves up to the
-     * PERFORMANCE tier, whose quota is cluster-wide.
+     * Returns the table row of the chunk with this ID, or {@code NONE} if it is unknown. Returns {@code CLUSTER} if
+     * {@code kind} is a move up to the PERFORMANCE tier, whose concurrency limit is cluster-wide.
      */
     private int chunkOf(final int kind, final int id) {
         return kind == CommandKind.ELEVATE.value() ? CLUSTER : chunks.findById(id);
@@ -119,7 +122,10 @@ public final class Quotas implements QuotaDivision.Changes {
         rows.reported(row, runs, waits);
     }
 
-    /** Returns whether a heartbeat acknowledges the latest allowance change, so that no older one can take effect. */
+    /**
+     * Returns whether {@code seen}, the change number in a heartbeat, is that of the latest change to the quota row's
+     * concurrency limit. If so, no older limit can take effect.
+     */
     private boolean isAcknowledged(final int row, final long seen) {
         return seen == rows.change(row);
     }
@@ -147,8 +153,8 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /**
-     * Sends a changed allowance to its extent manager as an event. The sender of the current heartbeat gets it in the
-     * reply instead.
+     * Sends an event to the extent manager of a quota row, with the number of concurrent moves between tiers that it
+     * may now run.
      */
     private void sendAllowance(final int row) {
         allowanceEvent
@@ -171,7 +177,10 @@ public final class Quotas implements QuotaDivision.Changes {
         return rows.chunk(row) == CLUSTER ? 0 : chunks.id(rows.chunk(row));
     }
 
-    /** Appends to a heartbeat reply the allowances that the extent manager listed but has not yet received. */
+    /**
+     * Appends to a heartbeat reply how many concurrent moves between tiers the extent manager may run, for each quota
+     * in {@code reported} whose latest change it has not seen.
+     */
     public void appendAllowances(
             final int em, final EmHeartbeatDecoder.QuotasDecoder reported, final EmHeartbeatReplyEncoder reply) {
         final EmHeartbeatReplyEncoder.QuotasEncoder quotas = reply.quotasCount(reported.count());
@@ -201,14 +210,19 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Deletes all quotas of a removed extent manager. */
+    /**
+     * Deletes a removed extent manager's shares of the limits on concurrent moves between tiers, without notifying it.
+     */
     public void removeAll(final int em) {
         while (ems.firstQuota(em) != RowTable.NONE) {
             rows.remove(ems, ems.firstQuota(em));
         }
     }
 
-    /** Revokes all quotas of an unresponsive extent manager. It is notified, because its session may still be open. */
+    /**
+     * Revokes an unresponsive extent manager's shares of the limits on concurrent moves between tiers. It is notified,
+     * because its session may still be open.
+     */
     void expire(final CommandContext from, final int em) {
         command = from;
         while (ems.firstQuota(em) != RowTable.NONE) {
@@ -217,7 +231,8 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /**
-     * Immediately cuts the allowances for concurrent moves between tiers to their limits, which may have been lowered.
+     * Immediately reduces how many concurrent moves between tiers the extent managers may run, wherever their total
+     * exceeds a limit that has been lowered.
      */
     public void enforceLimits(final CommandContext from) {
         enforceElevateLimit(from);
@@ -228,8 +243,8 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /**
-     * Immediately cuts the allowances for concurrent moves up to the PERFORMANCE tier to their limit, which depends on
-     * free space from feature level 4 on.
+     * Immediately reduces how many concurrent moves up to the PERFORMANCE tier the extent managers may run, if their
+     * total exceeds the cluster-wide limit. From feature level 4 on, that limit also depends on free space.
      */
     public void enforceElevateLimit(final CommandContext from) {
         command = from;
@@ -245,8 +260,8 @@ public final class Quotas implements QuotaDivision.Changes {
     }
 
     /**
-     * Revokes a removed chunk's quotas for moving data down to the CAPACITY tier. Their holders are notified, because a
-     * chunk with the same ID may register later.
+     * Revokes all permits to move data down to the CAPACITY tier on a removed chunk. The extent managers that hold them
+     * are notified, because a chunk with the same ID may register later.
      */
     public void chunkRemoved(final CommandContext from, final int chunk) {
         command = from;

@@ -8,9 +8,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Reclaims the slots and quotas of an extent manager that has been unresponsive for its session timeout plus the copy
- * deadline. By then either its SDK has stopped the copies, or it is dead and the chunks have abandoned them. Its
- * reserved space remains until its next report, because a copy may have completed.
+ * Reclaims the permits for concurrent copies and moves between tiers from an extent manager that has been unresponsive
+ * for its session timeout plus the copy deadline. By then either its SDK has stopped the copies, or it is dead and the
+ * chunks have abandoned them. Its reserved space remains until its next report, because a copy may have completed.
  */
 public final class SlotExpiry {
     private final ClusterTable cluster;
@@ -29,7 +29,10 @@ public final class SlotExpiry {
         this.quotas = quotas;
     }
 
-    /** Starts all timeouts when the feature level rises to 3, because extent managers had no session timeout before. */
+    /**
+     * Starts every extent manager's session timeout from now. Called when the feature level rises to 3, because there
+     * was no such timeout before.
+     */
     public void begin(final CommandContext command) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {

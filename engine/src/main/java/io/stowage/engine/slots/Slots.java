@@ -96,7 +96,8 @@ public final class Slots {
 
     /**
      * Records a running segment copy, counts it against the concurrency limits of its destination and sources, and
-     * returns its number.
+     * returns its unique number. {@code version} is the extent manager's report counter under which the space was
+     * reserved.
      *
      * @param em the row of the extent manager that runs it.
      * @param destination the row of the chunk to be written.
@@ -183,8 +184,9 @@ public final class Slots {
     }
 
     /**
-     * Notifies as many of the chunk's waiters as it has free slots, because those notified earlier may not have used
-     * theirs.
+     * Dequeues and notifies the extent managers waiting for the chunk, most urgent first, up to the number of
+     * additional copies that it can run. One would not suffice, because those notified earlier may not have started a
+     * copy.
      */
     private void notifyWaiters(final CommandContext command, final int chunk) {
         for (int notified = 0; waiters.firstUrgency(chunk) != RowTable.NONE; notified++) {

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotCheck {
     private SnapshotCheck() {}
 
-    /** Checks the whole snapshot. Returns a description of the first problem, or null if there is none. */
+    /**
+     * Checks a snapshot's length, feature level and checksums without loading it. Returns a description of the first
+     * problem, or null if there is none.
+     */
     public static @Nullable String fault(final DirectBuffer source, final int offset, final int length) {
         if (length < SnapshotLayout.HEADER_LENGTH) {
             return "it is truncated";

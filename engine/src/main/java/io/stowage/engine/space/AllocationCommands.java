@@ -26,7 +26,10 @@ public final class AllocationCommands {
         this.replies = replies;
     }
 
-    /** Grants locations and reserves their space. */
+    /**
+     * Chooses chunks for the requested new segments and reserves their space. Replies with each item's locations or
+     * refusal, unless the whole request is rejected.
+     */
     public void reserve(final CommandContext command) {
         reserve.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         if (!steps.accepts(command, reserve.version())) {

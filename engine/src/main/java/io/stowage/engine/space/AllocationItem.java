@@ -91,9 +91,10 @@ public final class AllocationItem extends ReservationItem {
     }
 
     /**
-     * Starts a command.
+     * Prepares for the items of a new allocation command.
      *
-     * @param reporter the extent manager's row if it sent the command itself, or else {@link RowTable#NONE}.
+     * @param reporter the extent manager's row if it sent the command itself, so that its reports do not count as
+     *     overdue when a refusal is explained, or else {@link RowTable#NONE}.
      */
     void begin(final int reporter, final long timestampMs) {
         refusal.begin(reporter, timestampMs);
@@ -172,8 +173,9 @@ public final class AllocationItem extends ReservationItem {
     }
 
     /**
-     * Decodes and validates the existing segments. A temporary replica may exceed the maximum width, because the
-     * replica that it replaces may be listed too.
+     * Adds the chunks of the extent's existing segments to the request, and refuses the item if one is unknown or
+     * repeated, or their number is invalid. With {@code protects} (a temporary replica), existing plus new segments may
+     * exceed the maximum per extent, because the replica being replaced may be listed too.
      */
     private void decodeExisting(
             final ReserveForAllocationDecoder.ItemsDecoder.ExistingDecoder each, final boolean protects) {
@@ -201,7 +203,10 @@ public final class AllocationItem extends ReservationItem {
         }
     }
 
-    /** Places the item's extents one by one. If one fails, all are rolled back unless a partial result is allowed. */
+    /**
+     * Places and reserves the item's extents one by one, unless the item is already refused. If one fails, all are
+     * rolled back unless a partial result is allowed. An item that only changes its space class keeps its chunks.
+     */
     void grant() {
         if (!isGranted()) {
             return;
@@ -242,7 +247,10 @@ public final class AllocationItem extends ReservationItem {
         }
     }
 
-    /** Reserves every segment in the new space class on its existing chunk, or none. */
+    /**
+     * Reserves space for each of the extent's segments in the requested space class (tier, provision and priority), on
+     * the chunk where it already is. If any does not fit, reserves nothing and refuses the item.
+     */
     private void reclassify() {
         candidates.prepare();
         for (int i = 0; i < segmentsPerExtent; i++) {
@@ -264,7 +272,8 @@ public final class AllocationItem extends ReservationItem {
     }
 
     /**
-     * Determines the item's detailed refusal reason. For compatibility, the reply header carries it only if waiting
+     * Determines in detail why {@code wantedExtents} extents do not fit, and suspends advance reservations if space
+     * that may soon be freed would suffice. For compatibility, the reply header carries the reason only if waiting
      * helps and the feature level is at least 3.
      */
     private void findReason(final int wantedExtents) {
@@ -331,7 +340,10 @@ public final class AllocationItem extends ReservationItem {
         placement.beginExtent();
     }
 
-    /** Predicts that the next command will repeat the last item, if that was granted. */
+    /**
+     * Offers the last item, if it was fully granted, as the prediction for the next command, so that its placement can
+     * be precomputed while the engine is idle.
+     */
     void predictNext() {
         if (isGranted()) {
             speculation.expect(request);

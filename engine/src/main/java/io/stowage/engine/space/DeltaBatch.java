@@ -54,7 +54,7 @@ final class DeltaBatch {
         size++;
     }
 
-    /** Records a validation error, unless there already is one. */
+    /** Records a validation error, which causes the whole batch to be refused. Only the first error is kept. */
     void fault(final Reason reason, final long expectedValue, final long foundValue) {
         if (fault == Reason.NONE) {
             fault = reason;

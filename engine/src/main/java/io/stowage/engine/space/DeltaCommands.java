@@ -51,7 +51,10 @@ public final class DeltaCommands {
         this.batch = new DeltaBatch(chunks.capacity());
     }
 
-    /** Applies signed corrections to the totals in the sender's last space report. */
+    /**
+     * Applies signed corrections to the totals in the sender's last space report. Refuses all of them if any is
+     * invalid, would make a total negative, or would increase a chunk's net bytes.
+     */
     public void spaceDelta(final CommandContext command) {
         delta.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, delta.version());
@@ -73,7 +76,10 @@ public final class DeltaCommands {
         finish(command, em);
     }
 
-    /** Transfers reported segments from THICK to THIN. */
+    /**
+     * Transfers segments from THICK to THIN in the totals of the sender's last space report. It changes only the
+     * accounting.
+     */
     public void updateProvision(final CommandContext command) {
         provision.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, provision.version());

@@ -24,8 +24,9 @@ public final class Deltas {
     }
 
     /**
-     * Checks that each change, in order, leaves its row valid, and otherwise records an error in the batch. The changes
-     * are applied and then undone, because a batch may name a row more than once.
+     * Checks that each change, in order, keeps the extent manager's reported totals consistent and within range, and
+     * that the table has space for new rows. Otherwise it records an error in the batch. The changes are applied and
+     * then undone, because a batch may name a row more than once.
      */
     void check(final int em, final DeltaBatch batch) {
         int tried = 0;
@@ -76,7 +77,10 @@ public final class Deltas {
         }
     }
 
-    /** Applies a batch that has passed {@link #check}. */
+    /**
+     * Applies a batch of corrections that has passed {@link #check} to the extent manager's reported totals and to the
+     * chunks' space counters.
+     */
     void apply(final int em, final DeltaBatch batch) {
         for (int i = 0; i < batch.size(); i++) {
             final int chunk = batch.chunk(i);

@@ -28,7 +28,10 @@ public final class DuplicateFilter {
         applied = tables.appliedChanges;
     }
 
-    /** Returns the command's fingerprint, or 0 if it is not subject to deduplication. */
+    /**
+     * Returns a hash of the command's bytes, by which a retry is recognized. Returns 0, meaning no deduplication, if
+     * the sender is not an extent manager, the correlation ID is 0, or the feature level is below 2.
+     */
     long fingerprint(final CommandContext command) {
         if (cluster.level() < FeatureLevel.V0_2
                 || command.header().role() != Role.EXTENT_MANAGER
@@ -42,12 +45,15 @@ public final class DuplicateFilter {
                 : LongHashFunction.xx3().hashBytes(array, frame.wrapAdjustment(), command.length());
     }
 
-    /** Returns whether a command with this fingerprint has already been applied. */
+    /**
+     * Returns whether this fingerprint is among those remembered for the extent manager's applied commands. Always
+     * false for 0.
+     */
     boolean isDuplicate(final int em, final long fingerprint) {
         return fingerprint != NO_FINGERPRINT && applied.has(em, fingerprint);
     }
 
-    /** Records the fingerprint of an applied command. */
+    /** Remembers the fingerprint of an applied command, unless it is 0, so that a retry is not applied again. */
     void recordApplied(final int em, final long fingerprint) {
         if (fingerprint != NO_FINGERPRINT) {
             applied.add(em, fingerprint);

@@ -41,8 +41,9 @@ public final class ExtentWidths {
     }
 
     /**
-     * Records how many segments the granted extents have. If the table is full this is ignored, which can affect only
-     * requests for the pool's last free space.
+     * Records that an extent manager was granted extents of {@code width} segments in a pool's tier, which determines
+     * the space kept for rebuilds. {@code slot} is the index of the grant's space version (report counter). If the
+     * table is full this is ignored, which can affect only requests for the pool's last free space.
      */
     void granted(final int em, final int slot, final int pool, final int tier, final int width) {
         final int found = widths.find(em, pool, tier);
@@ -64,14 +65,18 @@ public final class ExtentWidths {
         }
     }
 
-    /** Records that the report being applied has segments in a pool's tier. */
+    /**
+     * Flags a pool's tier as having segments in the report being applied, so that {@link #reported} keeps the extent
+     * manager's widths (segments per extent) there.
+     */
     void markHeld(final int pool, final int tier) {
         isHeld[pool * SpaceClass.TIERS + tier] = true;
     }
 
     /**
-     * Updates an extent manager's widths (segments per extent) after its report has been applied. {@link #markHeld}
-     * must have been called for each of its pools and tiers.
+     * Updates an extent manager's widths (segments per extent) after its space report numbered {@code version} has been
+     * applied. {@code reportedWidths} has bit w set for width w, or is {@link #NOT_REPORTED}. {@link #markHeld} must
+     * have been called for each pool and tier where it has segments.
      */
     void reported(final int em, final long version, final long reportedWidths) {
         final long ungranted = cluster.level() >= FeatureLevel.V0_4 ? reportedWidths & ~knownAnywhere(em) : 0;

@@ -55,7 +55,7 @@ public final class FreeCommands {
         namedSoFar = new int[chunks.capacity()];
     }
 
-    /** Releases reservations for new segments. */
+    /** Releases unused reservations for new segments: all that the command lists, or none if any is not reserved. */
     public void freeForAllocation(final CommandContext command) {
         allocation.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long version = allocation.version();
@@ -70,7 +70,10 @@ public final class FreeCommands {
         free(command, version, bytes, tier, provision, priority, false);
     }
 
-    /** Releases space reserved on the destinations of rebuilds and moves. */
+    /**
+     * Releases unused space reserved on the destinations of rebuilds and moves: all that the command lists, or none if
+     * any is not reserved.
+     */
     public void freeForReposition(final CommandContext command) {
         reposition.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long version = reposition.version();
@@ -133,7 +136,11 @@ public final class FreeCommands {
         senders.markSeen(command, em);
     }
 
-    /** Looks up all chunk rows and then all reservation rows, so that their cache misses overlap. */
+    /**
+     * Fills {@code chunkRows} and {@code reservationRows} for the segments to be released, with {@code NONE} for those
+     * not found. {@code slot} is the index of the extent manager's space version (report counter). Two separate passes
+     * let cache misses overlap.
+     */
     private void findRows(final int em, final int slot, final int spaceClass) {
         for (int i = 0; i < segmentCount; i++) {
             chunkRows[i] = chunks.findById(chunkIds[i]);
@@ -145,7 +152,10 @@ public final class FreeCommands {
         }
     }
 
-    /** Returns whether every segment to be released is reserved. Otherwise it also sends a refusal. */
+    /**
+     * Returns whether every segment to be released, each of size {@code bytes}, is reserved: as the destination of a
+     * copy if {@code rx}, or else as a new segment. If not, it also sends a refusal.
+     */
     private boolean isReserved(final CommandContext command, final long bytes, final boolean rx) {
         boolean reserved = true;
         int named = 0;

@@ -85,7 +85,10 @@ public final class Grant {
         return granted;
     }
 
-    /** Grants the next {@code count} chosen segments, which must belong to one extent. */
+    /**
+     * Marks the next {@code count} chosen segments, which must belong to one extent, as granted. They are written to
+     * the tables later.
+     */
     void add(final int count) {
         granted += count;
     }
@@ -101,7 +104,10 @@ public final class Grant {
         return reservations.hasRowsFor(more);
     }
 
-    /** Starts an extent of {@code count} segments. Returns false if the reservation table lacks rows for them. */
+    /**
+     * Adds the previous extent to the candidate index, and returns whether the reservation table has rows for the next
+     * one, of {@code count} segments.
+     */
     boolean beginExtent(final int count) {
         count();
         return hasRowsFor(count);
@@ -115,8 +121,9 @@ public final class Grant {
     }
 
     /**
-     * Returns the bytes that new data can still use after the grants so far. It is exact if below {@code wantedBytes},
-     * and otherwise a lower bound.
+     * Returns the bytes that new extents of {@code width} segments can still use under {@code limit}, after the grants
+     * so far. It is exact if below {@code wantedBytes}, and otherwise a lower bound. May write pending grants to the
+     * tables.
      */
     long headroom(final NewDataLimit limit, final int width, final long wantedBytes) {
         final int tier = SpaceClass.tier(segments.spaceClass());
@@ -137,7 +144,10 @@ public final class Grant {
         funnel.count(request);
     }
 
-    /** Adds the last granted extent, whose chunks are distinct, to the candidate index for the next choice. */
+    /**
+     * Adds the last granted extent to the candidate index, if not yet done, so that the next choice accounts for it.
+     * Also writes pending grants to the tables if the index cannot be updated without them.
+     */
     private void count() {
         if (counted < granted) {
             final int from = counted;
@@ -171,7 +181,10 @@ public final class Grant {
         granted = counted = written = 1;
     }
 
-    /** Records how many segments each of the granted extents has. */
+    /**
+     * Records that extents of {@code width} segments are now in use in the item's pool and tier, which determines the
+     * space kept for rebuilds.
+     */
     void recordWidth(final ExtentWidths widths, final int width) {
         widths.granted(em, slot, segments.pool(), SpaceClass.tier(segments.spaceClass()), width);
     }

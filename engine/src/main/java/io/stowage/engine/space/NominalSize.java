@@ -30,7 +30,10 @@ public final class NominalSize {
         return (shard + block - 1) / block * block;
     }
 
-    /** Returns whether the values describe either replication or EC(k,m), within the maximum width. */
+    /**
+     * Returns whether the values describe either only replicas, or only erasure coding with at least one data and one
+     * parity shard, and stay within the maximum segments per extent.
+     */
     static boolean isValidRedundancy(final int replicas, final int data, final int parity) {
         final boolean replicated = replicas >= 1 && data == 0 && parity == 0;
         final boolean coded = replicas == 0 && data >= 1 && parity >= 1;

@@ -34,8 +34,9 @@ public final class Readiness {
     }
 
     /**
-     * Handles {@code StartAfresh}, which restarts a cluster from an empty state and lists the extent managers that must
-     * report first.
+     * Handles {@code StartAfresh}, sent to an empty cluster whose state was lost. It sets the first new chunk ID, and
+     * registers the extent managers that must report before reservations are granted. It erases nothing, and is refused
+     * if any chunk or extent manager exists.
      */
     public void startAfresh(final CommandContext command) {
         startAfresh.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
@@ -74,7 +75,8 @@ public final class Readiness {
     }
 
     /**
-     * Requires a report from a new extent manager while other reports are outstanding, because it may hold space too.
+     * If reservations are already blocked until extent managers report, makes them wait for this new extent manager's
+     * report too, because it may also hold space.
      */
     public void onNew(final int em) {
         if (cluster.reportsOwed() > 0) {
@@ -91,8 +93,8 @@ public final class Readiness {
     }
 
     /**
-     * Marks an extent manager as awaited if it begins its first space report soon after a restore, because it may have
-     * stored its data after the backup.
+     * Makes reservations wait for an extent manager's first space report if that begins soon after a backup was
+     * restored, because it may have stored data that the backup does not show.
      */
     void onReportBegin(final int em, final long nowMs) {
         if (ems.lastVersion(em) == 0 && restoreWait.isOpen(nowMs)) {
@@ -114,7 +116,10 @@ public final class Readiness {
         }
     }
 
-    /** Returns whether no report is outstanding. Otherwise it also refuses the command with {@code NOT_READY}. */
+    /**
+     * Returns whether reservations may be granted, because no space report is awaited after a state loss or a restore.
+     * Otherwise it also refuses the command with {@code NOT_READY}.
+     */
     public boolean accepts(final CommandContext command) {
         restoreWait.onContact(command.timestampMs());
         final int owed = Math.max(cluster.reportsOwed(), restoreWait.awaited(command.timestampMs()));

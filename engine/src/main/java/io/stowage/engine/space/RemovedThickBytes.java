@@ -22,7 +22,10 @@ final class RemovedThickBytes {
         bytes[group(chunk, spaceClass)] += change;
     }
 
-    /** Returns the most removed thick bytes that may have become thin, which is at most {@code thinBytes}. */
+    /**
+     * Returns how many bytes on the chunk may have changed from thick to thin since the last report: the thick bytes
+     * that disappeared in this tier and priority, limited to between 0 and {@code thinBytes}.
+     */
     long madeThin(final int chunk, final int spaceClass, final long thinBytes) {
         return Math.min(thinBytes, Math.max(0, bytes[group(chunk, spaceClass)]));
     }

@@ -67,7 +67,10 @@ public final class ReportCommands {
         this.replies = replies;
     }
 
-    /** Starts a report, and discards the sender's unfinished one. */
+    /**
+     * Starts receiving a full space report, and discards the sender's unfinished one. Refuses it unless its version is
+     * above that of the sender's last applied report.
+     */
     public void begin(final CommandContext command) {
         begin.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);
@@ -89,7 +92,10 @@ public final class ReportCommands {
         reply(command, ResultCode.OK, Reason.NONE, 0, 0, version, 0);
     }
 
-    /** Validates and stages rows of the open report. */
+    /**
+     * Validates a batch of rows of the sender's unfinished space report, and buffers them until the report ends. One
+     * invalid row fails the whole report.
+     */
     public void rows(final CommandContext command) {
         rows.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);
@@ -171,7 +177,10 @@ public final class ReportCommands {
         return !staged.isFull();
     }
 
-    /** Ends the report, and either applies it atomically or discards it. */
+    /**
+     * Ends a space report and applies it atomically. Discards and refuses it instead if its contents, row count or
+     * checksum are invalid, or the tables are full.
+     */
     public void end(final CommandContext command) {
         end.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);

@@ -30,7 +30,10 @@ final class ReportQueue {
         open = tables.openReports;
     }
 
-    /** Queues a new report at the end, unless it kept its position from an attempt that was evicted. */
+    /**
+     * Records a space report's start time and its position in the queue that decides which report is evicted when the
+     * staging table is full. It goes last, unless the extent manager still has a position from an earlier attempt.
+     */
     void begin(final CommandContext command, final int em) {
         open.begunAtMs(em, command.timestampMs());
         if (open.queuePosition(em) == 0) {

@@ -92,8 +92,9 @@ public final class Reports implements Reservations.DropListener {
     }
 
     /**
-     * Atomically replaces the extent manager's rows with the staged ones, and drops its reservations below the report's
-     * version.
+     * Atomically replaces the extent manager's space totals with those of the report just received, and drops its
+     * reservations made under an earlier version, which the report covers. {@code reportedWidths} has bit w set if it
+     * has extents of w segments.
      */
     void apply(final int em, final long reportedWidths) {
         final long version = reports.version(em);
@@ -131,8 +132,9 @@ public final class Reports implements Reservations.DropListener {
     }
 
     /**
-     * Records a reservation that the report covers in the matching space row, for {@link #replace}. If there is no such
-     * row, the chunk's space counters are updated at once.
+     * Adds a dropped reservation, which the report now covers, to the matching space row for {@link #replace} to
+     * account for. If there is no such row, the chunk's space counters are updated at once. {@code bytes} were reserved
+     * for new segments, and {@code rxBytes} for incoming copies.
      */
     @Override
     public void onDropped(final int em, final int chunk, final int spaceClass, final long bytes, final long rxBytes) {

@@ -51,7 +51,10 @@ public final class RepositionCommands {
         this.replies = replies;
     }
 
-    /** Chooses the sources and destination of each item, and reserves its space and slots. */
+    /**
+     * Chooses the sources and destination of each requested rebuild or move, reserves space on the destination and, if
+     * the sender asks for it, takes concurrent-copy slots at both ends. Each item is granted or refused on its own.
+     */
     public void reserve(final CommandContext command) {
         reserve.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         if (!steps.accepts(command, reserve.version())) {

@@ -272,7 +272,11 @@ public final class RepositionItem extends ReservationItem {
         }
     }
 
-    /** Chooses the destination, reserves its space and takes the slots at both ends, all or nothing. */
+    /**
+     * Chooses the copy's destination, reserves its space and, if requested, takes concurrent-copy slots at both ends;
+     * or refuses the item and takes nothing. Does nothing if the item is already refused. {@code version} is the extent
+     * manager's report counter for this reservation.
+     */
     void grant(final int em, final long version, final long timestampMs) {
         if (!isGranted()) {
             return;
@@ -462,7 +466,7 @@ public final class RepositionItem extends ReservationItem {
         }
     }
 
-    /** Returns the number of sources listed in the reply. */
+    /** Returns the number of source chunks listed in the reply, or 0 if the copy was refused. */
     int rankedSources() {
         return destination == RowTable.NONE ? 0 : sourceCount;
     }
@@ -482,7 +486,10 @@ public final class RepositionItem extends ReservationItem {
         return chunks.health(chunk) == Health.LOST.value();
     }
 
-    /** Sorts the few sources by rank with a stable insertion sort. */
+    /**
+     * Sorts the copy's source chunks, best first, by free copy slot, network path, health, running copies and distance
+     * to the destination. Ties keep their order.
+     */
     private void rank() {
         for (int i = 0; i < sourceCount; i++) {
             final int chunk = sources[i];

@@ -39,8 +39,8 @@ abstract class ReservationItem {
     }
 
     /**
-     * Sets the preferred chunk's ID for the first segment, or 0 for none. Call it after the excluded chunks are set,
-     * because preferring one of them is refused.
+     * Sets the preferred chunk for the first segment; an ID that is 0 or unknown means none. Call it after the excluded
+     * chunks are set, because preferring one of them refuses the item.
      */
     final void prefer(final int id) {
         final int preferred = id == 0 ? RowTable.NONE : chunks.findById(id);

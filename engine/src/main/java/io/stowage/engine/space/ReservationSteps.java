@@ -77,7 +77,10 @@ public final class ReservationSteps {
         return true;
     }
 
-    /** Merges an item's result into the command's result. */
+    /**
+     * Merges an item's result into the command's: notes whether anything was granted, and keeps the first result that
+     * is not OK.
+     */
     void count(final ReservationItem item) {
         isAnyGranted |= item.result() == ResultCode.OK || item.result() == ResultCode.PARTIAL;
         if (result == ResultCode.OK) {
@@ -88,7 +91,10 @@ public final class ReservationSteps {
         }
     }
 
-    /** Writes the command's overall result to the reply header. */
+    /**
+     * Writes the command's overall result to the reply header: OK if everything was granted, PARTIAL if only some of
+     * it, or else the first item's refusal.
+     */
     void encode(final ReplyHeaderEncoder header, final CommandContext command) {
         final boolean isPartial = result != ResultCode.OK && isAnyGranted;
         Replies.fill(header, command, isPartial ? ResultCode.PARTIAL : result, reason);

@@ -37,8 +37,9 @@ public final class Reservations {
     }
 
     /**
-     * Reserves segments, several of which may be on one chunk. Each batch reads all its rows before changing any, so
-     * that cache misses overlap.
+     * Reserves space for the segments at indexes {@code from} to {@code to}, exclusive, under the extent manager's
+     * space version (report counter) at index {@code slot}. Several may be on one chunk. Each batch reads all its rows
+     * before changing any, so that cache misses overlap.
      */
     void add(final int em, final int slot, final PlacedSegments segments, final int from, final int to) {
         final int spaceClass = segments.spaceClass();
@@ -61,7 +62,10 @@ public final class Reservations {
         ems.addReserved(em, slot, (to - from) * bytes, to - from);
     }
 
-    /** Reserves space on the destination of a rebuild or move. */
+    /**
+     * Reserves space on the destination of a rebuild or move, under the extent manager's space version (report counter)
+     * at index {@code slot}.
+     */
     void addRx(final int em, final int slot, final int chunk, final int spaceClass, final long bytes) {
         rows.addRx(findOrCreate(em, slot, chunk, spaceClass), bytes, 1);
         ems.addReservedRx(em, slot, bytes, 1);
@@ -80,16 +84,17 @@ public final class Reservations {
     }
 
     /**
-     * Returns the matching reservation row, or {@link RowTable#NONE}. The row stays valid until its last segment is
-     * released.
+     * Returns the matching reservation row, or {@link RowTable#NONE}. {@code slot} is the index of the extent manager's
+     * space version (report counter). The row stays valid until its last segment is released or a report covers it.
      */
     int find(final int em, final int slot, final int chunk, final int spaceClass) {
         return rows.find(em, slot, chunk, spaceClass);
     }
 
     /**
-     * Returns whether {@code count} segments of this size can be subtracted from a row, leaving its bytes and segments
-     * both positive or both zero.
+     * Returns whether {@code count} segments of size {@code bytes} can be subtracted from a reservation row, leaving
+     * its bytes and segments both positive or both zero. {@code rx} selects the reservations for incoming copies
+     * instead of those for new segments.
      */
     boolean holds(final int row, final boolean rx, final long bytes, final int count) {
         final long reserved = reservedBytes(row, rx);
@@ -101,7 +106,10 @@ public final class Reservations {
         return rx ? rows.rxBytes(row) : rows.bytes(row);
     }
 
-    /** Releases one reserved segment. It was never written, so its bytes become free at once. */
+    /**
+     * Releases one segment of a reservation row. It was never written, so its bytes become free at once. {@code slot}
+     * is the index of the extent manager's space version (report counter).
+     */
     void release(final int em, final int slot, final int row, final long bytes) {
         rows.add(row, -bytes, -1);
         ems.addReserved(em, slot, -bytes, -1);
@@ -109,7 +117,10 @@ public final class Reservations {
         removeIfEmpty(em, slot, row);
     }
 
-    /** Releases the destination space of a rebuild or move that never started. */
+    /**
+     * Releases from a reservation row the destination space of a rebuild or move that never started. {@code slot} is
+     * the index of the extent manager's space version (report counter).
+     */
     void releaseRx(final int em, final int slot, final int row, final long bytes) {
         rows.addRx(row, -bytes, -1);
         ems.addReservedRx(em, slot, -bytes, -1);
@@ -135,8 +146,9 @@ public final class Reservations {
     }
 
     /**
-     * Drops all reservations made under a version below a report's, which now covers them: subtracts them from the
-     * chunks' reserved bytes and passes them to the callback.
+     * Drops the extent manager's reservations made under a space version (report counter) below {@code version},
+     * because a report now covers them. Subtracts each from its chunk's reserved bytes, and passes it to
+     * {@code dropped}.
      */
     void dropBelow(final int em, final long version, final DropListener dropped) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {

@@ -86,7 +86,10 @@ public final class SpaceAccounting {
         cluster.addAllocated(tier, (to - from) * bytes);
     }
 
-    /** Reads the row that a reservation will change, to bring it into the CPU cache. */
+    /**
+     * Reads the chunk's space counters to bring them into the CPU cache before a reservation. The result only keeps the
+     * read from being optimised away.
+     */
     long touch(final int chunk, final int spaceClass) {
         return space.allocated(chunk, SpaceClass.tier(spaceClass));
     }
@@ -132,8 +135,9 @@ public final class SpaceAccounting {
     }
 
     /**
-     * Stores the measured thin bytes and ages the unmeasured ones: the older generation is dropped if the measurement
-     * covers it, and the newer one joins it. Data that became live after the measurement is thus never dropped.
+     * Stores {@code used}, the measured thin bytes, and ages the two generations of unmeasured thin bytes. The older
+     * one is dropped if {@code covered}, meaning that the measurement is recent enough to include it. The newer one is
+     * then always moved into the older, so data that became live after the measurement is never dropped.
      */
     private void applyThinUsage(
             final int chunk, final int tier, final int priority, final long used, final boolean covered) {
@@ -188,8 +192,9 @@ public final class SpaceAccounting {
     }
 
     /**
-     * Returns the chunk's pending, prefetched and incoming-copy (rx) bytes. Use it for a chunk without reported
-     * segments, where all rx bytes are still reservations.
+     * Returns the bytes reserved on both tiers of the chunk: for new segments, in advance for future extents, and for
+     * incoming copies. Use it for a chunk without reported segments, because it would include reported incoming copies
+     * too.
      */
     public long reserved(final int chunk) {
         long bytes = 0;

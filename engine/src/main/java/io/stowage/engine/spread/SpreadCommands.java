@@ -79,7 +79,10 @@ public final class SpreadCommands {
         return report.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
     }
 
-    /** Returns whether the report is valid. Otherwise it also sends a refusal. */
+    /**
+     * Returns true if the spread report's version, tiers, sizes, pools and stop check numbers are all valid. Otherwise
+     * sends a refusal and returns false.
+     */
     private boolean isValid(final CommandContext command) {
         final long version = wrap(command).safetyVersion();
         if (version < 1 || version > safety.current()) {
@@ -187,8 +190,8 @@ public final class SpreadCommands {
     }
 
     /**
-     * Discards the spread report and heartbeat state of a restarted or removed extent manager, whose extents may have
-     * changed since.
+     * Forgets an extent manager's report of how many failures its extents survive, and that it has sent a heartbeat.
+     * Used after a restart or removal, when its extents may have changed.
      */
     public void discard(final int em) {
         dropReport(em);
@@ -196,8 +199,8 @@ public final class SpreadCommands {
     }
 
     /**
-     * Discards the reports of all previously connected extent managers after a server restart, because their extents
-     * may have changed meanwhile.
+     * Discards each previously connected extent manager's report of how many failures its extents survive. Used after a
+     * server restart, because the extents may have changed meanwhile.
      */
     public void onRestart() {
         for (int em = 0; em < ems.highWater(); em++) {

@@ -52,8 +52,8 @@ public final class SpreadReports {
     }
 
     /**
-     * Returns whether the extent manager is responsive and has a recent spread report that reflects the cluster's
-     * changes up to at least this {@link SafetyVersion}.
+     * Returns whether the extent manager is responsive, and its report of how many failures its extents survive is both
+     * younger than {@code MAX_AGE_MS} and based on at least this {@link SafetyVersion}.
      */
     public boolean isCurrentSince(final int em, final long version, final long nowMs) {
         final long ageMs = ageMs(em, nowMs);
@@ -88,8 +88,8 @@ public final class SpreadReports {
     }
 
     /**
-     * Returns the number of extents in a pool's tier, or 0 unless every extent manager with data has a recent report.
-     * Any safety version will do, because chunk changes do not affect the count.
+     * Returns the number of extents in a pool's tier according to the spread reports, or 0 unless every extent manager
+     * with data is responsive and has reported recently. A report from before the latest chunk changes still counts.
      */
     public long extents(final int pool, final int tier, final long nowMs) {
         for (int em = 0; em < ems.highWater(); em++) {
@@ -109,8 +109,9 @@ public final class SpreadReports {
     }
 
     /**
-     * Returns whether the pool has rebuilds that can make progress. Heartbeats name no pool, so without a current
-     * report they count for every pool in which their sender may have data.
+     * Returns whether the pool has rebuilds that can make progress, according to current spread reports. A responsive
+     * extent manager without such a report counts if its heartbeat says that it is rebuilding and it may have data in
+     * the pool.
      */
     public boolean isRebuilding(final int pool, final long nowMs) {
         for (int em = 0; em < ems.highWater(); em++) {

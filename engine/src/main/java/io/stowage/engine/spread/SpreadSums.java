@@ -55,8 +55,8 @@ public final class SpreadSums {
     }
 
     /**
-     * Returns the number of extents that survive the loss of exactly {@code losses} domains of a level. The highest
-     * value also includes those that survive more.
+     * Returns the number of extents that survive the loss of {@code losses} failure domains of a level, but not of one
+     * more. The last bucket, {@code SpreadTable.LOSSES - 1}, also includes those that survive more.
      */
     public long survival(final Level level, final int losses) {
         return Math.min(MAX_COUNT, survival[level.ordinal() * SpreadTable.LOSSES + losses]);

@@ -54,7 +54,7 @@ public final class AppliedChangeTable extends RowTable {
         buffer.putLong(row + COUNT, count + 1);
     }
 
-    /** Clears the row of a removed extent manager. */
+    /** Forgets the hashes used to detect a removed extent manager's duplicate commands. */
     public void clearRow(final int em) {
         if (em < highWater()) {
             buffer.setMemory(offset(em), STRIDE, (byte) 0);

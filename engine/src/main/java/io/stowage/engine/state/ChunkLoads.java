@@ -30,8 +30,9 @@ public final class ChunkLoads {
     }
 
     /**
-     * Estimates the bytes that the chunk will store once all running moves finish, given the unwritten share of its own
-     * data and of the pool's thin data.
+     * Estimates the bytes that the chunk will store once all running moves finish. {@code sparsePpm} is the unwritten
+     * share of its own data, applied to outgoing segments; {@code thinSparsePpm} is that of the pool's thin data,
+     * applied to segments not yet measured.
      */
     public long of(final int chunk, final int tier, final long sparsePpm, final long thinSparsePpm) {
         final long held =
@@ -40,8 +41,8 @@ public final class ChunkLoads {
     }
 
     /**
-     * Returns the nominal bytes of thin segments that the last measurement may not include. If it does include them,
-     * the load counts them twice.
+     * Returns the full size of the thin segments that are reserved, being copied in, or too new to be certainly
+     * included in the chunk's last usage measurement.
      */
     public long unmeasured(final int chunk, final int tier) {
         return space.term(chunk, tier, Term.THIN_PENDING)
@@ -55,14 +56,20 @@ public final class ChunkLoads {
         return space.term(chunk, tier, Term.THICK_RX) + space.term(chunk, tier, Term.THIN_RX);
     }
 
-    /** Returns the estimated stored bytes of one segment on the chunk. */
+    /**
+     * Estimates the bytes that a segment occupies on the chunk: all of {@code nominalBytes} if thick, or the pool's
+     * mean written share of them if thin.
+     */
     public long ofSegment(final int chunk, final int spaceClass, final long nominalBytes) {
         return SpaceClass.isThin(spaceClass)
                 ? stored(nominalBytes, plan.get(chunk, SpaceClass.tier(spaceClass), OfTier.THIN_SPARSE_PPM))
                 : nominalBytes;
     }
 
-    /** Returns the nominal bytes of the segments that extent managers have reported on the chunk. */
+    /**
+     * Returns the size, as if fully written, of the segments that extent managers have reported on the chunk's tier.
+     * Excludes reservations and incoming copies.
+     */
     public long reported(final int chunk, final int tier) {
         return space.term(chunk, tier, Term.THICK) + space.term(chunk, tier, Term.THIN_NOMINAL);
     }

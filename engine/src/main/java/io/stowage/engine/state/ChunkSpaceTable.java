@@ -102,7 +102,9 @@ public final class ChunkSpaceTable extends RowTable {
         buffer.putLong(tierOffset(chunk, 0) + SESSION, sessionId);
     }
 
-    /** Returns the allocated bytes of both priorities. */
+    /**
+     * Returns the bytes that count as used on the chunk's tier, including reservations, summed over both priorities.
+     */
     public long allocated(final int chunk, final int tier) {
         return reserved[tier].allocated(chunk);
     }
@@ -112,7 +114,7 @@ public final class ChunkSpaceTable extends RowTable {
         return allocated(chunk, tier) - term(chunk, tier, Term.PREFETCHED);
     }
 
-    /** Returns the allocated bytes of one priority. */
+    /** Returns the bytes of one priority that count as used on the chunk's tier, including reservations. */
     public long allocated(final int chunk, final int tier, final int priority) {
         return reserved[tier].allocated(chunk, priority);
     }

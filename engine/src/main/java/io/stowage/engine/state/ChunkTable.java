@@ -118,7 +118,7 @@ public final class ChunkTable extends RowTable {
     }
 
     /**
-     * Sets a chunk's node and port.
+     * Moves the chunk in {@code row} to the node in row {@code node}, and updates the address index.
      *
      * @param port the port, or 0 if the disk's location is unknown.
      */
@@ -279,12 +279,18 @@ public final class ChunkTable extends RowTable {
         buffer.putLong(offset + ACKED_POSITION, position);
     }
 
-    /** Starts the timeout of a chunk that has not sent a keepalive yet. */
+    /**
+     * Starts the timeout of a chunk that has not sent a keepalive yet, at {@code activeMs}: log time minus server
+     * pauses.
+     */
     public void startTimeout(final int row, final long activeMs) {
         buffer.putLong(offset(row) + ALIVE_AT, activeMs);
     }
 
-    /** Updates the last-seen times like {@link #alive}, for a keepalive that has no log entry. */
+    /**
+     * Sets the chunk's last-seen time for a keepalive that has no log entry. {@code timestampMs} is log time, and
+     * {@code activeMs} is that minus server pauses.
+     */
     public void markSeen(final int row, final long timestampMs, final long activeMs) {
         final int offset = offset(row);
         buffer.putLong(offset + LAST_KEEPALIVE, timestampMs);
@@ -381,8 +387,8 @@ public final class ChunkTable extends RowTable {
     }
 
     /**
-     * Returns whether these running counts equal the stored ones, and no reposition has been assigned to the chunk
-     * since.
+     * Returns whether these counts of running operations equal those in the chunk's last keepalive, and no segment copy
+     * has been assigned to it since.
      */
     public boolean hasSameRunningCounts(
             final int row, final int recovers, final int migrates, final int sinks, final int elevates) {
@@ -403,7 +409,10 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + ASSIGNED, 0);
     }
 
-    /** Estimates the chunk's running commands: all kinds in its last keepalive, plus the repositions assigned since. */
+    /**
+     * Estimates the data movements running on the chunk: the rebuilds, moves and tier changes in its last keepalive,
+     * plus the segment copies assigned since.
+     */
     public int runningCommands(final int row) {
         final int offset = offset(row) + RUNNING;
         return (buffer.getShort(offset) & 0xFFFF)
@@ -418,7 +427,10 @@ public final class ChunkTable extends RowTable {
         return buffer.getShort(offset(row) + RUNNING + 2 * Short.BYTES) & 0xFFFF;
     }
 
-    /** Counts a segment copy assigned to the chunk as source or destination since its last keepalive. */
+    /**
+     * Adds one to the chunk's estimated running commands, for a segment copy just assigned to it as source or
+     * destination. Its next keepalive resets the estimate.
+     */
     public void commandAssigned(final int row) {
         final int offset = offset(row) + ASSIGNED;
         buffer.putInt(offset, buffer.getInt(offset) + 1);
@@ -472,8 +484,8 @@ public final class ChunkTable extends RowTable {
     }
 
     /**
-     * Updates only the derived per-tier count, for segments already included in {@link #segments(int)}, as after
-     * loading a snapshot.
+     * Adds {@code delta} to the chunk's cached count of PERFORMANCE segments, without changing its total, as after
+     * loading a snapshot. Does nothing for the CAPACITY tier.
      */
     public void deriveSegments(final int row, final int tier, final long delta) {
         if (tier == SpaceClass.PERFORMANCE) {
@@ -495,7 +507,10 @@ public final class ChunkTable extends RowTable {
         return buffer.getShort(offset(row) + CLAIM) & 0xFFFF;
     }
 
-    /** Sets which process may send the chunk's keepalives. */
+    /**
+     * Sets which process may send the chunk's keepalives: {@code claim} is a process's fingerprint,
+     * {@code Claim.ANYBODY} or {@code Claim.NOBODY}.
+     */
     public void claim(final int row, final int claim) {
         buffer.putShort(offset(row) + CLAIM, (short) claim);
     }

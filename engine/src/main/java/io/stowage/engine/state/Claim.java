@@ -30,8 +30,8 @@ public final class Claim {
     }
 
     /**
-     * {@return whether a process with this incarnation (restart counter) may send keepalives for a chunk with this
-     * recorded owner}
+     * {@return whether a process may send a chunk's keepalives: the chunk's {@code claim} is {@link #ANYBODY}, or the
+     * fingerprint of the process's {@code incarnation} (restart counter)}
      */
     public static boolean admits(final int claim, final long incarnation) {
         return claim == ANYBODY || claim == of(incarnation);

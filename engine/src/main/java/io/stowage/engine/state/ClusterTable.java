@@ -135,7 +135,7 @@ public final class ClusterTable extends RowTable {
         return next;
     }
 
-    /** Assigns the next quota change number, which is higher than all earlier ones. */
+    /** Increments and returns the sequence number that orders changes to extent managers' concurrency limits. */
     public long nextQuotaChange() {
         final long next = buffer.getLong(row + QUOTA_CHANGES) + 1;
         buffer.putLong(row + QUOTA_CHANGES, next);
@@ -161,7 +161,7 @@ public final class ClusterTable extends RowTable {
         return buffer.getInt(row + DEGRADED_NODES + Integer.BYTES);
     }
 
-    /** Sets the cluster's ID and random seed. */
+    /** Sets the cluster's UUID and random seed, and marks it as started. */
     public void start(final long clusterHigh, final long clusterLow, final long seed) {
         buffer.putLong(row + CLUSTER_HIGH, clusterHigh);
         buffer.putLong(row + CLUSTER_LOW, clusterLow);
@@ -366,16 +366,17 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * Returns whether this state assigned the chunk ID. False for IDs from before a reset or restore, and for those
-     * assigned by a later state.
+     * Returns whether the chunk ID is in the range handed out since the last reset or restore, or ever if there was
+     * none. The chunk need not still exist.
      */
     public boolean hasAssignedChunkId(final int chunkId) {
         return !isInheritedChunkId(chunkId) && Integer.compareUnsigned(chunkId, buffer.getInt(row + NEXT_CHUNK_ID)) < 0;
     }
 
     /**
-     * Records a removed chunk's ID. After a reset or restore, nothing else distinguishes it from a chunk that has yet
-     * to register again.
+     * Remembers a removed chunk's ID among the latest 256, so that its disk is refused if it registers again. Does
+     * nothing below feature level 3. After a reset or restore, nothing else distinguishes it from a chunk that has yet
+     * to return.
      */
     public void chunkRemoved(final int chunkId) {
         if (level() >= FeatureLevel.V0_3) {
@@ -386,8 +387,8 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * Returns whether an unregistered, non-zero ID belongs to a removed chunk: this state assigned it, or it is among
-     * the latest removals.
+     * Returns whether an ID belongs to a removed chunk: it is among the latest removals, or was handed out since the
+     * last reset or restore. The caller must have checked that it is neither 0 nor registered.
      */
     public boolean isRemovedChunkId(final int chunkId) {
         for (int i = 0; i < KEPT_REMOVED_IDS; i++) {
@@ -418,12 +419,12 @@ public final class ClusterTable extends RowTable {
         return next(NEXT_DOMAIN_ID);
     }
 
-    /** Returns the enabled capability bits of chunks. */
+    /** Returns the bits of the optional features that are enabled cluster-wide for chunk daemons. */
     public long enabledCapabilities() {
         return buffer.getLong(row + ENABLED_CAPABILITIES);
     }
 
-    /** Sets the enabled capability bits of chunks or of extent managers. */
+    /** Replaces the enabled capability bits of extent managers if {@code ofExtentManagers}, or else of chunks. */
     public void enable(final long bits, final boolean ofExtentManagers) {
         buffer.putLong(row + (ofExtentManagers ? EM_CAPABILITIES : ENABLED_CAPABILITIES), bits);
     }
@@ -495,7 +496,7 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + USED_RAW_BYTES, usedRawBytes() + delta);
     }
 
-    /** Returns a tier's valid capacity in bytes, summed over all chunks. */
+    /** Returns a tier's capacity in bytes, without failed space, summed over all chunks. */
     public long capacity(final int tier) {
         return buffer.getLong(row + CAPACITY + tier * Long.BYTES);
     }

@@ -14,7 +14,10 @@ public final class ConfigTable extends RowTable {
         level(FeatureLevel.V0_1);
     }
 
-    /** Adds the settings introduced up to a feature level, with their defaults. */
+    /**
+     * Adds the missing settings of all feature levels up to {@code level}, with their defaults. Existing values are
+     * kept.
+     */
     public void level(final int level) {
         for (final Setting setting : SETTINGS) {
             if (setting.ordinal() == highWater() && setting.isKnownAt(level)) {

@@ -103,8 +103,8 @@ public final class DiskTable extends RowTable {
     }
 
     /**
-     * Returns the priority for emptying a chunk with score 0: 2 if failing with recent errors, 1 if failing, or 0 if
-     * only slow.
+     * Returns the priority for emptying a chunk whose health score is 0: 2 if its disk is failing and had recent
+     * errors, 1 if failing, otherwise 0.
      */
     public int urgency(final int chunk) {
         if (get(chunk, Field.FAULT) != Ailment.FAILING.value()) {
@@ -122,7 +122,7 @@ public final class DiskTable extends RowTable {
         return ppm == 0 ? 0 : Math.max(1, ConfigTable.share(chunkCount, ppm));
     }
 
-    /** Returns whether any chunk's score is lowered. */
+    /** Returns whether any chunk's disk health score is below {@link #FULL_SCORE}. */
     public boolean isAnyDegraded() {
         return degradedCount > 0;
     }
@@ -171,7 +171,7 @@ public final class DiskTable extends RowTable {
         }
     }
 
-    /** Recounts the chunks with a lowered score. */
+    /** Recounts the chunks whose disk health score is lowered. */
     public void rebuildIndex() {
         degradedCount = 0;
         for (int chunk = 0; chunk < highWater(); chunk++) {

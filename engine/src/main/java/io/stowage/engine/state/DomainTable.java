@@ -59,8 +59,8 @@ public final class DomainTable extends RowTable {
     }
 
     /**
-     * Returns a domain whose name differs only in spaces and letter case, or {@link #NONE}. One that differs only in
-     * surrounding spaces is preferred.
+     * Returns the row of a failure domain with this level and parent row whose name matches, ignoring spaces and letter
+     * case, or {@link #NONE}. One that differs at most in surrounding spaces is preferred.
      */
     public int findSimilar(final int level, final int parent, final DirectBuffer name, final int nameOffset) {
         int similar = NONE;
@@ -159,7 +159,7 @@ public final class DomainTable extends RowTable {
         return buffer.getInt(offset(row) + NODES);
     }
 
-    /** Returns the number of domains of a level. */
+    /** Returns the number of zones, racks or bricks, as selected by {@code level}. */
     public int countOf(final int level) {
         return countByLevel[level];
     }

@@ -107,7 +107,10 @@ public final class ExtentManagerTable extends RowTable {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /** Returns the head of the extent manager's linked list in the space row table, or {@link #NONE}. */
+    /**
+     * Returns the space table row that heads the extent manager's linked list of reported per-chunk totals, or
+     * {@link #NONE}.
+     */
     public int firstSpaceRow(final int row) {
         return buffer.getInt(offset(row) + FIRST_SPACE_ROW) - 1;
     }
@@ -116,7 +119,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putInt(offset(row) + FIRST_SPACE_ROW, spaceRow + 1);
     }
 
-    /** Returns the head of the extent manager's linked list in the reposition table, newest first, or {@link #NONE}. */
+    /**
+     * Returns the reposition table row of the extent manager's newest running segment copy, which heads a linked list,
+     * or {@link #NONE}.
+     */
     public int firstReposition(final int row) {
         return buffer.getInt(offset(row) + FIRST_REPOSITION) - 1;
     }
@@ -155,8 +161,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns the total copy slots (one per source and destination) needed to rebuild the extent manager's missing
-     * segments.
+     * Returns the total number of copy permits, one per source and one per destination of each copy, that the extent
+     * manager reports needing to rebuild its missing segments.
      */
     public long slotsNeeded(final int row) {
         return buffer.getLong(offset(row) + SLOTS_NEEDED);
@@ -176,8 +182,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns the number of the newest segment copy that expired while the extent manager was unresponsive, or 0 if
-     * none.
+     * Returns the identifying number of the newest segment copy that expired while the extent manager was unresponsive,
+     * or 0 if none.
      */
     public long expiredReposition(final int row) {
         return buffer.getLong(offset(row) + EXPIRED_REPOSITION);
@@ -287,8 +293,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns whether the extent manager has yet to report after a reset or restore, so that its rows may be
-     * incomplete.
+     * Returns whether the extent manager has yet to report its space after a reset or restore, so that its recorded
+     * usage may be incomplete.
      */
     public boolean lacksSpaceReport(final int row) {
         return owesReport(row) || isOutdated(row);
@@ -351,8 +357,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns whether reservations are blocked until this extent manager reports, because its data is unknown after
-     * {@code StartAfresh}.
+     * Returns whether all reservations must wait for this extent manager's space report, because the cluster restarted
+     * from an empty state and its usage is unknown.
      */
     public boolean owesReport(final int row) {
         return buffer.getByte(offset(row) + OWES_REPORT) != 0;
@@ -383,7 +389,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + CAPABILITIES, bits);
     }
 
-    /** Returns the nominal bytes of the last report and later deltas, including incoming copies. */
+    /**
+     * Returns the size, as if fully written, of the segments in the extent manager's last space report and later
+     * corrections, including incoming copies.
+     */
     public long reportedBytes(final int row) {
         return buffer.getLong(offset(row) + REPORTED_BYTES);
     }
@@ -392,7 +401,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + REPORTED_BYTES, bytes);
     }
 
-    /** Returns the reserved bytes that no report covers yet, including those for repositions. */
+    /**
+     * Returns the bytes that the extent manager has reserved, for new segments or copies, and that its space reports do
+     * not cover yet.
+     */
     public long pendingBytes(final int row) {
         return buffer.getLong(offset(row) + PENDING_BYTES);
     }
@@ -453,7 +465,10 @@ public final class ExtentManagerTable extends RowTable {
         }
     }
 
-    /** Returns whether an earlier incarnation left reservations that no report has dropped yet. */
+    /**
+     * Returns whether the extent manager still has reservations from before its latest restart. Its next space report
+     * drops them.
+     */
     public boolean hasOrphanedVersions(final int row) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             if (version(row, slot) < 0) {
@@ -463,7 +478,10 @@ public final class ExtentManagerTable extends RowTable {
         return false;
     }
 
-    /** Frees the slot that grouped one space version's reservations, once none is left. */
+    /**
+     * Zeroes one of the extent manager's reservation groups, so that {@code slot} can be reused for another report
+     * number. The caller must have removed its reservations.
+     */
     public void closeVersion(final int row, final int slot) {
         buffer.setMemory(versionOffset(row, slot), VERSION_STRIDE, (byte) 0);
     }
@@ -476,29 +494,42 @@ public final class ExtentManagerTable extends RowTable {
         return buffer.getLong(versionOffset(row, slot) + VERSION);
     }
 
-    /** Returns the log time of the first reservation in a slot, which groups the reservations of one space version. */
+    /**
+     * Returns the log time at which the extent manager's reservation group {@code slot} was opened. Reservations are
+     * grouped by its report counter.
+     */
     public long versionSinceMs(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + SINCE);
     }
 
-    /** Returns the bytes reserved for new segments in a slot, which groups the reservations of one space version. */
+    /**
+     * Returns the bytes reserved for new segments in the extent manager's reservation group {@code slot}. Reservations
+     * are grouped by its report counter.
+     */
     public long versionBytes(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + BYTES);
     }
 
     /**
-     * Returns the bytes reserved for rebuilds and moves in a slot, which groups the reservations of one space version.
+     * Returns the bytes reserved for rebuilds and moves in the extent manager's reservation group {@code slot}.
+     * Reservations are grouped by its report counter.
      */
     public long versionRxBytes(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + RX_BYTES);
     }
 
-    /** Returns the number of segments reserved in a slot, which groups the reservations of one space version. */
+    /**
+     * Returns the number of new and copied segments in the extent manager's reservation group {@code slot}.
+     * Reservations are grouped by its report counter.
+     */
     public int versionSegments(final int row, final int slot) {
         return buffer.getInt(versionOffset(row, slot) + SEGMENTS);
     }
 
-    /** Returns the head of a version's linked list in the reservation table, or {@link #NONE}. */
+    /**
+     * Returns the reservation table row that heads the linked list of the extent manager's reservation group
+     * {@code slot}, or {@link #NONE}.
+     */
     public int firstReservation(final int row, final int slot) {
         return buffer.getInt(versionOffset(row, slot) + FIRST_RESERVATION) - 1;
     }
@@ -508,8 +539,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Adds new segments to the reserved totals of the extent manager and of a slot, which groups the reservations of
-     * one space version.
+     * Adds the count and bytes of new segments to the extent manager's reservation group {@code slot}, and the bytes to
+     * its reserved total.
      */
     public void addReserved(final int row, final int slot, final long bytes, final int segments) {
         final int offset = versionOffset(row, slot);
@@ -519,8 +550,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Adds incoming copies to the reserved totals of the extent manager and of a slot, which groups the reservations of
-     * one space version.
+     * Adds the count and bytes of incoming copies to the extent manager's reservation group {@code slot}, and the bytes
+     * to its reserved total.
      */
     public void addReservedRx(final int row, final int slot, final long bytes, final int segments) {
         final int offset = versionOffset(row, slot);

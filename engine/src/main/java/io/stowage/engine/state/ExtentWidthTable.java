@@ -78,7 +78,7 @@ public final class ExtentWidthTable extends RowTable {
         sum(poolAndTier);
     }
 
-    /** Returns whether the row is in use, which means that it has any width. */
+    /** Returns whether the row is in use: it records at least one extent width (number of segments). */
     public boolean isUsed(final int row) {
         return all(row) != 0;
     }
@@ -98,16 +98,16 @@ public final class ExtentWidthTable extends RowTable {
     }
 
     /**
-     * Returns a mask with bit w set if extents of w segments were granted since the last report, under the newest space
-     * version.
+     * Returns a mask with bit w set if extents of w segments were granted since the last space report, under the newest
+     * value of the extent manager's report counter.
      */
     public long newest(final int row) {
         return buffer.getLong(offset(row) + NEWEST);
     }
 
     /**
-     * Returns a mask with bit w set if extents of w segments were granted since the last report, under older space
-     * versions.
+     * Returns a mask with bit w set if extents of w segments were granted since the last space report, under older
+     * values of the extent manager's report counter.
      */
     public long before(final int row) {
         return buffer.getLong(offset(row) + BEFORE);
@@ -149,7 +149,9 @@ public final class ExtentWidthTable extends RowTable {
         }
     }
 
-    /** Rebuilds the index and each pool's width mask from the rows. */
+    /**
+     * Rebuilds the lookup index and, for each pool and tier, the mask of extent widths (segments per extent) in use.
+     */
     public void rebuildIndex() {
         byKey.clear();
         Arrays.fill(inUse, 0);

@@ -123,8 +123,8 @@ public final class FeatureLevel {
     }
 
     /**
-     * Returns the level from which cluster members accept a command into their logs. Below it, an older member may not
-     * know the command, so all must omit it.
+     * Returns the feature level from which cluster members accept a command into their logs. Below it, an older member
+     * may not know the command, so all must omit it.
      */
     public static int ofCommand(final int templateId) {
         return switch (templateId) {
@@ -136,8 +136,8 @@ public final class FeatureLevel {
     }
 
     /**
-     * Returns the level from which a member accepts a command from a role. Below it, an older member would refuse the
-     * command as not authorised.
+     * Returns the lowest feature level at which a role's permission for a command applies: level 1, unless the
+     * permission was added later. Does not check whether the role has it.
      */
     public static int ofPermission(final Role role, final int templateId) {
         return role == Role.SERVICE_MANAGER

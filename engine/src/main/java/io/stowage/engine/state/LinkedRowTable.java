@@ -29,12 +29,18 @@ public abstract class LinkedRowTable extends RowTable {
         return links.next(row);
     }
 
-    /** Inserts a new row before the head of a list. */
+    /**
+     * Inserts {@code row} before {@code first}, the current head of a list, or {@link #NONE} if it is empty. The caller
+     * must store the new head.
+     */
     public final void link(final int row, final int first) {
         links.link(row, first);
     }
 
-    /** Removes a row from its list, and returns whether it was the head. */
+    /**
+     * Removes a row from its list without freeing it. Returns true if it was the head, which the caller must then
+     * update.
+     */
     public final boolean unlink(final int row) {
         return links.unlink(row);
     }

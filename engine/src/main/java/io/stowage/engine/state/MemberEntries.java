@@ -17,8 +17,8 @@ public final class MemberEntries {
     private long invalidMember;
 
     /**
-     * Reads and validates the entries, which must not exceed the maximum number of members. Returns
-     * {@link Reason#NONE}, or the error for the member in {@link #invalidMember()}.
+     * Replaces the contents with these member list entries, sorted by ID; the caller must have checked their number.
+     * Returns {@link Reason#NONE}, or the first error, whose member is then in {@link #invalidMember()}.
      */
     public Reason fill(final SetMemberListDecoder.MembersDecoder entries) {
         count = 0;

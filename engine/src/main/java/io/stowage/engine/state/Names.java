@@ -102,7 +102,10 @@ public final class Names {
         return ones >= 2 && ones <= 4 ? ones : 0;
     }
 
-    /** Returns whether a code point is allowed. It avoids the JDK's Unicode tables, which differ between versions. */
+    /**
+     * Returns whether a code point is allowed in a name: valid, and not a control, invisible or surrogate character. It
+     * avoids the JDK's Unicode tables, which differ between versions.
+     */
     private static boolean isPrintable(final int codePoint) {
         if (codePoint > Character.MAX_CODE_POINT) {
             return false;
@@ -140,7 +143,10 @@ public final class Names {
         return true;
     }
 
-    /** Returns the index after the last non-space character or, if there are only spaces, after those. */
+    /**
+     * Returns the index, relative to {@code offset}, after a name's last non-space character or, if there are only
+     * spaces, after those.
+     */
     private static int end(final DirectBuffer buffer, final int offset) {
         int end = skipBlanks(buffer, offset, 0);
         for (int i = end; i < LENGTH && buffer.getByte(offset + i) != 0; ) {

@@ -61,7 +61,7 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** Returns the row of the chunk that probes and reports paths for a node, or {@link #NONE}. */
+    /** Returns the row of the chunk whose daemon probes the network on behalf of a node, or {@link #NONE}. */
     public int prober(final int node) {
         return node < highWater() ? buffer.getInt(offset(node) + PROBER) - 1 : NONE;
     }
@@ -73,14 +73,18 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** Records the incarnation under which the node's probing chunk requested its peers. */
+    /**
+     * Stores the restart counter of the daemon that probes the network for the node, so that {@link #restarted} can
+     * detect that it has been replaced.
+     */
     public void proberIncarnation(final int node, final long incarnation) {
         buffer.putInt(offset(node) + PROBER_INCARNATION, (int) incarnation);
     }
 
     /**
-     * Clears a restarted chunk's role as its node's prober, unless the new incarnation has requested peers. It may be
-     * an older version that neither sends nor answers probes.
+     * Handles a chunk daemon's restart. If the chunk probes the network for its node and the new process
+     * ({@code incarnation}) has not requested peers, clears that role and the node's reports of bad paths. The process
+     * may be an older version that does not probe.
      */
     public void restarted(final int node, final int chunk, final long incarnation) {
         if (prober(node) == chunk && buffer.getInt(offset(node) + PROBER_INCARNATION) != (int) incarnation) {
@@ -111,7 +115,7 @@ public final class NodeHealthTable extends RowTable {
         set(node, UPLINK, is);
     }
 
-    /** Clears the degraded paths that the node has reported. */
+    /** Clears the node's reports of degraded network paths, including that of its own link. */
     public void clearComplaints(final int node) {
         if (node < highWater()) {
             set(node, SELF, false);
@@ -120,8 +124,8 @@ public final class NodeHealthTable extends RowTable {
     }
 
     /**
-     * Records that a node reports a degraded path to a peer, or its own link if both are the same. Reports beyond
-     * {@link #PEERS} are ignored.
+     * Stores a node's report of a degraded network path to {@code peer}, or of its own link if both are the same. Peers
+     * beyond {@link #PEERS} are ignored. {@code activeMs}, log time minus server pauses, dates the report for expiry.
      */
     public void addComplaint(final int node, final int peer, final long activeMs) {
         ensureRow(node);
@@ -154,7 +158,10 @@ public final class NodeHealthTable extends RowTable {
         return false;
     }
 
-    /** Returns whether neither node reports the path as degraded, and it crosses no degraded uplink. */
+    /**
+     * Returns whether the network path between two nodes is usable: neither reports it as degraded, and it crosses no
+     * degraded rack uplink. Always true for the same node.
+     */
     public boolean isPathGood(final NodeTable nodes, final int from, final int to) {
         return from == to
                 || (!reportsBadPathTo(from, to)
@@ -167,7 +174,10 @@ public final class NodeHealthTable extends RowTable {
         return unsignedShort(node, BAD);
     }
 
-    /** Returns the number of consecutive periods in which almost no peer reported a bad network path to the node. */
+    /**
+     * Returns the number of consecutive periods in which almost no peer reported a bad network path to the node, and it
+     * did not report its own link.
+     */
     public int goodPeriods(final int node) {
         return unsignedShort(node, GOOD);
     }
@@ -180,7 +190,7 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** Returns how often the node has been isolated. */
+    /** Returns how many times the node has been isolated for a degraded network. */
     public int isolations(final int node) {
         return unsignedShort(node, ISOLATIONS);
     }

@@ -131,8 +131,8 @@ public final class NodeTable extends RowTable {
     }
 
     /**
-     * Saves the current name before a rename. After several renames the first name is kept, because the daemons know
-     * only that one.
+     * Saves a hash of the node's current name before a rename, unless a former name is already saved. The node's
+     * daemons keep sending that first name.
      */
     public void keepNameAsFormer(final int row) {
         if (!hasFormerName(row)) {
@@ -222,7 +222,7 @@ public final class NodeTable extends RowTable {
     }
 
     /**
-     * Starts or ends maintenance.
+     * Sets the node's maintenance flag and deadline, without isolating its chunks.
      *
      * @param untilMs the deadline in log time, or 0 for none.
      */

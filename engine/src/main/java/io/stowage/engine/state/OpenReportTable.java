@@ -96,7 +96,10 @@ public final class OpenReportTable extends RowTable {
         buffer.putLong(offset + CHECKSUM, buffer.getLong(offset + CHECKSUM) + checksum);
     }
 
-    /** Records the report's first error, for which it will be refused. */
+    /**
+     * Stores an error for which the extent manager's partly received space report will be refused, unless one is
+     * already stored. {@code expected} and {@code found} detail the {@code reason} code.
+     */
     public void fault(final int em, final int reason, final long expected, final long found) {
         final int offset = offset(em);
         if (buffer.getInt(offset + FAULT_REASON) == 0) {
@@ -107,7 +110,8 @@ public final class OpenReportTable extends RowTable {
     }
 
     /**
-     * Returns the extent manager's position in the queue for staging rows. Lower is earlier, and 0 means not queued.
+     * Returns the extent manager's place in the queue for buffer space for incoming space reports. Lower is earlier,
+     * and 0 means not queued.
      */
     public long queuePosition(final int em) {
         return buffer.getLong(offset(em) + QUEUE_POSITION);
@@ -125,7 +129,10 @@ public final class OpenReportTable extends RowTable {
         buffer.putLong(offset(em) + BEGUN_AT, timeMs);
     }
 
-    /** Clears the open report. If it was refused for lack of rows, its queue position is kept for the retry. */
+    /**
+     * Clears the progress of the space report being received from an extent manager, if any. If it was refused for lack
+     * of buffer space, its queue position is kept for the retry.
+     */
     public void close(final int em) {
         if (version(em) != 0) {
             final long queuePosition = faultReason(em) == Reason.LIMIT_REACHED.value() ? queuePosition(em) : 0;

@@ -23,7 +23,9 @@ public final class PlanTable extends RowTable {
     /** Row length by feature level. The table was added at level 3. */
     private static final int[] ROW_LENGTHS = {0, 0, CORRECTIONS, STRIDE};
 
-    /** The fields that adjust the plan computed from totals, per chunk and tier. */
+    /**
+     * The per-chunk, per-tier fields that adjust a rebalancing plan, whose targets are computed from byte totals alone.
+     */
     public enum Correction {
         /**
          * The chunk's load minus its computed target, in bytes, when balance ended by accepting the loads as they were.
@@ -115,7 +117,10 @@ public final class PlanTable extends RowTable {
         set(chunk, tier, field, get(chunk, tier, field) + delta);
     }
 
-    /** Returns the nominal bytes of all unconfirmed moves off the chunk. */
+    /**
+     * Returns the size, as if fully written, of the segments whose move off the chunk's tier was granted but is not yet
+     * reported as finished.
+     */
     public long leaving(final int chunk, final int tier) {
         return get(chunk, tier, OfTier.LEAVING) + get(chunk, tier, OfTier.LEAVING_AGED);
     }

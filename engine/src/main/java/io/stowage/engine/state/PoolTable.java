@@ -144,7 +144,7 @@ public final class PoolTable extends RowTable {
         return alike;
     }
 
-    /** Returns the row of a pool whose name differs only in spaces and letter case, or {@link #NONE}. */
+    /** Returns the row of a pool whose name matches, ignoring spaces and letter case, or {@link #NONE}. */
     public int findSimilar(final DirectBuffer name, final int nameOffset) {
         for (int row = 0; row < highWater(); row++) {
             if (isUsed(row) && Names.areSimilar(buffer, offset(row) + NAME, name, nameOffset)) {
@@ -207,8 +207,8 @@ public final class PoolTable extends RowTable {
     }
 
     /**
-     * Returns the fewest segments per extent, above 1, granted at feature level 2, or the largest number if no other is
-     * known.
+     * Returns the fewest segments per extent, above 1, granted in the pool's tier at feature level 2. If none is
+     * stored, returns the most segments per extent granted there, which may be 0.
      */
     public int narrowest(final int row, final int tier) {
         final int narrowest = buffer.getShort(offset(row) + WIDTH + tier * Integer.BYTES + NARROWEST);

@@ -30,12 +30,17 @@ public final class ProbeRings {
         ring = new long[nodes.capacity()];
     }
 
-    /** Forces a rebuild after a snapshot is loaded. */
+    /**
+     * Makes the next {@link #prepare} recompute which peers each node probes, as is needed after loading a snapshot.
+     */
     public void invalidate() {
         builtFor = NOT_BUILT;
     }
 
-    /** Rebuilds the rings if the topology has changed. Call it before {@link #peer}. */
+    /**
+     * Recomputes which peers each node probes, if the topology has changed or {@link #invalidate} was called. Call it
+     * before {@link #peer}.
+     */
     public void prepare() {
         if (builtFor != cluster.topologyVersion()) {
             builtFor = cluster.topologyVersion();
@@ -85,8 +90,8 @@ public final class ProbeRings {
     }
 
     /**
-     * Returns the row of a node's peer in one ring, or {@link RowTable#NONE} if it has none or an earlier ring has the
-     * same peer.
+     * Returns the row of the node that {@code node} probes in one ring (a pseudo-random ordering of all nodes), or
+     * {@link RowTable#NONE} if there is none or an earlier ring has the same peer.
      *
      * @param number the ring, from 0 to {@link NodeHealthTable#PEERS} - 1.
      */

@@ -70,8 +70,8 @@ public final class QuotaTable extends LinkedRowTable {
     }
 
     /**
-     * Returns the first row that shares the limit of a chunk and kind, or {@link #NONE}. Continue with
-     * {@link #nextSharing}.
+     * Returns the first of the rows, one per extent manager, that share a chunk's concurrency limit for a kind of
+     * command, or {@link #NONE}. Continue with {@link #nextSharing}.
      */
     public int firstSharing(final int chunk, final int kind) {
         return heads.find(limitKey(chunk, kind));
@@ -137,7 +137,7 @@ public final class QuotaTable extends LinkedRowTable {
         }
     }
 
-    /** Passes every quota to the visitor, grouped by extent manager. */
+    /** Passes every limit on concurrent moves between tiers to the visitor, grouped by extent manager. */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final QuotaVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             for (int row = ems.isUsed(em) ? ems.firstQuota(em) : NONE; row != NONE; row = next(row)) {
@@ -166,7 +166,8 @@ public final class QuotaTable extends LinkedRowTable {
     }
 
     /**
-     * Returns the most commands that the extent manager can be running, whichever allowance messages it has received.
+     * Returns the most commands that the extent manager can be running under this quota, given that it may not have
+     * received a lowered limit yet.
      */
     public int bound(final int row) {
         return unsignedShort(row, BOUND);
@@ -176,7 +177,10 @@ public final class QuotaTable extends LinkedRowTable {
         unsignedShort(row, BOUND, commands);
     }
 
-    /** Returns how many commands the extent manager may run once it has received the last change. */
+    /**
+     * Returns the latest limit on concurrent commands granted to the extent manager under this quota. It may not have
+     * received it yet.
+     */
     public int allowance(final int row) {
         return unsignedShort(row, ALLOWANCE);
     }
@@ -187,14 +191,14 @@ public final class QuotaTable extends LinkedRowTable {
     }
 
     /**
-     * Lowers the allowance to what the extent manager has voluntarily kept. This needs no change number or
-     * notification.
+     * Lowers the extent manager's limit on concurrent commands to {@code commands}, after it gave up the rest itself.
+     * It need not be notified, so the change number stays the same.
      */
     public void lowerAllowance(final int row, final int commands) {
         unsignedShort(row, ALLOWANCE, commands);
     }
 
-    /** Returns the running commands in the extent manager's last heartbeat. */
+    /** Returns the number of commands running under this quota, as of the extent manager's last heartbeat. */
     public int runs(final int row) {
         return unsignedShort(row, RUNS);
     }

@@ -36,7 +36,7 @@ public final class RepositionTable extends LinkedRowTable {
     /** The number of running repositions per extent manager, derived from the rows. */
     private final int[] counts;
 
-    /** Allocates the table for up to {@code capacity} repositions and {@code ems} extent managers. */
+    /** Allocates the table for up to {@code capacity} running segment copies and {@code ems} extent managers. */
     public RepositionTable(final TableMemory memory, final int capacity, final int ems) {
         super(memory, "repositions", ROW_LENGTHS, capacity, LINKS);
         byNumber = new LongIndex(memory, capacity);
@@ -53,8 +53,9 @@ public final class RepositionTable extends LinkedRowTable {
     }
 
     /**
-     * Creates the row of a running segment copy, without sources. Add them with {@link #addSource}, then count the copy
-     * on its chunks with {@link #countSlots}.
+     * Creates and returns the row of a running segment copy, identified by {@code number} and granted under the extent
+     * manager's report counter {@code version}. The caller then calls {@link #addSource} for each source, and
+     * {@link #countSlots}.
      */
     public int create(
             final ExtentManagerTable ems, final int em, final long number, final long version, final int destination) {
@@ -71,7 +72,7 @@ public final class RepositionTable extends LinkedRowTable {
         return row;
     }
 
-    /** Adds a source chunk to a reposition. */
+    /** Appends the chunk row {@code source} to the chunks that the segment copy in {@code row} reads. */
     public void addSource(final int row, final int source) {
         final int offset = offset(row);
         final int count = sourceCount(row);
@@ -97,7 +98,10 @@ public final class RepositionTable extends LinkedRowTable {
         });
     }
 
-    /** Rebuilds the index, the counts per extent manager and the chunks' slot counts from the rows. */
+    /**
+     * Rebuilds the index and the counts of running copies per extent manager. Also adds each copy to its chunks'
+     * counts, which must have been cleared.
+     */
     public void rebuildIndex(final ExtentManagerTable ems, final ChunkTable chunks) {
         byNumber.clear();
         Arrays.fill(counts, 0);
@@ -110,7 +114,7 @@ public final class RepositionTable extends LinkedRowTable {
         }
     }
 
-    /** Passes every reposition to the visitor, grouped by extent manager. */
+    /** Passes every running segment copy to the visitor, grouped by extent manager. */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final RepositionVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             for (int row = ems.isUsed(em) ? ems.firstReposition(em) : NONE; row != NONE; row = next(row)) {

@@ -38,7 +38,10 @@ public final class ReservationTable extends LinkedRowTable {
         return byKey.find(SpaceIndex.key(em, slot, chunk, spaceClass));
     }
 
-    /** Creates a row at the head of a version's list. The caller must store it as the new head. */
+    /**
+     * Creates and returns an empty row in the extent manager's reservation group {@code slot}, linked before the
+     * group's current {@code head}. The caller must store it as the new head.
+     */
     public int create(final int em, final int slot, final int chunk, final int spaceClass, final int head) {
         final int row = allocateRow();
         final int offset = offset(row);
@@ -51,7 +54,10 @@ public final class ReservationTable extends LinkedRowTable {
         return row;
     }
 
-    /** Removes a row and returns the new head of its version's list. */
+    /**
+     * Deletes a reservation row from the linked list that starts at {@code head}. Returns the list's head afterwards,
+     * or {@link #NONE} if it is empty.
+     */
     public int remove(final int row, final int head) {
         final int next = next(row);
         unlink(row);

@@ -46,8 +46,8 @@ public final class RestoreWait {
     }
 
     /**
-     * Returns how many extent managers must still report after a restore before reservations resume, or 0 once the wait
-     * has timed out.
+     * Returns how many extent managers must still report after a restore before reservations resume; 0 if there was no
+     * restore or the wait has timed out.
      */
     public int awaited(final long nowMs) {
         if (!isOpen(nowMs)) {

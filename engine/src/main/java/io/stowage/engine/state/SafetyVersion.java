@@ -31,19 +31,22 @@ public final class SafetyVersion {
         this.ems = ems;
     }
 
-    /** {@return the current version, starting at 1, or 0 below feature level 4} */
+    /** {@return the counter of cluster changes that affect data safety, which starts at 1; 0 below feature level 4} */
     public long current() {
         return isOn() ? steering.get(Field.SAFETY_CHANGES) + 1 : 0;
     }
 
-    /** {@return the lowest version on which a current spread report may be based} */
+    /**
+     * {@return the lowest value of this change counter on which an extent manager's report of survivable failures may
+     * be based and still count}
+     */
     public long reportsValidFrom() {
         return Math.max(1, steering.get(Field.REPORTS_VALID_FROM));
     }
 
     /**
      * Invalidates all reports of which failures and node stops the data survives. Call it when the topology or the set
-     * of responsive chunks changes.
+     * of responsive chunks changes. Does nothing below feature level 4.
      */
     public void outdateAll() {
         if (isOn()) {
@@ -67,15 +70,18 @@ public final class SafetyVersion {
         }
     }
 
-    /** Increments the version without invalidating reports, for example when a stop check changes its nodes or ends. */
+    /**
+     * Increments the change counter, which prompts extent managers to report again on their data's safety, but keeps
+     * their current reports valid. Used when a stop check changes its nodes or ends.
+     */
     public void raise() {
         steering.set(Field.SAFETY_CHANGES, steering.get(Field.SAFETY_CHANGES) + 1);
         hasRisen = true;
     }
 
     /**
-     * Requires a new heartbeat from every extent manager after an unresponsive chunk returns. Only that shows whether
-     * the chunk missed writes.
+     * Marks every extent manager's last heartbeat as outdated after an unresponsive chunk returns, because only a new
+     * one shows whether the chunk missed writes. Does not block, and does nothing below feature level 4.
      */
     public void awaitHeartbeats() {
         for (int em = 0; isOn() && em < ems.highWater(); em++) {
@@ -85,7 +91,10 @@ public final class SafetyVersion {
         }
     }
 
-    /** Records that segments of existing extents may share a node, even if MIN_SPREAD is NODE. */
+    /**
+     * Flags every extent manager with data as possibly having two segments of an extent on one node, so that stop
+     * checks do not rely on MIN_SPREAD. Does not affect placement, and does nothing below feature level 4.
+     */
     public void allowSharedNodes() {
         for (int em = 0; isOn() && em < ems.highWater(); em++) {
             if (ems.isUsed(em) && ems.hasData(em)) {

@@ -28,10 +28,11 @@ public final class SlotWaiterTable extends RowTable {
     }
 
     /**
-     * Queues an extent manager, unless the queue is full of waiters that are at least as urgent. Equally urgent ones
-     * are served in order of arrival.
+     * Queues an extent manager to wait for permission to run a copy on the chunk. One that is already queued only has
+     * its urgency raised. In a full queue it displaces the last waiter if that is less urgent, and is otherwise
+     * dropped.
      *
-     * @param urgency from 0 to 65,535; the highest is served first.
+     * @param urgency from 0 to 65,535; the highest is served first, and equal ones in order of arrival.
      */
     public void add(final int chunk, final int em, final int urgency) {
         while (chunk >= highWater()) {
@@ -64,7 +65,10 @@ public final class SlotWaiterTable extends RowTable {
         return NONE;
     }
 
-    /** {@return the urgency of the chunk's first waiter, or {@link #NONE} if the queue is empty} */
+    /**
+     * {@return the highest urgency among the extent managers waiting to run a copy on the chunk, or {@link #NONE} if
+     * there are none}
+     */
     public int firstUrgency(final int chunk) {
         return em(chunk, 0) == NONE ? NONE : urgency(chunk, 0);
     }
@@ -87,7 +91,7 @@ public final class SlotWaiterTable extends RowTable {
         }
     }
 
-    /** Removes an extent manager from all queues. */
+    /** Removes an extent manager from every chunk's queue of those waiting to run a copy. */
     public void removeExtentManager(final int em) {
         for (int chunk = 0; chunk < highWater(); chunk++) {
             final int index = indexOf(chunk, em);

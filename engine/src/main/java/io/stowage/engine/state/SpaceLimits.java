@@ -43,7 +43,7 @@ public final class SpaceLimits {
         buffer = memory.allocate((long) STRIDE * SpaceClass.TIERS * space.capacity());
     }
 
-    /** Recomputes all limits after a setting has changed or a snapshot was loaded. */
+    /** Recomputes every chunk's cached space limits after a setting has changed or a snapshot was loaded. */
     public void rebuild(final ChunkTable chunks) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
@@ -53,7 +53,7 @@ public final class SpaceLimits {
         }
     }
 
-    /** Recomputes the limits of a chunk's tier from its capacity. */
+    /** Recomputes the cached space limits of a chunk's tier from its capacity and the settings. */
     public void capacityChanged(final int chunk, final int tier) {
         final long capacity = space.capacity(chunk, tier);
         final int offset = offset(chunk, tier);
@@ -72,7 +72,7 @@ public final class SpaceLimits {
         buffer.putLong(offset, ConfigTable.share(capacity, ppm));
     }
 
-    /** Clears the limits of a removed chunk. */
+    /** Zeroes the cached space limits of a removed chunk. */
     public void close(final int chunk) {
         buffer.setMemory(offset(chunk, 0), STRIDE * SpaceClass.TIERS, (byte) 0);
     }
@@ -97,7 +97,12 @@ public final class SpaceLimits {
         return free;
     }
 
-    /** Like {@link #freeBytes}, but as if the given allocated, prioritized and nominal bytes had been freed. */
+    /**
+     * Returns the size of the largest segment that would fit on the chunk if the given allocated, prioritized and
+     * nominal (fully written) bytes were freed; may be negative.
+     *
+     * @param protects true for a rebuild or temporary replica, which may fill the chunk further.
+     */
     public long freeBytesWithout(
             final int chunk,
             final int spaceClass,
@@ -131,8 +136,8 @@ public final class SpaceLimits {
     }
 
     /**
-     * Returns the bytes left under the thin watermark and the oversubscription limit, ignoring other limits. May be
-     * negative.
+     * Returns the smaller of the bytes left under the fill limit for new thin segments and under the oversubscription
+     * limit. Ignores other limits, and may be negative.
      */
     public long thinFreeBytes(final int chunk, final int tier) {
         return Math.min(
@@ -146,8 +151,8 @@ public final class SpaceLimits {
     }
 
     /**
-     * Returns the tier's capacity minus the reserve that new data, or data that {@code protects} redundancy, must leave
-     * free.
+     * Returns the most bytes that may be allocated in total on the chunk's tier: its capacity minus a reserve. If
+     * {@code protects}, the reserve for rebuilds and temporary replicas applies, otherwise that for new data.
      */
     public long limit(final int chunk, final int tier, final boolean protects) {
         return buffer.getLong(offset(chunk, tier) + (protects ? PROTECTING : NEW));
@@ -158,7 +163,7 @@ public final class SpaceLimits {
         return buffer.getLong(offset(chunk, SpaceClass.PERFORMANCE) + PRIORITIZED);
     }
 
-    /** Returns the high-water mark in bytes, above which the chunk is only a last resort. */
+    /** Returns the allocated bytes above which placement uses the chunk's tier only as a last resort. */
     public long highWater(final int chunk, final int tier) {
         return buffer.getLong(offset(chunk, tier) + HIGH_WATER);
     }
@@ -174,8 +179,8 @@ public final class SpaceLimits {
     }
 
     /**
-     * Returns the nominal bytes of all thin and thick segments, including reservations, incoming copies and prefetched
-     * placements.
+     * Returns the bytes that the chunk's tier would use if all segments were fully written, including reservations,
+     * incoming copies and prefetched placements.
      */
     public long nominal(final int chunk, final int tier) {
         return space.term(chunk, tier, Term.THICK)
@@ -196,7 +201,7 @@ public final class SpaceLimits {
         return bytes <= freeBytes(chunk, spaceClass, protects);
     }
 
-    /** Checks the chunk's precomputed limits for new data and oversubscription. */
+    /** Recomputes the chunk's space limits for new data and oversubscription, and throws if the cached ones differ. */
     public void verify(final int chunk) {
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             final long capacity = space.capacity(chunk, tier);

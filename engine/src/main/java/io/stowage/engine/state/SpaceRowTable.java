@@ -149,7 +149,10 @@ public final class SpaceRowTable extends LinkedRowTable {
         return LocalBytes.spaceClass(buffer.getInt(offset(row) + CLASS));
     }
 
-    /** Returns the bytes of replicas on their volume's node, as of the last report. */
+    /**
+     * Returns the part of the row's bytes that is in replicas on the node where their volume is attached, as of the
+     * last full report and rounded up to whole MiB.
+     */
     public long localBytes(final int row) {
         return LocalBytes.bytes(buffer.getInt(offset(row) + CLASS));
     }

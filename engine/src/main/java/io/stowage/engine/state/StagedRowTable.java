@@ -97,7 +97,10 @@ public final class StagedRowTable extends RowTable {
         return LocalBytes.spaceClass(buffer.getInt(offset(row) + CLASS));
     }
 
-    /** Returns the reported bytes of replicas on their volume's node. */
+    /**
+     * Returns the part of the row's bytes that is in replicas on the node where their volume is attached, rounded up to
+     * whole MiB.
+     */
     public long localBytes(final int row) {
         return LocalBytes.bytes(buffer.getInt(offset(row) + CLASS));
     }

@@ -64,7 +64,10 @@ public final class StopCheckTable extends RowTable {
         buffer.putLong(offset(check) + field.ordinal() * Long.BYTES, value);
     }
 
-    /** Sets the holder's display name. The check must already have an owner. */
+    /**
+     * Sets the display name of the operator that owns a stop check (a test of whether nodes can be stopped safely). The
+     * check must already have an owner.
+     */
     public void holder(final int check, final DirectBuffer name, final int nameOffset) {
         buffer.putBytes(offset(check) + HOLDER, name, nameOffset, Names.LENGTH);
     }

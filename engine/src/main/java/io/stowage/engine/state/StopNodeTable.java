@@ -27,7 +27,10 @@ public final class StopNodeTable extends RowTable {
         super(memory, "stopNodes", ROW_LENGTHS, nodes);
     }
 
-    /** {@return a mask of the checks that include the node} */
+    /**
+     * {@return a mask with one bit for each stop check (a test of whether nodes can be stopped safely) that includes
+     * the node}
+     */
     public int checks(final int node) {
         return buffer.getInt(offset(node) + CHECKS);
     }
@@ -36,7 +39,7 @@ public final class StopNodeTable extends RowTable {
         return (checks(node) & (1 << check)) != 0;
     }
 
-    /** {@return the number of nodes in a check} */
+    /** {@return the number of nodes that stop check number {@code check} tests for a safe shutdown} */
     public int size(final int check) {
         int size = 0;
         for (int node = 0; node < highWater(); node++) {
@@ -58,7 +61,7 @@ public final class StopNodeTable extends RowTable {
 
     /**
      * Returns, for a node that the stop lock keeps in maintenance, the log time at which its independently set
-     * maintenance ends: 0 if that has no deadline, or {@link #NO_MAINTENANCE}.
+     * maintenance ends: 0 if that has no deadline, or {@link #NO_MAINTENANCE} if there is none.
      */
     public long ownMaintenanceUntilMs(final int node) {
         return buffer.getLong(offset(node) + OWN_MAINTENANCE);

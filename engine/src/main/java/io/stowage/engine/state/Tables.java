@@ -184,8 +184,8 @@ public final class Tables implements AutoCloseable {
     }
 
     /**
-     * Returns a message if a limit is too low for a table. The highest used row decides, because most tables cannot
-     * move rows into gaps.
+     * Returns an error message that names the setting {@code limit} if {@code table} is too small for the rows of
+     * {@code held}; otherwise empty. The highest used row decides, because most tables cannot move rows into gaps.
      */
     private static Optional<String> tooLow(final String limit, final RowTable table, final RowTable held) {
         final int needed = held.highWater();

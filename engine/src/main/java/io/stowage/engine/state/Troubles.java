@@ -38,14 +38,20 @@ public final class Troubles {
         Arrays.setAll(all, index -> new Trouble());
     }
 
-    /** Records a fault, replacing any with the same kind and subject. The caller fills in the returned entry. */
+    /**
+     * Lists a fault for operators, replacing any with the same kind and {@code subject} (the ID of what it concerns). A
+     * full list evicts an old fault. The caller fills in the returned entry.
+     */
     public Trouble note(final TroubleKind kind, final int subject, final long nowMs) {
         final int known = indexOf(kind, subject);
         final Trouble fault = all[known >= 0 ? known : count < CAPACITY ? count++ : oldest()];
         return reset(fault, kind, subject, nowMs);
     }
 
-    /** Adds a fault even if one with the same kind and subject exists. The caller fills in the returned entry. */
+    /**
+     * Lists a fault for operators, even if one with the same kind and subject exists. A full list evicts an old fault.
+     * The caller fills in the returned entry.
+     */
     public Trouble add(final TroubleKind kind, final int subject) {
         return reset(all[count < CAPACITY ? count++ : oldest()], kind, subject, 0);
     }
@@ -69,8 +75,8 @@ public final class Troubles {
     }
 
     /**
-     * Records that a disk at this address has the ID of a chunk that is responsive elsewhere. The port is 0 if the
-     * node's registration was refused, which carries no port.
+     * Lists a fault for operators: a registration from this address was refused because its disk has the ID of a chunk
+     * that is responsive elsewhere. {@code port} is 0 for a node's registration, which has none.
      */
     public void noteSecondDisk(
             final int chunkId, final long nowMs, final long ipHigh, final long ipLow, final int port) {
@@ -82,8 +88,8 @@ public final class Troubles {
     }
 
     /**
-     * Records that the server's own disk is nearly full. A long path is cut at the end, because its start identifies
-     * the disk.
+     * Lists a fault for operators: the server's own disk is nearly full. A long {@code directory} is cut at the end,
+     * because its start identifies the disk.
      */
     public void noteFullDisk(
             final int member, final long nowMs, final byte[] directory, final long neededBytes, final long freeBytes) {

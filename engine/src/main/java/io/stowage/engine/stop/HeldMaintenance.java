@@ -57,8 +57,8 @@ final class HeldMaintenance {
     }
 
     /**
-     * Saves maintenance that was set directly on a node covered by the stop lock, and makes it last at least until the
-     * lock's deadline.
+     * Handles maintenance that was set directly on a node covered by the stop lock. Saves that setting, to be restored
+     * when the lock ends, and keeps the node in maintenance until at least the lock's deadline.
      */
     void onOwnMaintenance(final CommandContext command, final int node) {
         rememberOwnMaintenance(node);

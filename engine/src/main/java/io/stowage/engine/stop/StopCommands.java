@@ -134,8 +134,8 @@ public final class StopCommands {
     }
 
     /**
-     * Reads the command's nodes and domain into {@link #isNamed}. If one is unknown, it sends a refusal and returns
-     * false.
+     * Marks in {@link #isNamed} the nodes that the command lists, plus all nodes of the zone, rack or brick that it
+     * names, and returns true. Sends a refusal and returns false if a node or that domain is unknown.
      */
     private boolean readSet(final CommandContext command) {
         final int domain = (int) request.domain();
@@ -251,8 +251,9 @@ public final class StopCommands {
     }
 
     /**
-     * Updates the stop lock after a {@code Maintenance} command. A held node whose maintenance was ended leaves the
-     * lock's set.
+     * Updates the stop lock after a {@code Maintenance} command for a node that the lock keeps in maintenance. If
+     * maintenance was ended, the node leaves the lock, which is released with its last node. If it was set, that
+     * setting is saved to outlast the lock.
      */
     public void onMaintenance(final CommandContext command) {
         final int node = heldNode(command);
@@ -285,7 +286,10 @@ public final class StopCommands {
         checks.free(check);
     }
 
-    /** Removes all nodes from a check, and ends any maintenance that it holds. */
+    /**
+     * Removes all nodes from stop check number {@code check}, without freeing it, and prompts extent managers to report
+     * again. For the stop lock, also ends the maintenance that it set.
+     */
     private void clear(final CommandContext command, final int check) {
         if (check == LOCK) {
             maintenance.undo(command);

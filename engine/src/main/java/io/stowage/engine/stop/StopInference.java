@@ -17,8 +17,8 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
- * Infers from an extent manager's space totals whether a set of nodes can stop. Its data is safe if each extent has at
- * most one segment in the set, has redundancy, and is not degraded. Scans all of its rows.
+ * Infers from an extent manager's per-chunk space totals alone whether a set of nodes can be stopped safely. Its data
+ * is safe if each extent has at most one segment in the set, has redundancy, and is not degraded.
  */
 final class StopInference {
     private final Tables tables;
@@ -42,7 +42,10 @@ final class StopInference {
         hasUnavailable = new boolean[stoppingChunk.length];
     }
 
-    /** Scans an extent manager's rows, and returns whether it has segments or reservations on the check's nodes. */
+    /**
+     * Returns whether the extent manager has segments or reservations on the nodes that {@code check} would stop,
+     * ignoring LOST chunks. Also gathers the facts for {@link #conclude}.
+     */
     boolean scan(final int em, final int check) {
         Arrays.fill(stoppingChunk, RowTable.NONE);
         Arrays.fill(hasUnavailable, false);

@@ -13,8 +13,8 @@ import io.stowage.engine.state.Tables;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the evidence from all extent managers into the answer to a stop check. YES requires proof from every one
- * whose data may depend on the nodes.
+ * Decides whether a set of nodes can be stopped safely, from the evidence of all extent managers. YES requires proof
+ * from every one whose data may depend on the nodes.
  */
 final class StopVerdict {
     /** How long extent managers have to answer whether nodes can be stopped safely. */
@@ -78,7 +78,10 @@ final class StopVerdict {
         return ems.is(em, Safety.REPORTS_SPREAD) ? StopBasis.AWAITED : inference.conclude(em);
     }
 
-    /** Appends each affected extent manager's evidence for the last verdict to the reply. */
+    /**
+     * Appends to the reply each affected extent manager's evidence on whether the nodes can be stopped safely.
+     * {@code check} must be the stop check that was evaluated last.
+     */
     void encode(final CheckStopReplyEncoder reply, final int check) {
         final CheckStopReplyEncoder.EmsEncoder rows = reply.emsCount(affectedCount);
         for (int em = 0; em < ems.highWater(); em++) {

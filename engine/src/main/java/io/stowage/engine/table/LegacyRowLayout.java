@@ -46,7 +46,10 @@ final class LegacyRowLayout extends Access<DirectBuffer> {
         }
     }
 
-    /** Expands saved short rows into a table, which must be zeroed. */
+    /**
+     * Copies a header and {@code rows} rows, saved in an older and shorter layout, into {@code table}. The table must
+     * be zeroed, because fields added since are not written.
+     */
     void copy(final DirectBuffer source, final int offset, final int rows, final UnsafeBuffer table) {
         table.putBytes(0, source, offset, headerLength);
         for (int row = 0; row < rows; row++) {
@@ -55,8 +58,8 @@ final class LegacyRowLayout extends Access<DirectBuffer> {
     }
 
     /**
-     * Maps an offset in the short layout to one in the table. No read crosses a row, because reads are aligned and all
-     * lengths are multiples of 8.
+     * Maps a byte offset in the older layout, whose rows are shorter, to the offset in the live table. No read crosses
+     * a row, because reads are aligned and all lengths are multiples of 8.
      */
     private int tableOffset(final long offset) {
         if (offset < headerLength) {

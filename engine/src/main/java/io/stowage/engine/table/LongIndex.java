@@ -54,7 +54,10 @@ public final class LongIndex {
         }
     }
 
-    /** Returns the first slot with a possibly non-unique key, or {@link RowTable#NONE}. */
+    /**
+     * Returns the first hash slot that holds {@code key}, or {@link RowTable#NONE}. {@link #row} gives its table row,
+     * and {@link #nextSlot} further matches.
+     */
     public int firstSlot(final long key) {
         return probe(key, home(key));
     }

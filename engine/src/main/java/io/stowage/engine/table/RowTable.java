@@ -127,7 +127,7 @@ public abstract class RowTable {
         buffer.putInt(IN_USE_OFFSET, count() - 1);
     }
 
-    /** Frees the highest row of a dense table, which is one without a free list. */
+    /** Frees and zeroes the highest row. Throws if the table has free rows below it. */
     protected final void dropLast() {
         final int last = highWater() - 1;
         Invariant.check(count() == last + 1, "a dense table has no free rows");
@@ -155,17 +155,23 @@ public abstract class RowTable {
         return (length - HEADER_LENGTH) / rowLength(level);
     }
 
-    /** Returns the bytes of the header and the rows below the high-water mark, in a feature level's layout. */
+    /**
+     * Returns the table's saved length in bytes at a feature level: the header plus all rows, used or free, below the
+     * high-water mark.
+     */
     public final int usedLength(final int level) {
         return HEADER_LENGTH + rowLength(level) * highWater();
     }
 
-    /** Returns the XXH3 hash of the {@link #usedLength} bytes. */
+    /** Returns the XXH3 hash of the table's header and rows, as they are saved at feature level {@code level}. */
     public final long hash(final long seed, final int level) {
         return hash(seed, level, 0, usedLength(level));
     }
 
-    /** Returns the XXH3 hash of part of the {@link #usedLength} bytes. Offset and length must be multiples of 8. */
+    /**
+     * Returns the XXH3 hash of a byte range of the table as it is saved at feature level {@code level}. Offset and
+     * length must be multiples of 8.
+     */
     public final long hash(final long seed, final int level, final int offset, final int length) {
         return rowLength(level) == stride
                 ? LongHashFunction.xx3(seed).hashMemory(buffer.addressOffset() + offset, length)

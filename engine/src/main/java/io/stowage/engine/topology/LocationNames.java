@@ -41,7 +41,10 @@ final class LocationNames {
         return !Names.isEmpty(buffer, BRICK);
     }
 
-    /** Returns the offset of the name for a {@code DomainTable} level. */
+    /**
+     * Returns the byte offset in the buffer of the zone, rack or brick name, as selected by a {@code DomainTable}
+     * level.
+     */
     static int offset(final int level) {
         return ZONE + level * Names.LENGTH;
     }

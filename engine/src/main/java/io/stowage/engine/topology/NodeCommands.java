@@ -48,7 +48,10 @@ public final class NodeCommands {
         this.replies = replies;
     }
 
-    /** Registers a node. It is idempotent, with the data IP address as the key. */
+    /**
+     * Registers a node, identified by its data IP address, or completes one that a chunk's registration created.
+     * Repeating a registration succeeds, but one with a different name or location is refused.
+     */
     public void registerNode(final CommandContext command) {
         registerNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int name = command.messageOffset() + RegisterNodeDecoder.nameEncodingOffset();

@@ -42,7 +42,10 @@ public final class PoolCommands {
         pools.create(cluster.nextPoolId(), name, 0);
     }
 
-    /** Creates a pool; idempotent by name. */
+    /**
+     * Creates a pool, unless one has that name, and replies with its ID. Refuses an invalid name and, from feature
+     * level 2 on, one that is confusingly similar to another pool's.
+     */
     public void createPool(final CommandContext command) {
         createPool.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int name = command.messageOffset() + CreatePoolDecoder.nameEncodingOffset();
@@ -78,7 +81,7 @@ public final class PoolCommands {
         replies.send(command, poolReply.encodedLength());
     }
 
-    /** Removes an empty pool other than the default one. */
+    /** Removes a pool, or refuses if it is unknown, has chunks or is the default pool. */
     public void removePool(final CommandContext command) {
         removePool.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int pool = pools.findById((int) removePool.pool());

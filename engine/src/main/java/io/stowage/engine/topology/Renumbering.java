@@ -39,9 +39,11 @@ public final class Renumbering {
     }
 
     /**
-     * Updates the address of the sender's node, if the registration shows that it has changed.
+     * Gives the sending chunk's node this IP address, if the node name in {@code names} shows that it is the same
+     * machine. Another node that has the address gets the old one.
      *
-     * @return false if the change must wait, because chunks at the old or new address have not timed out yet.
+     * @return true if the address was changed or needs no change; false if the change must wait, because chunks at the
+     *     old or new address have not timed out yet.
      */
     boolean updateAddress(
             final CommandContext command, final LocationNames names, final long ipHigh, final long ipLow) {
@@ -76,8 +78,8 @@ public final class Renumbering {
     }
 
     /**
-     * Returns whether another chunk of the node was still responsive after this one timed out. If so, the disk has
-     * moved to another machine with the same name.
+     * Returns whether the node has a responsive chunk that was last seen after {@code chunk} timed out. If so, the node
+     * has kept its address, and the disk has moved to another machine with the same name.
      */
     private boolean hasOutlivedChunk(final int node, final int chunk) {
         final long timedOutAtMs = chunks.aliveAtMs(chunk) + config.value(Setting.CHUNK_SESSION_TIMEOUT_MS);

@@ -67,7 +67,7 @@ public final class Topology {
         return node;
     }
 
-    /** Deletes a node if its last chunk has moved to another node. */
+    /** Deletes the node if it has no chunks. The caller announces the topology change. */
     public void removeIfEmpty(final int node) {
         if (nodes.chunks(node) == 0) {
             remove(node);
@@ -82,7 +82,7 @@ public final class Topology {
         cluster.raiseNodeMapVersion();
     }
 
-    /** Returns whether the domain table has rows for a new location, which needs at most three. */
+    /** Returns whether the domain table has three free rows, enough for a new zone, rack and brick. */
     boolean hasRowsForLocation() {
         return domains.count() + DomainTable.BRICK + 1 <= domains.capacity();
     }
@@ -133,8 +133,8 @@ public final class Topology {
     }
 
     /**
-     * Announces once that the topology has become stable. The announced version is stored in the state, because ticks
-     * can be far apart.
+     * Notifies operators and the service manager, once per topology version, when the topology has been unchanged for
+     * {@code TOPOLOGY_STABLE_MS}. The announced version is stored in the state, because ticks can be far apart.
      */
     public void onTick(final CommandContext command) {
         if (!cluster.isTopologyStable(command.timestampMs(), config)) {
@@ -173,8 +173,9 @@ public final class Topology {
     }
 
     /**
-     * Returns the ID of an existing domain whose name differs only in spaces and letter case from one that this
-     * location would create, or 0. People would confuse the two.
+     * Returns the ID of an existing zone, rack or brick whose name differs only in spaces and letter case from one that
+     * {@code names} would create under the same parent; people would confuse the two. Returns 0 if there is none, and
+     * always at feature level 1.
      */
     int findLookalike(final LocationNames names) {
         if (cluster.level() < FeatureLevel.V0_2) {

@@ -14,7 +14,8 @@ import java.util.function.ToIntFunction;
  */
 record BestSpread(long zones, long racks, long bricks) {
     /**
-     * Returns the best spread achievable by adding {@code segments} segments on the candidates to those already placed.
+     * Returns the most zones, racks and bricks that an extent on the chunks {@code placed} can cover after adding
+     * {@code segments} more segments on {@code candidates}.
      */
     static BestSpread reachable(
             final ClusterState cluster, final List<Chunk> candidates, final List<Integer> placed, final int segments) {
@@ -39,7 +40,7 @@ record BestSpread(long zones, long racks, long bricks) {
         return used.size() + Math.min(segments, fresh);
     }
 
-    /** Returns the spread of an extent with segments on the given chunks. */
+    /** Counts the distinct zones, racks and bricks of the chunks whose IDs are in {@code placed}. */
     static BestSpread of(final ClusterState cluster, final List<Integer> placed) {
         return new BestSpread(
                 domains(cluster, placed, Place::zone).size(),

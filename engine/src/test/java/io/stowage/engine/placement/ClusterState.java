@@ -48,7 +48,7 @@ record ClusterState(
         return request.model(settings).freeBytes(model(), chunk);
     }
 
-    /** Returns a copy with one segment of the request added to the given chunk. */
+    /** Returns a copy in which one segment of the request is allocated on chunk {@code id}. */
     ClusterState withSegment(final int id, final AllocationSpec request) {
         final Chunk old = chunk(id);
         final Tier tier = request.kind().tier();
@@ -78,7 +78,10 @@ record ClusterState(
         return new ClusterState(settings, changed, zones, widths);
     }
 
-    /** Returns the width of the widest extent granted so far in the request's pool and tier, or 0 if there is none. */
+    /**
+     * Returns the largest number of segments in any extent granted so far in the request's pool and tier, or 0 if there
+     * is none.
+     */
     int width(final AllocationSpec request) {
         return widths.getOrDefault(request.poolAndTier(), 0);
     }

@@ -21,7 +21,10 @@ final class ExtentChecker {
         placed = new ArrayList<>(request.existing());
     }
 
-    /** Checks the chosen chunks, records any violations, and returns the cluster with the extent's space reserved. */
+    /**
+     * Checks the chunk IDs {@code picks} in order, records any violations, and returns the cluster with a segment
+     * reserved on each. Stops before the first chunk that breaks a hard rule.
+     */
     ClusterState place(final List<Integer> picks) {
         // Ignore strict spread here, because it hides chunks that become feasible only for later segments.
         final HardRules loose = cluster.hardRules(request.withPartialAndStrict(request.partial(), false));
@@ -51,7 +54,10 @@ final class ExtentChecker {
     }
 
     /**
-     * Checks one chosen chunk. Returns false if it violates a hard rule, after which further checks are meaningless.
+     * Checks the chosen chunk {@code pick} and records its violations. Returns false if it breaks a hard rule, and true
+     * otherwise, even if it violates a preference.
+     *
+     * @param freeSpaceClass the best free-space class that was available for the extent's first segment.
      */
     private boolean checkPick(final int pick, final PreferenceRules.FreeSpaceClass freeSpaceClass) {
         final List<Chunk> feasible = cluster.hardRules(request).feasible(placed);

@@ -26,7 +26,10 @@ record FunnelCounts(
                 funnel.spread());
     }
 
-    /** Returns the model's counts before any segment of the extent is placed. */
+    /**
+     * Returns how many chunks pass each successive placement filter according to the reference model, before any
+     * requested segment is placed.
+     */
     static FunnelCounts of(final ClusterState cluster, final AllocationSpec request) {
         final HardRules loose = cluster.hardRules(request.withPartialAndStrict(request.partial(), false));
         final List<Predicate<Chunk>> filters = List.of(
@@ -48,7 +51,8 @@ record FunnelCounts(
     }
 
     /**
-     * Returns whether the counts agree for all filters before space and spread, which placing segments cannot change.
+     * Returns whether all counts except {@code space} and {@code spread} equal those of {@code other}. Placing segments
+     * can change only those two.
      */
     boolean agreesBeforeSpace(final FunnelCounts other) {
         return registered == other.registered

@@ -18,7 +18,10 @@ import java.util.Map;
  * possible and no headroom is kept.
  */
 record LegacyHeadroomRules(ClusterState cluster, AllocationSpec request) {
-    /** Returns whether allocating {@code bytes} more would use the rebuild headroom. */
+    /**
+     * Returns whether allocating {@code bytes} more would use the free space that is kept for rebuilds. Always false
+     * for a temporary replica, or if no such space is kept.
+     */
     boolean isViolatedBy(final long bytes) {
         return !request.protects() && isKept() && left() < bytes;
     }

@@ -36,7 +36,7 @@ final class PlacementChecker {
     }
 
     /**
-     * Checks that the reply's sizes, counts and result agree with each other and with the request, and records a
+     * Returns whether the reply's sizes, counts and result agree with each other and with the request. Records a
      * violation if not.
      */
     private boolean isConsistent() {

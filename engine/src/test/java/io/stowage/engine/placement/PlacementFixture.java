@@ -70,7 +70,10 @@ final class PlacementFixture implements AutoCloseable {
         hasDegradedDisks = true;
     }
 
-    /** Advances time until degraded disks have lower health scores, without letting any chunk time out. */
+    /**
+     * Raises the chunk session timeout and the share of disks that may be marked as degraded, then advances 40 seconds
+     * so that degraded disks get lower health scores.
+     */
     void awaitDiskScores() {
         set(ConfigKey.CHUNK_SESSION_TIMEOUT_MS.value(), 3_600_000);
         set(ConfigKey.DISK_HEALTH_SHARE_PPM.value(), 1_000_000);
@@ -133,7 +136,10 @@ final class PlacementFixture implements AutoCloseable {
         return chunk;
     }
 
-    /** Adds a healthy chunk with only a capacity tier on its own node, and returns its ID. */
+    /**
+     * Adds a healthy chunk with only a capacity tier on a new node, and returns its ID. {@code number} determines the
+     * node's name and address.
+     */
     int chunk(final int number, final String zone, final String rack, final long capacityBytes) {
         registerNode(number, zone, rack, "");
         final int chunk = registerChunk(number, 1, "");
@@ -146,8 +152,10 @@ final class PlacementFixture implements AutoCloseable {
     }
 
     /**
-     * Sends a keepalive and returns the new fence. Each tier's array holds its capacity and the bytes used by thin
-     * segments of normal priority.
+     * Sends a chunk's keepalive and returns the log position to pass as {@code fence} next time.
+     *
+     * @param tiers for each tier: its capacity, and the bytes used by thin segments of normal priority.
+     * @param recovers the number of rebuilds running on the chunk.
      */
     long keepAlive(
             final int chunk,
@@ -245,7 +253,10 @@ final class PlacementFixture implements AutoCloseable {
         return List.copyOf(chunksByNode.values());
     }
 
-    /** Requests a rebuild of the extent's segment on chunk {@code lost}. Returns the destination, or 0 if refused. */
+    /**
+     * Requests a rebuild of the segment on chunk {@code lost}, for an extent stored on {@code chunks}. Returns the
+     * destination chunk, or 0 if refused.
+     */
     int rebuild(final AllocationSpec extent, final int lost, final List<Integer> chunks) {
         final ReserveForRepositionWriter reposition = local.reposition(em(EM), 1, RepositionKind.RECOVER);
         reposition

@@ -93,7 +93,10 @@ final class RandomRequest {
         return List.copyOf(excluded);
     }
 
-    /** Returns random chunks for the existing segments, in any state or pool. A temporary replica always gets some. */
+    /**
+     * Returns up to four random chunks, in any state or pool, to hold the extent's existing segments: always for a
+     * temporary replica, otherwise one time in six. In the other cases the list is empty.
+     */
     private List<Integer> existing(final Purpose purpose) {
         return purpose == Purpose.TEMPORARY || random.nextInt(6) == 0 ? some(random.nextInt(1, 5)) : List.of();
     }

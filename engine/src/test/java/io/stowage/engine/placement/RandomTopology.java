@@ -186,7 +186,10 @@ final class RandomTopology {
         }
     }
 
-    /** Reports little used space for thin segments, so that nominal and allocated sizes differ widely. */
+    /**
+     * Makes about three quarters of the live chunks report almost no used thin space, so that the nominal and allocated
+     * sizes of thin segments differ widely.
+     */
     private void measureThin() {
         alive.forEach((chunk, tiers) -> {
             tiers.values().forEach(figures -> figures[1] = random.nextInt(3) * GRAIN);

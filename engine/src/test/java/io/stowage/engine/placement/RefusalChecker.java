@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks against the model that a refusal or partial grant was justified, and that its result code and funnel are
- * correct.
+ * Checks against the model that a refusal or partial grant was justified, and that its result code and its counts of
+ * chunks after each placement filter are correct.
  */
 record RefusalChecker(
         ClusterState cluster, AllocationSpec request, AllocationOutcome outcome, List<PlacementViolation> violations) {
@@ -26,7 +26,10 @@ record RefusalChecker(
         }
     }
 
-    /** Checks a refusal for which the cluster's state at the refused extent is known. */
+    /**
+     * Records a violation if the first refused extent could have been placed, or if the reply's result code or filter
+     * counts are wrong. Requires that no earlier extent of the request was rolled back.
+     */
     private void checkLastExtent() {
         final HardRules rules = cluster.hardRules(request);
         final int maxSegments = rules.mostSegments(request.existing()).size();
@@ -45,8 +48,12 @@ record RefusalChecker(
     }
 
     /**
-     * Checks the result code. It must be {@code NO_DOMAIN} instead of {@code NO_SPACE} if unlimited space would not
-     * allow more segments, or if a chunk with enough space is ruled out only by strict spread.
+     * Records a violation if the refusal has the wrong result code. {@code NO_SPACE} is always accepted if
+     * {@code violatesHeadroom}.
+     *
+     * <p>If {@code maxSegments}, the number of segments that can be placed, is too low, the code is normally
+     * {@code NO_SPACE}. It is {@code NO_DOMAIN} if there are eligible chunks and either unlimited space would allow no
+     * more segments, or dropping strict spread would allow more.
      */
     private void checkResult(final HardRules rules, final int maxSegments, final boolean violatesHeadroom) {
         final Set<ResultCode> allowed = EnumSet.noneOf(ResultCode.class);
@@ -72,9 +79,10 @@ record RefusalChecker(
     }
 
     /**
-     * Checks the funnel. After a refusal for headroom it must match the counts before the extent, except that the
-     * spread count is not checked for strict spread. After other refusals, chunks that the rolled-back segments may
-     * have filled can be counted either way.
+     * Records a violation if the reply's counts of chunks after each placement filter differ from the model's. After a
+     * refusal for rebuild headroom, all must match, except the spread count of a strict request. After other refusals,
+     * the space and spread counts are checked only if {@code violatesHeadroom} is false: spread must be 0, and space
+     * may omit up to {@code maxSegments} chunks that rolled-back segments had filled.
      */
     private void checkFunnel(final HardRules rules, final int maxSegments, final boolean violatesHeadroom) {
         final FunnelCounts before = FunnelCounts.of(cluster, request);

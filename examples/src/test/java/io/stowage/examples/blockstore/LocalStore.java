@@ -29,7 +29,10 @@ final class LocalStore implements AutoCloseable {
     private long incarnation;
     private Volumes volumes;
 
-    /** Starts the store. Disk N becomes chunk N on node N. */
+    /**
+     * Starts a server, {@code disks} storage daemons of capacity {@code size} each, and the volumes. Disk N becomes
+     * chunk N on node N.
+     */
     LocalStore(final Path directory, final int disks, final String size) throws IOException {
         this.directory = directory;
         final Secrets secrets = Secrets.generate(new SecureRandom());

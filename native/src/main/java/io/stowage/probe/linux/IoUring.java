@@ -152,7 +152,9 @@ public final class IoUring implements AutoCloseable {
         return result;
     }
 
-    /** Returns whether all queued requests have completed. */
+    /**
+     * Returns whether {@link #awaitCompletion} has returned every queued request, so that the kernel uses no buffer.
+     */
     public boolean isIdle() {
         return requestTail == completionHead;
     }

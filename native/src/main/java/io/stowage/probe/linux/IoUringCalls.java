@@ -36,7 +36,10 @@ final class IoUringCalls {
         callState = CallState.allocate(arena);
     }
 
-    /** Creates a ring and returns its descriptor. The kernel fills in {@code parameters}. */
+    /**
+     * Creates an io_uring instance for at least {@code entryCount} requests, and returns its descriptor. The kernel
+     * fills in {@code parameters}.
+     */
     OpenFile setUp(final int entryCount, final MemorySegment parameters) throws IOException {
         final long ring =
                 call("io_uring_setup", IoUringLayout.SYS_IO_URING_SETUP, entryCount, parameters.address(), 0, 0);
@@ -54,7 +57,7 @@ final class IoUringCalls {
                 IoUringLayout.IORING_ENTER_GETEVENTS);
     }
 
-    /** Maps a part of a ring until the arena is closed. */
+    /** Memory-maps a region of an io_uring descriptor. It is unmapped when this object's arena is closed. */
     @SuppressWarnings("restricted") // The length is that of the mapping.
     MemorySegment map(final OpenFile ring, final long offsetBytes, final long lengthBytes) throws IOException {
         try {

@@ -80,8 +80,8 @@ final class Libc {
     }
 
     /**
-     * Narrows an exception caught around {@code invokeExact}: returns an {@link IOException} for the caller to throw,
-     * and throws anything else unchecked.
+     * Returns {@code thrown}, caught around {@code invokeExact}, if it is an {@link IOException}, for the caller to
+     * throw. Rethrows unchecked exceptions and errors, and throws {@link IllegalStateException} for anything else.
      */
     static IOException failure(final Throwable thrown) {
         return switch (thrown) {

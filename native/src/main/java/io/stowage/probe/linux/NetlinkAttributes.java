@@ -40,7 +40,7 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
         return Optional.ofNullable(values.get(type)).filter(value -> value.capacity() >= minBytes);
     }
 
-    /** Returns an attribute as an {@code int}; 0 if it is absent. */
+    /** Returns an attribute as an {@code int}; 0 if it is absent or too short. */
     int number(final int type) {
         return value(type, Integer.BYTES).map(value -> value.getInt(0)).orElse(0);
     }

@@ -81,7 +81,8 @@ final class RouteDump {
     }
 
     /**
-     * Adds a datagram's messages to the list. Returns false at the end of the dump.
+     * Adds a netlink datagram's messages to {@code messages}, up to any end-of-dump marker. Returns false if it had
+     * that marker, and true if more datagrams follow.
      *
      * @throws IOException if the kernel reported an error or a length field is invalid
      */

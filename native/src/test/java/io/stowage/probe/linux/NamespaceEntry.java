@@ -19,7 +19,7 @@ public final class NamespaceEntry {
 
     private NamespaceEntry() {}
 
-    /** Enters a namespace that {@code ip netns} made. */
+    /** Moves the calling thread into a network namespace that {@code ip netns} created. */
     public static void enter(final String namespace) throws IOException {
         try (OpenFile file = OpenFile.open(Path.of("/run/netns", namespace), OpenFlags.READ_ONLY);
                 Arena arena = Arena.ofConfined()) {

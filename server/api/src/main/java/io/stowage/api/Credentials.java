@@ -50,8 +50,11 @@ final class Credentials {
     }
 
     /**
-     * Returns the request's authenticated roles, most privileged first, or throws {@link Refused} if it has none. A
-     * secret takes precedence over a certificate. If the server has no secrets, loopback clients get every role.
+     * Returns the request's authenticated roles, most privileged first. A bearer secret takes precedence over
+     * {@code certified}, the roles in the client's certificate. If the server has no secrets, loopback clients get
+     * every role.
+     *
+     * @throws Refused if the request has no role, or comes from a web page.
      */
     List<Role> rolesOf(final HttpHeaders headers, final InetAddress address, final Set<Role> certified) {
         // Reject browsers: any web page could otherwise use the browser's loopback access or client certificate.

@@ -113,8 +113,8 @@ final class EventFeed {
     }
 
     /**
-     * Returns whether a poll may keep waiting. It ends when this member loses leadership, because new entries may not
-     * arrive for a long time; the client's next request is redirected.
+     * Returns whether a long poll may keep waiting: its time is not up, the server is not stopping, and it is still the
+     * leader. A former leader may get no new entries for a long time; the client's next request is redirected.
      */
     private boolean mayWait(final long beganNs, final long waitNs) {
         return System.nanoTime() - beganNs < waitNs && !isStopping && host.isLeading();

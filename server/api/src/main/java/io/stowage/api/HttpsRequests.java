@@ -80,9 +80,10 @@ final class HttpsRequests {
     }
 
     /**
-     * Runs a command that has an idempotency key, or returns its cached response. Requests of one session key are
-     * serialised, so even a concurrent retry finds the response. The correlation ID is derived from the key, so that
-     * the engine detects a repeated release or delta that is no longer in this cache.
+     * Runs a command with the idempotency key {@code key}, or returns its cached response. Only successes are cached.
+     * Requests of one session key are serialised, so even a concurrent retry finds the response. The correlation ID is
+     * derived from the key, so that the engine detects a repeated space release or usage delta that is no longer in
+     * this cache.
      */
     private ApiResponse runOnce(
             final RequestLine line, final SessionKey sessionKey, final String key, final PooledSession session) {

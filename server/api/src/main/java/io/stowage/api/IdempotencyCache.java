@@ -24,8 +24,11 @@ final class IdempotencyCache {
     }
 
     /**
-     * Returns the cached response, or null if the key is new or was evicted. Both arguments are digests. Throws
-     * {@link Refused} if the key was used with a different request.
+     * Returns the cached response, or null if there is none.
+     *
+     * @param key the digest of the idempotency key.
+     * @param line the digest of the request.
+     * @throws Refused if the key is cached with a different request.
      */
     synchronized @Nullable ApiResponse find(final UUID key, final UUID line) {
         trim();
@@ -38,7 +41,10 @@ final class IdempotencyCache {
         return cached == null ? null : cached.answer();
     }
 
-    /** Caches a response. The key must not be in the cache yet. */
+    /**
+     * Caches a response under the idempotency key's digest, which must not be cached yet. {@code line} is the request's
+     * digest.
+     */
     synchronized void put(final UUID key, final UUID line, final ApiResponse answer) {
         answers.put(key, new CachedResponse(line, answer, clockNs.getAsLong()));
         bytes += answer.body().length;

@@ -168,8 +168,8 @@ final class PooledSession implements AutoCloseable {
     }
 
     /**
-     * Waits for the reply. If none arrives, closes the session, because a retry has the same correlation ID and must
-     * not receive the late reply.
+     * Waits for the reply. On a timeout, disconnect, shutdown or loss of leadership, throws {@link Refused} and closes
+     * the session, because a retry has the same correlation ID and must not receive the late reply.
      */
     private DirectBuffer await(final StowageClient open, final long correlationId) {
         final long beganNs = System.nanoTime();

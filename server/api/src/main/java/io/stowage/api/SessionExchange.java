@@ -86,9 +86,9 @@ final class SessionExchange implements FrameTarget {
     }
 
     /**
-     * Sends the ConnectEm that the engine requires in each new session, and returns whether it succeeded. This is done
-     * only for an extent manager that is already known in the same incarnation, with its reported capabilities. Any
-     * other must connect itself.
+     * Sends the ConnectEm that the engine requires in each new session, on behalf of the sender of the {@code refused}
+     * command, and returns whether it succeeded. Returns false without sending unless the engine already knows that
+     * extent manager in the same incarnation.
      */
     private boolean tryReconnect(final CommandHeaderDecoder refused) {
         final int em = (int) refused.sender();

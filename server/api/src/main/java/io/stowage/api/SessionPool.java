@@ -53,8 +53,10 @@ final class SessionPool {
     }
 
     /**
-     * Runs {@code work} with exclusive use of the session for a key, waiting for it if necessary. {@code sentAfterNs}
-     * is passed to {@link PooledSession#beginRequest}.
+     * Runs {@code work} with exclusive use of the session for a key. Throws {@link Refused} if the session is not
+     * available in time.
+     *
+     * @param sentAfterNs the earliest time at which the client can have sent the request.
      */
     ApiResponse with(
             final SessionKey sessionKey, final long sentAfterNs, final Function<PooledSession, ApiResponse> work) {

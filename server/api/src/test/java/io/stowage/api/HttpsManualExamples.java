@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 record HttpsManualExamples(int port, Path ca, Path secrets) {
     private static final Path PAGE = Path.of("..", "..", "docs", "coding", "https.md");
 
-    /** Returns the page's code blocks in the given language, concatenated. */
+    /** Returns the code blocks of {@code docs/coding/https.md} in the given language, concatenated. */
     static String codeBlocks(final String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
                 .matcher(Files.readString(PAGE))
@@ -21,7 +21,10 @@ record HttpsManualExamples(int port, Path ca, Path secrets) {
                 .collect(Collectors.joining());
     }
 
-    /** Runs the shell examples and returns the lines that they print. */
+    /**
+     * Runs the shell examples of the HTTPS manual page and returns the lines that they print. Skips the test if curl is
+     * missing.
+     */
     List<String> runWithCurl() throws IOException {
         Subprocess.assumeInstalled("curl");
         return Subprocess.of("sh", "-ec", codeBlocks("sh"))

@@ -79,8 +79,8 @@ final class HttpsTestServer implements AutoCloseable {
     }
 
     /**
-     * Returns the context for an in-process cluster member. Each member uses ten ports, starting at
-     * {@code port + 10 * id}.
+     * Creates the directory and secrets file of member {@code id} of an in-process cluster with the members
+     * {@code ids}, and returns its context. The member uses ten ports, starting at {@code port + 10 * id}.
      */
     static ClusterMemberContext memberContext(
             final Path directory,
@@ -141,8 +141,8 @@ final class HttpsTestServer implements AutoCloseable {
     }
 
     /**
-     * Registers three nodes with one 1 TiB chunk each, and raises the timeouts so that they stay healthy without
-     * keepalives.
+     * Registers three nodes with one 1 TiB chunk each, and raises the timeouts so that they stay healthy for an hour
+     * without keepalives. {@code operator} and {@code agent} are the Authorization headers of those roles.
      */
     static void registerThreeNodes(final RawHttpsClient client, final String operator, final String agent) {
         for (final String key : new String[] {"RECOVER_DELAY_MS", "CHUNK_SESSION_TIMEOUT_MS"}) {
@@ -196,7 +196,7 @@ final class HttpsTestServer implements AutoCloseable {
         isDefault = true;
     }
 
-    /** Reinstalls the default listener. If it is already installed, it keeps its sessions. */
+    /** Reinstalls the default HTTPS listener if a test has replaced it. Otherwise does nothing. */
     void restore() {
         if (!isDefault) {
             reset();

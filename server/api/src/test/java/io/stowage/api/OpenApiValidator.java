@@ -46,7 +46,10 @@ final class OpenApiValidator {
         return Objects.requireNonNull(operations.get(id), id);
     }
 
-    /** Returns the schema violations in the body of a POST or the parameters of a GET. */
+    /**
+     * Returns the schema violations in {@code fields}, which is the request body of operation {@code id}, or its
+     * parameters if it takes no body.
+     */
     List<String> requestViolations(final String id, final JsonNode fields) {
         final JsonNode operation = operation(id).json();
         if (operation.has("requestBody")) {
@@ -71,7 +74,10 @@ final class OpenApiValidator {
         return violations(response.at(SCHEMA), body);
     }
 
-    /** Asserts that the response has the given status and matches its schema, and returns its body. */
+    /**
+     * Asserts that the response has the given status and matches the schema of operation {@code id}, and returns its
+     * body.
+     */
     JsonNode check(final String id, final int status, final Response response) {
         assertThat(response.status()).as("%s: %s", id, response.body()).isEqualTo(status);
         assertThat(responseViolations(id, status, response.json()))

@@ -16,10 +16,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A component that a health finding affects. Chunks are summarised as their node or rack if all of its chunks are
- * affected.
+ * A component that a health finding affects. A node or rack whose chunks are all affected is listed in place of them.
  *
- * @param link the URL fragment that opens the component on the map; empty if it is not on the map.
+ * @param link the URL fragment that opens the component on the console's map; empty if it is not on the map.
  * @param detail the problem with the component; may be empty.
  */
 public record AffectedComponent(String name, String link, String detail) {
@@ -27,7 +26,8 @@ public record AffectedComponent(String name, String link, String detail) {
     private static final String NODE = "node";
 
     /**
-     * Lists the affected components. Those that are not chunks come first, because they are few and usually the cause.
+     * Lists the components that a health finding affects. A node or rack with several chunks, all affected, replaces
+     * those chunks. Concerns that are not about chunks come first, because they are few and usually the cause.
      */
     static List<AffectedComponent> of(final List<Concern> concerns, final Fleet fleet) {
         final Map<Integer, Integer> hitOnNode = new HashMap<>();

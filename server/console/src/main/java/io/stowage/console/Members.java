@@ -35,7 +35,10 @@ final class Members {
         return "member " + self.memberId();
     }
 
-    /** Returns each member's response, cached for ten seconds. Used while the cluster has a leader. */
+    /**
+     * Asks each cluster member for its leader and term, and caches the responses for ten seconds. Used while the
+     * cluster has a leader.
+     */
     List<MemberAnswer> answers() {
         if (answers == null || isDue()) {
             withoutLeader = null;

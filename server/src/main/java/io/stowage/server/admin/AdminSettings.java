@@ -24,12 +24,11 @@ public record AdminSettings(
         this(host, port, version, List.of(), view -> Map.of());
     }
 
-    /** Returns a copy with the given host names. */
     public AdminSettings withHostNames(final List<String> names) {
         return new AdminSettings(host, port, version, List.copyOf(names), pages);
     }
 
-    /** Returns a copy with the given additional pages. */
+    /** Returns a copy whose additional HTTP pages are created by {@code further}, replacing any set before. */
     public AdminSettings withPages(final Function<HostView, Map<String, Route>> further) {
         return new AdminSettings(host, port, version, hostNames, further);
     }

@@ -72,8 +72,8 @@ final class ClusterMetricsCollector {
     }
 
     /**
-     * Adds the findings of {@code stowage health}, except those about unresponsive servers, which the state does not
-     * show.
+     * Adds a gauge for each possible finding of {@code stowage health}: 1 if it applies now, otherwise 0. Omits the
+     * findings about unresponsive servers, which the engine's state does not show.
      */
     void addFindings() {
         final List<Finding> found =
@@ -113,7 +113,10 @@ final class ClusterMetricsCollector {
         }
     }
 
-    /** Adds each pool's free space, and how many failure domains that space could rebuild. */
+    /**
+     * Adds metrics for each pool and tier: its free space, and how many lost chunks, nodes, bricks, racks or zones
+     * could be rebuilt in that space.
+     */
     void addPools() {
         final boolean isRefused = state.licence().isExpiredAt(state.status().timeMs());
         final Iterator<UsableRoomRow> usable = state.usableRoom().iterator();

@@ -91,8 +91,9 @@ final class HostMetrics {
     }
 
     /**
-     * Adds the metrics from the engine's state, if this host is the leader. Synchronized to limit memory use: a page
-     * for thousands of chunks takes megabytes.
+     * Adds the chunk metrics at the given scope to the page, and for RACK also the cluster-wide metrics. Adds nothing
+     * on a follower, or if a query fails. Synchronized to limit memory use: a page for thousands of chunks takes
+     * megabytes.
      */
     private synchronized void addState(final MetricPage page, final Scope scope) {
         final UUID cluster = status.cluster();

@@ -18,12 +18,12 @@ public final class HostView {
         reader = new StateReader(status.queries());
     }
 
-    /** Returns an independent view, whose reads do not wait for this view's lock. */
+    /** Returns a second view of the same server, whose reads do not wait for this view's lock. */
     public HostView another() {
         return new HostView(status);
     }
 
-    /** Returns what the host is waiting for, or an empty string if it is ready. */
+    /** Returns why the server is not ready, or an empty string if it is ready. */
     public String obstacle() {
         return status.notReadyReason();
     }

@@ -31,7 +31,10 @@ public final class LoopMeter {
         this.batchTimes = batchTimes;
     }
 
-    /** Records whether this duty cycle reached its request limit, and how many bytes of replies are queued. */
+    /**
+     * Records, for metrics and Flight Recorder, whether this duty cycle reached its request limit, and how many bytes
+     * of replies are queued.
+     */
     public void recordBacklog(final boolean reachedLimit, final long repliesWaiting) {
         isFull = reachedLimit;
         waitingBytes = repliesWaiting;
@@ -67,14 +70,18 @@ public final class LoopMeter {
         }
     }
 
-    /** Records that the batch has been written to the journal. */
+    /**
+     * Notes the time at which the batch's journal write ended, which separates its journal time from its apply time.
+     */
     public void journaled() {
         journaledNs = clock.nanoTime();
     }
 
     /**
-     * Records that the batch has been applied and its replies sent or queued.
+     * Adds a finished batch to the counts and timings, and emits its Flight Recorder event if that is enabled.
      *
+     * @param commands the number of commands in the batch.
+     * @param requests the number of commands plus queries.
      * @param position the log position after the batch.
      */
     public void applied(final int commands, final int requests, final long position) {

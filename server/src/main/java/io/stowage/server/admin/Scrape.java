@@ -87,7 +87,10 @@ final class Scrape implements PrometheusHttpExchange, PrometheusHttpRequest, Pro
         headers.put(name, value);
     }
 
-    /** Returns the body stream, adding gzip if the library does not compress the page, as with {@code ?debug=}. */
+    /**
+     * Stores the status code and returns the stream for the response body. The stream gzips the body unless the
+     * Prometheus library already does; it does not with {@code ?debug=}.
+     */
     @Override
     public OutputStream sendHeadersAndGetBody(final int statusCode, final int contentLength) throws IOException {
         code = statusCode;

@@ -42,8 +42,9 @@ final class StateReader {
     }
 
     /**
-     * Begins a read, and returns its query interface. The queries throw {@link StowageException} if the engine is too
-     * busy to answer or its cluster has not started.
+     * Returns an interface for one round of engine queries, which caches each reply. Costly replies about pools may
+     * come from an earlier round. A query throws {@link StowageException} if the engine is too busy to answer or its
+     * cluster has not started.
      */
     BlockingQueries beginRead(final UUID cluster) {
         if (System.nanoTime() - nextPoolsNs >= 0) {

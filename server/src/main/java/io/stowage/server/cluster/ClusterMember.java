@@ -41,12 +41,10 @@ public final class ClusterMember implements AutoCloseable {
         return new ClusterMember(MemberAssembly.start(context.conclude()));
     }
 
-    /** Returns the settings of this member. */
     public ClusterMemberContext context() {
         return assembly.context();
     }
 
-    /** Returns this member's ID. */
     public int memberId() {
         return assembly.context().memberId();
     }

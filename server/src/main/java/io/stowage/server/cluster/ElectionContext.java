@@ -64,14 +64,17 @@ public final class ElectionContext {
                 : Math.clamp(electionTimeoutNs() / HEARTBEATS_PER_TIMEOUT, timeoutNs, LONGEST_BALLOT_NS);
     }
 
-    /** Returns the limit up to which failed ballots extend the candidate timeout. */
+    /**
+     * Returns the limit up to which failed elections extend the candidate timeout: one second, or the initial timeout
+     * if that is longer.
+     */
     public long longestCandidateTimeoutNs() {
         return Math.max(candidateTimeoutNs(), LONGEST_BALLOT_NS);
     }
 
     /**
-     * Returns how long to wait for a member's reply outside an election. It is at least two seconds, since waiting
-     * there costs no availability.
+     * Returns how long to wait for a member's reply outside an election: the election timeout, but at least two
+     * seconds, since this wait costs no availability.
      */
     public long queryTimeoutNs() {
         return Math.max(electionTimeoutNs(), SHORTEST_QUERY_TIMEOUT_NS);

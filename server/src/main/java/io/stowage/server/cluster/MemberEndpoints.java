@@ -167,7 +167,6 @@ public record MemberEndpoints(List<Member> members) {
         return -1;
     }
 
-    /** Returns the member IDs. */
     public List<Integer> ids() {
         return members.stream().map(Member::id).toList();
     }

@@ -394,7 +394,6 @@ public enum Key {
         return path.substring(0, path.indexOf('.'));
     }
 
-    /** Returns the type of the value. */
     public Kind kind() {
         return preset.kind;
     }

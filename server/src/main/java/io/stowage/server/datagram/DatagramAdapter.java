@@ -29,9 +29,10 @@ public final class DatagramAdapter implements ControlledMessageHandler, SessionI
     private long droppedCount;
 
     /**
-     * Creates the adapter for one datagram listener.
+     * Creates the adapter that validates the chunk requests arriving on {@code link}, and passes them to
+     * {@code requests}.
      *
-     * @param keepAlives answers the requests that need not be logged.
+     * @param keepAlives answers the keepalives that need not be logged.
      */
     public DatagramAdapter(
             final DatagramLink link,

@@ -18,8 +18,8 @@ public interface DatagramHost {
     boolean isServing();
 
     /**
-     * Returns whether a session is still served. A session ends when this member loses leadership, even if it is
-     * re-elected.
+     * Returns whether a chunk's session is still served; by default, whenever the server is serving. In a cluster, a
+     * session ends when its member loses leadership, even if that member is re-elected.
      */
     default boolean serves(final long sessionId) {
         return isServing();

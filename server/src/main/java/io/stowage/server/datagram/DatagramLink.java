@@ -68,7 +68,7 @@ public final class DatagramLink {
         return second;
     }
 
-    /** Returns the number of open chunk sessions on both listeners. */
+    /** Returns the number of open chunk sessions on the datagram listener and, if there is one, the TLS listener. */
     public int sessionCount() {
         final DatagramLink second = branch;
         return sessionCount + (second == null ? 0 : second.sessionCount);
@@ -118,13 +118,16 @@ public final class DatagramLink {
         requests.controlledRead((kind, buffer, index, length) -> ControlledMessageHandler.Action.CONTINUE);
     }
 
-    /** Queues a reply to a session, which may have ended already. Called by the main loop. */
+    /**
+     * Queues a reply to a session, which may have ended already. The reply is dropped if it does not fit into the
+     * queue. Called by the main loop.
+     */
     public void reply(final long sessionId, final DirectBuffer frame, final int offset, final int length) {
         answer(REPLY, sessionId, frame, offset, length);
     }
 
     /**
-     * Queues an event for chunks. Called by the main loop.
+     * Queues an event for chunks, or drops it if it does not fit into the queue. Called by the main loop.
      *
      * @param chunk the recipient's ID, or 0 for all chunks.
      */

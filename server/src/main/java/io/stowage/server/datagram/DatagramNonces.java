@@ -42,7 +42,10 @@ final class DatagramNonces {
         return firstPeriod + nowNs / PERIOD_NS;
     }
 
-    /** Returns whether a challenge is still valid, which it is in the 30-second period of its issue and the next. */
+    /**
+     * Returns whether a handshake challenge is still valid: {@code period}, the number of the 30-second period in which
+     * it was issued, is the current or the previous one.
+     */
     boolean isRecent(final long period, final long nowNs) {
         return period == periodAt(nowNs) || period == periodAt(nowNs) - 1;
     }
@@ -58,8 +61,9 @@ final class DatagramNonces {
     }
 
     /**
-     * Marks a nonce as used, and returns false if it already was, so that a replayed response cannot end the original
-     * session. Call only after verifying the proof, so that unauthenticated clients consume no memory.
+     * Marks a nonce, issued in the 30-second period numbered {@code period}, as used. Returns false if it already was,
+     * so that a replayed response cannot end the original session. Call only after verifying the proof, so that
+     * unauthenticated clients consume no memory.
      */
     boolean useOnce(final byte[] nonce, final long period) {
         final int half = (int) (period & 1);

@@ -100,9 +100,11 @@ final class DatagramSessions implements MessageHandler {
     }
 
     /**
-     * Handles a received datagram.
+     * Handles a received datagram: answers a handshake message, or passes an authenticated session frame to the main
+     * loop.
      *
-     * @return false if it was dropped as malformed, late, unauthenticated or over a limit.
+     * @return false if it was dropped as malformed, late, unauthenticated or over a limit; otherwise true, also for a
+     *     refused handshake.
      */
     boolean onDatagram(final InetSocketAddress from, final byte[] datagram, final int length, final long timeNs) {
         in = datagram;
@@ -196,7 +198,10 @@ final class DatagramSessions implements MessageHandler {
         return link.request(id, session.sender, frame, DatagramSeal.FRAME_OFFSET, frameLength);
     }
 
-    /** Sends a reply or event from the main loop to its sessions. */
+    /**
+     * Sends a message that the main loop has queued: a reply to its session, or an event to the sessions of one chunk
+     * or of all. A successful registration reply also lets its session use the new chunk ID.
+     */
     @Override
     public void onMessage(final int kind, final MutableDirectBuffer buffer, final int index, final int length) {
         final long to = buffer.getLong(index);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class DoorHost implements AutoCloseable {
-    /** Reports which host currently serves clients. */
+    /** Reports whether this server is the leader, which serves clients, and if not, where the leader is. */
     public interface Leadership {
         /** The leadership of a standalone server, which always serves. */
         Leadership ALONE = new Leadership() {
@@ -39,10 +39,16 @@ public final class DoorHost implements AutoCloseable {
             }
         };
 
-        /** Returns whether this host serves clients. Called in each duty cycle of the listener. */
+        /**
+         * Returns whether this server is the leader or a standalone server, and so serves clients. Called in each duty
+         * cycle of the listener.
+         */
         boolean isLeading();
 
-        /** Returns whether this host has been the leader continuously since the given {@link System#nanoTime}. */
+        /**
+         * Returns whether this server has been the leader continuously since the given {@link System#nanoTime}. The
+         * default, for a standalone server, ignores the time.
+         */
         default boolean hasLedSince(final long timeNs) {
             return isLeading();
         }
@@ -65,7 +71,7 @@ public final class DoorHost implements AutoCloseable {
 
         /**
          * Returns the {@code host:port} of another member's TLS listener, or an empty string for this or an unknown
-         * member.
+         * member. The port is derived from {@code ownPort}, this member's TLS port.
          */
         String doorOf(int member, int ownPort);
     }
@@ -84,10 +90,11 @@ public final class DoorHost implements AutoCloseable {
     private @Nullable Aeron aeron;
 
     /**
-     * Creates the context for one host.
+     * Creates the TLS listener's access to its server.
      *
-     * @param channel the channel on which the SDK reaches the host through the host's own media driver.
-     * @param chunks null if the host accepts no datagrams, in which case chunks get ordinary relayed sessions.
+     * @param channel the channel on which the SDK reaches the server through the server's own media driver.
+     * @param chunks the direct path from chunk sessions to the main loop; null if the server accepts no datagrams, in
+     *     which case chunks get ordinary relayed sessions.
      */
     public DoorHost(
             final ListenerSettings ctx,
@@ -141,10 +148,10 @@ public final class DoorHost implements AutoCloseable {
     }
 
     /**
-     * Returns whether a command that its client sent after the given time may be offered to a
-     * {@link #newSession session with this host}. Such a session follows a new leader, possibly before this member
-     * knows that it was deposed. Do not poll it between this check and the offer: the frame then carries the checked
-     * term, and no leader of another term accepts it.
+     * Returns whether a client's command may be forwarded on an internal session: the session is connected to this
+     * server, which has been the leader since {@code sentAfterNs}, the earliest time at which the client can have sent
+     * it. Do not poll the session between this check and the offer, because it may follow a new leader before this
+     * member knows that it was deposed. Unpolled, it sends the checked term, which no other leader accepts.
      */
     public boolean maySubmit(final StowageClient session, final long sentAfterNs) {
         return session.leaderMember() == leadership.ownMember() && hasLedSince(sentAfterNs);

@@ -74,7 +74,10 @@ public final class AdaptiveIdleStrategy implements IdleStrategy {
         return idleCycles >= quietAfter;
     }
 
-    /** Returns the next park time while the server is quiet. */
+    /**
+     * Returns the next park time while the server is quiet: 0.9 ms or, while no client has a session, twice the
+     * previous time, up to 10 ms.
+     */
     long nextParkNs() {
         parkNs = hasNoSessions.getAsBoolean() ? Math.min(2 * parkNs, NO_SESSIONS_PARK_NS) : QUIET_PARK_NS;
         return parkNs;

@@ -56,7 +56,10 @@ public final class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         this.port = channel.remoteData().getPort();
     }
 
-    /** Returns the endpoint factory for one driver. */
+    /**
+     * Returns the factory with which one media driver creates receive endpoints that read datagrams in bulk. They
+     * report traffic to {@code activity}, and apply {@code filter}.
+     */
     public static ReceiveChannelEndpointSupplier supplier(
             final DriverActivityIdleStrategy activity, final DatagramFilter filter) {
         final Received received = new Received();

@@ -46,7 +46,10 @@ public final class DrainingSendEndpoint extends SendChannelEndpoint {
         this.filter = filter;
     }
 
-    /** Returns the endpoint factory for one driver. */
+    /**
+     * Returns the factory with which one media driver creates send endpoints that read control messages in bulk. They
+     * report NAKs to {@code activity}, and pass outgoing datagrams to {@code filter}.
+     */
     public static SendChannelEndpointSupplier supplier(
             final DriverActivityIdleStrategy activity, final DatagramFilter filter) {
         final Received received = new Received();

@@ -24,14 +24,14 @@ public final class DriverActivityIdleStrategy implements IdleStrategy {
         this.strategy = strategy;
     }
 
-    /** Records a stream setup, a data frame or a NAK. */
+    /** Notes a stream setup, a data frame or a NAK, so that the media driver does not idle after this duty cycle. */
     void onActivity() {
         hasStreamActivity = true;
     }
 
     /**
-     * Starts to monitor the driver's command buffer; until then, all work counts as activity. Returns the mapped file,
-     * which the caller must unmap.
+     * Maps the media driver's CnC file, so that only client commands and real stream traffic keep the driver from
+     * idling; before this call, any work does. Returns the mapping, which the caller must unmap.
      */
     public MappedByteBuffer watch(final File cncFile) {
         final MappedByteBuffer mapped = IoUtil.mapExistingFile(cncFile, CncFileDescriptor.CNC_FILE);

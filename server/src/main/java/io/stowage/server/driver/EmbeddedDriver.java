@@ -86,7 +86,7 @@ public final class EmbeddedDriver implements AutoCloseable {
     }
 
     /**
-     * Starts a driver.
+     * Starts an Aeron media driver in this process, with its settings modified by {@code adjust}.
      *
      * @return the driver, to be closed by the caller.
      * @throws ServerException if it cannot be started.
@@ -154,8 +154,8 @@ public final class EmbeddedDriver implements AutoCloseable {
     }
 
     /**
-     * Returns the size of the counter buffer for a number of sessions. Running out of counters would break elections as
-     * well as sessions.
+     * Returns the size in bytes of the media driver's counter buffer for a number of sessions, or throws if the driver
+     * cannot support that many. Running out of counters would break elections as well as sessions.
      */
     public static int counterBytes(final int sessions) {
         if (sessions > MAX_SESSIONS) {

@@ -20,7 +20,10 @@ public final class HeartbeatThrottle {
         private int heartbeats;
     }
 
-    /** Returns whether a datagram is a heartbeat that need not be sent. */
+    /**
+     * Counts an outgoing Aeron heartbeat, and returns whether to drop it. Once a stream is idle, its first ten
+     * heartbeats are sent, then every tenth. Returns false for any other datagram.
+     */
     public boolean isSuppressed(final ByteBuffer datagram) {
         if (datagram.remaining() != DataHeaderFlyweight.HEADER_LENGTH) {
             return false;

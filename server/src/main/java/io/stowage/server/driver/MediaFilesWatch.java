@@ -36,7 +36,10 @@ public final class MediaFilesWatch implements AutoCloseable {
         this.task = new PeriodicTask(THREAD_NAME, intervalMs, this::check, errorHandler);
     }
 
-    /** Starts to watch the directory of a running driver. */
+    /**
+     * Starts a thread that reports a fatal error to the handler if the files in a running media driver's directory are
+     * deleted or replaced.
+     */
     static MediaFilesWatch start(final String directory, final ErrorHandler errorHandler) {
         return start(directory, CHECK_INTERVAL_MS, errorHandler);
     }
@@ -56,8 +59,8 @@ public final class MediaFilesWatch implements AutoCloseable {
     }
 
     /**
-     * Stops the host if the files are missing in two consecutive checks. One is not enough: an external driver deletes
-     * its files when it shuts down, which its clients report with a better message.
+     * Stops the server if the media driver's files are missing or replaced in two consecutive checks. One is not
+     * enough: an external driver deletes its files when it shuts down, which its clients report with a better message.
      */
     private void check() {
         final boolean isMissing = !identities(file.toPath()).containsAll(identities);

@@ -31,8 +31,9 @@ public record UdpEndpoint(String host, int port) {
     }
 
     /**
-     * Returns the endpoint to bind: loopback if no secrets are configured, because remote clients would be refused
-     * anyway, and otherwise this endpoint.
+     * Returns the endpoint to bind. Without secrets, a non-loopback address is replaced by loopback with the same port,
+     * because remote clients would be refused anyway. With secrets, or if the host does not resolve, returns this
+     * endpoint.
      */
     public UdpEndpoint reachableWith(final Secrets secrets) {
         return secrets.isEmpty() && !address().isUnresolved() && !isLoopback()
@@ -49,7 +50,10 @@ public record UdpEndpoint(String host, int port) {
         return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
     }
 
-    /** Binds the port briefly, to detect a port in use before the journal replay, which may take minutes. */
+    /**
+     * Throws if the host does not resolve or the UDP port cannot be bound. Binds it only briefly, to detect this before
+     * the journal replay, which may take minutes.
+     */
     public void requireFree() {
         final InetSocketAddress address = address();
         if (address.isUnresolved()) {

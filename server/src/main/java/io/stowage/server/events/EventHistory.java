@@ -61,7 +61,10 @@ public final class EventHistory {
     /** A point in the log. The time distinguishes it from the same position in the log of a restored backup. */
     public record Cursor(long position, long timeMs) {}
 
-    /** An event for the clients of a role. {@code id} is the recipient's ID, or 0 for all. */
+    /**
+     * An event for the clients of a role. {@code cause} is the log entry that produced it, and {@code id} is the
+     * recipient's ID, or 0 for all.
+     */
     public record Event(Cursor cause, Role role, int id, DirectBuffer frame) {}
 
     /** All events after a cursor, up to and including those of {@code end}. */
@@ -73,8 +76,8 @@ public final class EventHistory {
     }
 
     /**
-     * Starts to record a log entry. If the engine's previous position is not where the last entry ended, earlier events
-     * are dropped.
+     * Prepares to record the events of the log entry at {@code position}, and notes any jump in log time. If
+     * {@code previousPosition} is not where the last recorded entry ended, all earlier events are dropped.
      */
     void beginEntry(final long previousPosition, final long previousTimeMs, final long position, final long timeMs) {
         final boolean isFirst = count.getPlain() == 0 || previousPosition != headPosition.getPlain();
@@ -88,7 +91,7 @@ public final class EventHistory {
         }
     }
 
-    /** Makes the events of an entry visible, all at once. */
+    /** Makes all events of the log entry at {@code position} visible to readers at once. */
     void endEntry(final long position, final long timeMs) {
         headTimeMs.setRelease(timeMs);
         headPosition.setRelease(position);
@@ -127,7 +130,10 @@ public final class EventHistory {
         return new Cursor(position, headTimeMs.getAcquire());
     }
 
-    /** Returns the events after a cursor, or null if some are no longer kept or the cursor is from another log. */
+    /**
+     * Returns the events after a cursor. Returns null if some are no longer kept, the cursor is beyond the newest
+     * entry, or its time shows that the log has been restored from a backup since.
+     */
     public @Nullable Page after(final Cursor cursor) {
         final Cursor head = head();
         final long end = count.getAcquire();

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates the health findings for failing application calls and unapplied policies, which the extent managers report.
+ * Creates the health findings for two problems that extent managers report: failing callbacks into their application
+ * code, and extent policies that they cannot apply.
  */
 final class ApplicationFindings {
     private ApplicationFindings() {}

@@ -27,8 +27,9 @@ final class BalanceFindings {
     }
 
     /**
-     * Returns whether balancing is stuck. Most obstacles count only once the topology is stable, because it would not
-     * run earlier anyway. Outstanding reports have their own finding.
+     * Returns whether balancing of the pool tier in {@code row} is stuck. That is always so if its moves are blocked.
+     * Once the topology is stable, it is also so if no copies are allowed, chunks are unusable, or extent managers with
+     * data do not move it. Outstanding reports have their own finding.
      */
     private static boolean isStuck(final BalanceRow row, final Observation seen) {
         return switch (row.state()) {

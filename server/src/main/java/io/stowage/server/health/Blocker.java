@@ -53,7 +53,10 @@ public record Blocker(int em, Cause cause, String detail) {
         return cause.remedy.replace(" EM'", ' ' + Integer.toUnsignedString(em) + '\'');
     }
 
-    /** Returns whether the cause is a normal part of a drain, and ends without intervention. */
+    /**
+     * Returns whether this delay is a normal part of a drain and ends without intervention: the extent manager is
+     * waiting for a copy slot, or has yet to report reserved space.
+     */
     public boolean resolvesItself() {
         return cause == Cause.NO_SLOT || cause == Cause.UNREPORTED;
     }

@@ -64,9 +64,10 @@ public final class Blockers {
     }
 
     /**
-     * Returns the most serious known obstacle for an extent manager, if any.
+     * Returns the most serious known reason why the extent manager with ID {@code em} is not moving its segments off
+     * draining chunks, if any.
      *
-     * @param hasSegments false if it has only reservations on the draining chunks.
+     * @param hasSegments false if it has only reservations on those chunks.
      */
     public Optional<Blocker> find(final int em, final boolean hasSegments) {
         final ObstacleRow obstacle = obstacles.get(em);

@@ -43,7 +43,10 @@ final class CredentialFindings {
         }
     }
 
-    /** Returns the faults of one kind, with the earliest expiry first. */
+    /**
+     * Returns the faults of one kind, sorted by their {@code found} value, which for a certificate is the time until it
+     * expires.
+     */
     private static List<TroubleRow> ofKind(final List<TroubleRow> faults, final TroubleKind kind) {
         return faults.stream()
                 .filter(fault -> fault.kind() == kind)

@@ -83,8 +83,8 @@ public record DataSafety(
     }
 
     /**
-     * Returns whether a current report shows an extent in this pool and tier that survives no failure. The engine then
-     * reports that no failure domain could be rebuilt.
+     * Returns whether a current report shows an extent that survives no failure, in the pool and tier that
+     * {@code headroomRow} describes. The engine then reports that no failure domain could be rebuilt.
      */
     public boolean isUnprotected(final HeadroomRow headroomRow) {
         return pool(headroomRow.pool(), headroomRow.tier())
@@ -121,8 +121,9 @@ public record DataSafety(
     }
 
     /**
-     * Explains why the failure tolerance is unknown. The list is empty if the last missing report arrived between two
-     * queries.
+     * Returns a text that explains why the failure tolerance is unknown, naming up to five of the extent managers
+     * without a current report. {@code unreported} is empty if the last missing report arrived between two queries,
+     * which gets a generic text.
      */
     private static String whyUnknown(final List<SpreadReporterRow> unreported) {
         if (unreported.isEmpty()) {
@@ -138,7 +139,7 @@ public record DataSafety(
                         : "");
     }
 
-    /** Explains why an extent manager's report is not current. */
+    /** Returns a phrase that explains why an extent manager's report on failure tolerance is not current. */
     static String why(final SpreadReporterRow em) {
         return switch (em.state()) {
             case UNRESPONSIVE -> "unresponsive";

@@ -78,7 +78,10 @@ public record Diagnosis(List<Finding> findings) {
         return new Diagnosis(List.copyOf(findings));
     }
 
-    /** Returns the cluster's findings plus those about the server's machine, which a cluster overview omits. */
+    /**
+     * Returns the cluster's health findings, plus the warning about a server without secrets on a multi-user machine,
+     * which a cluster overview omits.
+     */
     public static Diagnosis inFull(final Observation seen) {
         final List<Finding> findings = new ArrayList<>(of(seen).findings());
         AuthenticationFindings.addMissingSecrets(findings, seen.faults());
@@ -287,8 +290,9 @@ public record Diagnosis(List<Finding> findings) {
         }
 
         /**
-         * Returns a copy whose remedy estimates the capacity to add or data to delete, assuming that usable space is
-         * proportional to capacity.
+         * Returns a copy whose remedy estimates the capacity to add, or the data to delete, to get below 85 % of the
+         * usable space; {@code otherwise} is appended as a further option. Assumes that usable space is proportional to
+         * capacity. Returns this object if nothing is usable.
          */
         PoolIssue withRemedy(
                 final long usedBytes, final long usableBytes, final long capacityBytes, final String otherwise) {
@@ -372,8 +376,9 @@ public record Diagnosis(List<Finding> findings) {
     }
 
     /**
-     * Marks a pool as full if its free space, whatever the total, is in pieces too small for an extent. Chunks that are
-     * too small have their own finding.
+     * Adds to {@code full}, and removes from {@code nearlyFull}, each pool tier in which too few nodes have space for
+     * an extent, whatever its total free space. Skips pools with chunks that are too small, which have their own
+     * finding.
      */
     private static void addFragmented(
             final List<PoolIssue> full, final List<PoolIssue> nearlyFull, final Observation seen) {

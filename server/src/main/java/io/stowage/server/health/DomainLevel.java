@@ -12,7 +12,10 @@ public enum DomainLevel {
     RACK,
     ZONE;
 
-    /** Returns a pool's extent counts, by how many failures at this level they survive. */
+    /**
+     * Returns the extent counts of the pool tier in {@code row}, grouped by how many failed domains of this level, such
+     * as racks, they survive.
+     */
     public Survival of(final SpreadRow row) {
         return switch (this) {
             case CHUNK -> row.chunks();

@@ -23,7 +23,10 @@ public record ExtentSize(long bytes, long reservePpm) {
                 values.getOrDefault(ConfigKey.EXTENT_BYTES, 0L), values.getOrDefault(ConfigKey.HEADROOM_NEW_PPM, 0L));
     }
 
-    /** Returns whether a chunk has no capacity, or has a tier too small for one extent even when empty. */
+    /**
+     * Returns whether a chunk is too small, given the sizes of its CAPACITY and PERFORMANCE tiers: both are 0, or a
+     * non-zero one cannot hold one extent besides the share that must stay free.
+     */
     boolean exceeds(final long capacityBytes, final long performanceBytes) {
         return (capacityBytes | performanceBytes) == 0 || exceeds(capacityBytes) || exceeds(performanceBytes);
     }

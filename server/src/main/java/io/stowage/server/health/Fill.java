@@ -36,8 +36,8 @@ public record Fill(
     public static final Fill NONE = new Fill(0, 0, 0, 0, 0, 0, 0);
 
     /**
-     * Computes the utilisation of one tier of a pool. The inventory {@code fleet} only needs to contain the chunks that
-     * accept no new data.
+     * Computes the utilisation of the pool tier that {@code row} describes. The inventory {@code fleet} only needs to
+     * contain the chunks that accept no new data.
      */
     public static Fill of(final HeadroomRow row, final Fleet fleet) {
         final boolean isCapacity = row.tier() == Tier.CAPACITY;
@@ -96,7 +96,10 @@ public record Fill(
         return usableBytes == 0 ? Long.signum(lostBytes) : (double) usedBytes / usableBytes;
     }
 
-    /** Returns whether more space is lost, in maintenance or out of use than is used by data. */
+    /**
+     * Returns whether the capacity of lost chunks, plus the free space on other chunks that accept no new data, exceeds
+     * the used space.
+     */
     public boolean isMostlyUnavailable() {
         return lostBytes + maintenanceBytes + outOfUseBytes > usedBytes;
     }

@@ -35,7 +35,7 @@ public record Finding(
         hint = named(hint, "EM", only(concerns, "extent manager", em -> Integer.toUnsignedString(em.id())));
     }
 
-    /** Creates a finding without a cause. */
+    /** Creates a finding that is not attributed to another finding. */
     public Finding(
             final HealthCode code,
             final Level level,
@@ -84,14 +84,15 @@ public record Finding(
     }
 
     /**
-     * Returns a copy with a placeholder in the hint filled in, if there is exactly one name. This is for objects that
-     * the finding does not list, such as the node of its chunks.
+     * Returns a copy whose hint has the placeholder {@code word} replaced by the only element of {@code names}; with
+     * none or several, the hint is unchanged. This is for objects that the finding does not list, such as the node of
+     * its chunks.
      */
     Finding naming(final String word, final List<String> names) {
         return withHint(named(hint, word, names));
     }
 
-    /** Creates a finding with its code's default hint and lowest level. */
+    /** Creates a finding with its code's default hint, and the lowest severity that the code allows. */
     public static Finding of(final HealthCode code, final String summary, final List<Concern> concerns) {
         return new Finding(code, code.levels().getFirst(), summary, concerns);
     }

@@ -72,7 +72,7 @@ public final class Fleet {
         return row == null ? 0 : row.pool();
     }
 
-    /** Returns a node's name, such as {@code n3}, or its data IP if it has no name. */
+    /** Returns a node's name, its data IP if it has no name, or a text such as {@code node 7} if the ID is unknown. */
     public String nodeName(final int id) {
         final NodeRow node = nodeById.get(id);
         if (node == null) {

@@ -32,7 +32,10 @@ final class IdleFindings {
         }
     }
 
-    /** Adds the finding for running nodes in maintenance. Unresponsive chunks in maintenance have their own finding. */
+    /**
+     * Adds the finding for nodes in maintenance that have a chunk which is not DISCONNECTED. Unresponsive chunks in
+     * maintenance have their own finding.
+     */
     private static void addMaintenance(final List<Finding> findings, final Fleet fleet) {
         final Set<Integer> running = fleet.chunks(chunk -> chunk.health() != Health.DISCONNECTED).stream()
                 .map(ChunkRow::node)

@@ -103,8 +103,9 @@ final class LeavingFindings {
     }
 
     /**
-     * Returns the advice for lost chunks whose data has been rebuilt. If they are all the chunks of one node, it refers
-     * to that node.
+     * Returns the advice for lost chunks whose data has been rebuilt. If all are being removed, it is to complete that.
+     * If they are all the chunks of one node and no disk is reported gone, it is to restart, replace or remove the
+     * node; otherwise, to replace or remove the chunks.
      */
     private String removalHint(final List<ChunkRow> lost) {
         if (lost.stream().allMatch(chunk -> chunk.adminState() == AdminState.REMOVING)) {
@@ -169,7 +170,13 @@ final class LeavingFindings {
                 .withHint(hasSegments ? remedy(idle) : reservationHint()));
     }
 
-    /** Returns why an extent manager is not moving its data, or an empty string if it appears to be working. */
+    /**
+     * Returns why an extent manager is not moving its data off draining chunks, or an empty string if it appears to be
+     * working.
+     *
+     * @param hasSegments false if the chunks hold only reservations.
+     * @param isStalled whether the drain has made no progress for five minutes, in which case a reason is always given.
+     */
     private String whyIdle(final HoldingRow em, final boolean hasSegments, final boolean isStalled) {
         if (!em.hasReported()) {
             return "has never reported";

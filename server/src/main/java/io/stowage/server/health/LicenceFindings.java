@@ -63,7 +63,10 @@ public final class LicenceFindings {
                 .forEach(summary -> findings.add(Finding.of(HealthCode.LICENCE_NEARLY_FULL, summary, List.of())));
     }
 
-    /** Returns one phrase that lists the usage of the matching limits, or an empty list if none matches. */
+    /**
+     * Returns a list with one phrase that gives the usage of all licence limits matching {@code which}, or an empty
+     * list if none matches.
+     */
     private static List<String> inUse(final Observation seen, final Predicate<LicenceLimit> which) {
         final String limits = LicenceLimit.of(seen.licence()).stream()
                 .filter(which)

@@ -99,7 +99,10 @@ public record MissingSegments(List<EmCount> ems, long unattributed) {
         return ems.stream().mapToLong(EmCount::unreported).sum() + unattributed;
     }
 
-    /** Returns the unresponsive extent managers that hold data, or permits (slots) for copying segments. */
+    /**
+     * Returns the unresponsive extent managers that have missing segments, hold reported data, or hold permits (slots)
+     * for copying segments.
+     */
     public List<EmCount> unresponsive() {
         return ems.stream().filter(em -> em.unresponsiveMs() > 0).toList();
     }
@@ -110,8 +113,8 @@ public record MissingSegments(List<EmCount> ems, long unattributed) {
     }
 
     /**
-     * Returns a clause such as {@code ; extent manager 21 has been unresponsive for 13 min 0 s, so nothing rebuilds
-     * it}, or an empty string if all missing segments are being handled.
+     * Returns a clause that says why missing segments are not being rebuilt: their extent manager is unresponsive, or
+     * has not reported them missing. Returns an empty string if neither applies.
      */
     public String notRebuildingText() {
         final List<EmCount> unresponsiveWithMissing = unresponsiveWithMissing();

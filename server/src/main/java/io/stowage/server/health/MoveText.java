@@ -16,7 +16,7 @@ public final class MoveText {
 
     private MoveText() {}
 
-    /** Explains why balancing is running, waiting or stopped. */
+    /** Returns a phrase that explains why balancing of the pool tier in {@code row} is running, waiting or stopped. */
     public static String why(final BalanceRow row) {
         return switch (row.state()) {
             case EVEN -> "no chunk is far enough off its target";
@@ -75,7 +75,7 @@ public final class MoveText {
                 .toList();
     }
 
-    /** Explains why the last move off a chunk was refused. */
+    /** Returns a phrase that explains why the last move of a segment off the chunk was refused. */
     public static String refusal(final TargetRow chunk) {
         return switch (chunk.refusedReason()) {
             case SIBLINGS_IN_THE_WAY -> "the destinations share a failure domain with the extent's other segments";
@@ -99,14 +99,20 @@ public final class MoveText {
         return Figures.bytes(movedBytes) + " of " + Figures.bytes(movedBytes + leftBytes) + " moved";
     }
 
-    /** Formats an estimate of the remaining time, such as {@code 5 min 0 s to 20 min 0 s}. */
+    /**
+     * Formats an estimate of the remaining time, such as {@code 5 min 0 s to 20 min 0 s}, or says that it is not known
+     * yet if {@code latestMs} is 0.
+     */
     public static String range(final long soonestMs, final long latestMs) {
         return latestMs == 0
                 ? "not known until a copy has finished"
                 : Figures.duration(soonestMs) + " to " + Figures.duration(latestMs);
     }
 
-    /** Formats a range of utilisation, such as {@code 12.0 % to 80.5 %}. */
+    /**
+     * Formats a range of utilisation, given in parts per million, such as {@code 12.0 % to 80.5 %}; one figure if both
+     * ends read the same.
+     */
     public static String fill(final long emptiestPpm, final long fullestPpm) {
         final String emptiest = Figures.percent(emptiestPpm, WHOLE_PPM);
         final String fullest = Figures.percent(fullestPpm, WHOLE_PPM);

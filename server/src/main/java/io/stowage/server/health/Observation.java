@@ -73,8 +73,8 @@ public record Observation(
         List<DiskRow> degradedDisks,
         Fleet fleet) {
     /**
-     * Queries the cluster's state. The caller supplies the members' replies, because the state does not show which
-     * members are running.
+     * Runs the queries that the health checks need. {@code members} holds the members' replies to the caller's own
+     * probe, because the state does not show which members are running.
      */
     public static Observation of(final BlockingQueries server, final List<MemberAnswer> members) {
         final BlockingQueries state = server.ignoringLicence();
@@ -126,7 +126,10 @@ public record Observation(
                 fleet);
     }
 
-    /** Returns whether a chunk reports an error or is too small. The status totals count such chunks as healthy. */
+    /**
+     * Returns whether a chunk reports an error or is too small for an extent. The cluster's status totals count such
+     * chunks as healthy.
+     */
     private static boolean hasUncountedProblem(final ChunksReplyDecoder.RowsDecoder chunk, final ExtentSize extent) {
         return chunk.health() == Health.WARNING || extent.exceeds(chunk.capacityBytes(), chunk.performanceBytes());
     }

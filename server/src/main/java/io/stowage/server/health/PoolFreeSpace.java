@@ -7,13 +7,13 @@ import io.stowage.codecs.FailureDomain;
 public final class PoolFreeSpace {
     private PoolFreeSpace() {}
 
-    /** Returns whether the free space suffices to rebuild at least one chunk. */
+    /** Returns whether the pool tier in {@code row} has enough free space to rebuild at least one lost chunk. */
     public static boolean canRebuildChunk(final HeadroomRow row) {
         return row.losableZones() + row.losableRacks() + row.losableBricks() + row.losableNodes() + row.losableChunks()
                 > 0;
     }
 
-    /** Describes the space available to new data, and what limits it. */
+    /** Describes the space available to new data in the pool tier in {@code row}, and what limits it. */
     public static String availableText(final HeadroomRow row) {
         final boolean isKept = row.kept() != FailureDomain.NONE;
         if (row.newBytes() == 0) {

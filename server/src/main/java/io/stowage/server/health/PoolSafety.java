@@ -26,7 +26,7 @@ public record PoolSafety(String name, SpreadRow row, String whyUnknown, int rack
                     (PoolSafety pool) -> -pool.row.unreadable())
             .thenComparing(PoolSafety::ranks, Arrays::compare);
 
-    /** Returns the number of extents in the current reports. */
+    /** Returns the number of extents in this pool tier, omitting those of extent managers without a current report. */
     public long extents() {
         return row.chunks().extents();
     }
@@ -44,7 +44,10 @@ public record PoolSafety(String name, SpreadRow row, String whyUnknown, int rack
         return row.known() ? level.of(row).losses() : OptionalInt.empty();
     }
 
-    /** Returns the number of readable extents that the failure of one domain would make unreadable. */
+    /**
+     * Returns the number of readable extents that would become unreadable if a single failure domain of the given
+     * level, such as a rack, failed. It need not be the same domain for each extent.
+     */
     public long dependOnOne(final DomainLevel level) {
         return Math.max(0, level.of(row).none() - row.unreadable());
     }

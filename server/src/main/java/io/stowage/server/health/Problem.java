@@ -8,7 +8,10 @@ import java.util.List;
  * @param consequences the caused findings, none more severe than the cause.
  */
 public record Problem(Finding cause, List<Finding> consequences) {
-    /** Groups findings by cause. The order is kept, and each finding appears exactly once. */
+    /**
+     * Groups each finding under the one that causes it, unless it is more severe than that cause. All others start
+     * their own group, in their original order.
+     */
     static List<Problem> of(final List<Finding> findings) {
         return findings.stream()
                 .filter(finding -> findings.stream().noneMatch(other -> causes(other, finding)))

@@ -62,8 +62,8 @@ final class RestoreFindings {
     }
 
     /**
-     * Explains a missing report if it was refused for an unknown chunk, which is the only sign of such a chunk.
-     * Otherwise returns an empty string.
+     * Returns an explanation if the space report of extent manager {@code em} was refused because it names an unknown
+     * chunk, which is the only sign of such a chunk. Otherwise returns an empty string.
      */
     private static String why(final Observation seen, final int em) {
         return seen.faults().stream()

@@ -38,8 +38,8 @@ public final class SurvivalText {
     }
 
     /**
-     * Briefly describes which failures a pool's data survives, such as {@code 2 nodes or 1 rack}, for a headline or
-     * table cell.
+     * Briefly describes which failures a pool's data survives, for a headline or table cell: a text such as
+     * {@code 2 nodes or 1 rack}, or else {@code no data}, {@code no failure} or {@code not known}.
      */
     public static String brief(final PoolSafety pool) {
         if (pool.isEmpty()) {
@@ -98,15 +98,18 @@ public final class SurvivalText {
                 : MoveText.remedy(row.repair());
     }
 
-    /** Describes the progress of spread repair, such as {@code 40 moves done, 12 extents waiting, 3 refused}. */
+    /**
+     * Describes the progress of the moves that spread a pool tier's extents better over failure domains, such as
+     * {@code 40 moves done, 12 extents waiting, 3 refused}.
+     */
     public static String progress(final SpreadRow row) {
         return Figures.count(row.movesDone(), "move") + " done, " + Figures.count(row.movesWaiting(), "extent")
                 + " waiting, " + Figures.count(row.movesRefused()) + " refused";
     }
 
     /**
-     * Lists the failures survived at each level, such as {@code 2 nodes} and {@code 1 rack}. Chunks and bricks appear
-     * only if their count differs from that of nodes.
+     * Lists the simultaneous failures that a pool's data survives, such as {@code 2 nodes} and {@code 1 rack}. Omits
+     * levels at which it survives none, and chunks and bricks if their count equals that of nodes.
      */
     private static List<String> survivedFailures(final PoolSafety pool) {
         final int nodes = pool.survives(DomainLevel.NODE).orElse(0);

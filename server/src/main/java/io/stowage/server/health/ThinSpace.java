@@ -73,7 +73,10 @@ public record ThinSpace(
         return row.thinNominal() + row.thinPending() > 0;
     }
 
-    /** Returns the used share of the limit. At 1 or more, new thin data is refused. */
+    /**
+     * Returns the used share of the limit for thin-provisioned data, or 1 if nothing is usable. At 1 or more, new thin
+     * data is refused.
+     */
     double share() {
         return usableBytes == 0 ? 1 : (double) usedBytes / usableBytes;
     }
@@ -143,8 +146,9 @@ public record ThinSpace(
         }
 
         /**
-         * Returns how many raw bytes of the extents with the most segments fit into the given free space of the chunks,
-         * if each segment of an extent needs its own node (or chunk, depending on {@code MIN_SPREAD}).
+         * Returns the raw bytes of new extents that fit into the chunks' free space, as given by {@code freeBytes}.
+         * Each segment of an extent needs its own node, or chunk, depending on {@code MIN_SPREAD}. An extent is assumed
+         * to have as many segments as the pool's widest, but no more than there are such nodes or chunks.
          */
         private long fittingBytes(final ToLongFunction<Disk> freeBytes) {
             final long segmentBytes = Math.max(1, setting(ConfigKey.EXTENT_BYTES));

@@ -81,7 +81,10 @@ public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety repo
         return reports.row().tiering();
     }
 
-    /** Returns the number of replicated extents of attached volumes, according to the current reports. */
+    /**
+     * Returns the number of replicated extents in this tier whose volume is attached to a node, whether or not they
+     * have a replica there. Only current reports count.
+     */
     public long attached() {
         return locality().local() + locality().remote();
     }

@@ -80,8 +80,9 @@ public final class TierText {
     }
 
     /**
-     * Describes the locality, such as {@code 92.0 % of 300 attached extents with a local replica}, followed by any
-     * pending moves. Empty if no attached extents are reported.
+     * Describes how many extents have a replica on the node where their volume is attached, such as
+     * {@code 92.0 % of 300 attached extents with a local replica}, followed by any pending moves. Empty if no attached
+     * extents are reported; otherwise "not known" while a report is missing.
      */
     public static String locality(final TierState tier) {
         if (tier.attached() == 0) {

@@ -39,21 +39,25 @@ public record WorstLoss(HeadroomRow headroom, LossRow loss, Fleet fleet, boolean
     }
 
     /**
-     * Returns whether rebuild destinations are counted as nodes. They are counted as chunks if another chunk on the
-     * same node may take a lost segment.
+     * Returns whether rebuild destinations are counted as nodes rather than chunks. They are chunks only if the lost
+     * failure domain is a single chunk and an extent's segments may share a node.
      */
     private boolean isByNode() {
         return areNodesApart || loss.domain() != FailureDomain.CHUNK;
     }
 
-    /** Returns the number of nodes or chunks that accept segments. */
+    /**
+     * Returns the number of nodes that accept segments, or the number of such chunks if rebuild destinations are
+     * counted by chunk.
+     */
     private int hostCount() {
         return isByNode() ? headroom.nodes() : headroom.chunks();
     }
 
     /**
-     * Returns whether a rebuild needs an additional node or chunk rather than more free space, because fewer would
-     * remain than an extent has segments.
+     * Returns whether a rebuild needs an additional node or chunk rather than more free space. That is so if nothing
+     * could be rebuilt, and either fewer would remain than an extent has segments, or the shortfall is at least all the
+     * allocated space.
      */
     private boolean needsAnotherHost() {
         return loss.rebuiltBytes() == 0
@@ -61,8 +65,8 @@ public record WorstLoss(HeadroomRow headroom, LossRow loss, Fleet fleet, boolean
     }
 
     /**
-     * Returns whether a full rebuild is impossible and that deserves a warning. A pool with three nodes and three
-     * replicas can never rebuild, which is by design and not a fault.
+     * Returns whether to warn that the worst loss of a failure domain could not be fully rebuilt. False if it could be,
+     * or if the pool by design has no spare node or chunk to rebuild on, as with three nodes and three replicas.
      */
     public boolean needsWarning() {
         final long registered = fleet.chunks().stream()

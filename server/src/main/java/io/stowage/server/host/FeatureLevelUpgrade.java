@@ -40,16 +40,16 @@ public final class FeatureLevelUpgrade {
     }
 
     /**
-     * Writes the feature level of a newly loaded state to the mark file, because the state may come from another
-     * directory.
+     * Writes the feature level of a newly loaded state to the data directory's mark file, by which older releases
+     * refuse the directory. The state may have come from another directory.
      */
     public void markLoaded() {
         lock.level(engine.level());
     }
 
     /**
-     * Raises the feature level as far as this host's policy allows. Returns the level in force once the entry is
-     * applied.
+     * Raises the feature level as far as this server's upgrade policy allows, without consulting other members;
+     * {@code entry} writes the log entry, if one is needed. Returns the resulting level.
      */
     public int raiseStandalone(final Entry entry) {
         final int level = policy.agreedLevel(engine.level());
@@ -58,8 +58,10 @@ public final class FeatureLevelUpgrade {
     }
 
     /**
-     * Raises the feature level. Returns false if it is already at least that high.
+     * Raises the feature level: first in the directory's mark file, then in the log through {@code entry}. Returns
+     * false, and does nothing, if it is already at least that high.
      *
+     * @param release the software version that introduced the level.
      * @throws UnknownLevelException if this release does not know the level.
      */
     public boolean raise(final int level, final int release, final Entry entry) {

@@ -70,7 +70,10 @@ public final class Host {
         status.reloadFailsWhen(() -> authenticationMonitor.credentials().hasReloadFailed());
     }
 
-    /** Creates a host and runs the assembly function on it. If that fails, closes everything opened so far. */
+    /**
+     * Creates the infrastructure of a server, passes it to {@code assembly} to start the remaining components, and
+     * returns that function's result. If that fails, closes everything opened so far and throws.
+     */
     public static <A> A start(final HostContext<?> ctx, final Function<Host, A> assembly) {
         final Host host = new Host(ctx);
         try {
@@ -155,8 +158,8 @@ public final class Host {
     }
 
     /**
-     * Finds the cause when a component has stopped without reporting one. If there is none, the symptom becomes the
-     * message.
+     * Returns the exception that best explains why a component has stopped or stalled: a fatal error already reported,
+     * deleted media driver files, a hanging disk, or a full disk. If none applies, {@code symptom} becomes the message.
      */
     public HostFailedException diagnose(final String symptom) {
         final HostFailedException reported = failure();
@@ -181,7 +184,7 @@ public final class Host {
         return errors.failure();
     }
 
-    /** Returns a handler like {@link #errors()} that also stops the host when a file operation fails. */
+    /** Returns an error handler that logs errors, and also stops the server if the error is a failed file operation. */
     public ErrorHandler storageErrors() {
         return diskFaults.escalatingTo(errors);
     }

@@ -49,10 +49,10 @@ public final class HostDirectory {
     private HostDirectory() {}
 
     /**
-     * Locks and validates a host's data directory, creating it if missing.
+     * Locks and validates a server's data directory, creating it if missing.
      *
-     * @param opened receives the lock, even if the directory is then refused.
-     * @throws ServerException if the host must not use the directory; the message gives the remedy.
+     * @param opened receives the lock for closing, even if the directory is then refused.
+     * @throws ServerException if the server must not use the directory; the message gives the remedy.
      * @throws io.stowage.server.journal.JournalException if it is in use, is not writable, or was written by a newer
      *     release.
      */
@@ -73,7 +73,10 @@ public final class HostDirectory {
         return lock;
     }
 
-    /** Throws if a server's journal has lost acknowledged commands. Call before the journal is used. */
+    /**
+     * Throws if a server's journal is shorter than when it was last closed, so that acknowledged commands are missing.
+     * Call before the journal is used.
+     */
     public static void requireNothingLost(final Path directory, final Journal journal) {
         if (journal.lostSinceClose()) {
             throw new ServerException("the journal in " + directory + " ends at position "
@@ -116,15 +119,15 @@ public final class HostDirectory {
     }
 
     /**
-     * Marks the state as handed over to other servers, so that no host starts on it. Nothing else in the directory
-     * changes.
+     * Writes a marker file that prevents any server from starting on this directory, because its state was handed over
+     * to the servers described by {@code to}. Nothing else in the directory changes.
      */
     public static void markHandedOver(final Path directory, final String to) throws IOException {
         DurableFiles.replace(directory.resolve(GIVEN_AWAY), to + "\n");
     }
 
     /**
-     * Records which member owns the directory.
+     * Writes the member's ID into its data directory, so that no other member can start on it.
      *
      * @throws ServerException if the file cannot be written.
      */
@@ -148,8 +151,8 @@ public final class HostDirectory {
     }
 
     /**
-     * Writes a marker that prevents a member from restarting on this state. A failure is only logged, because the
-     * member stops anyway.
+     * Writes a marker file, with the explanation {@code what}, that prevents a member from restarting on a state that
+     * differs from the others'. A failure is only logged, because the member stops anyway.
      */
     public static void markDiverged(final Path directory, final String what) {
         final Path mark = directory.resolve(DIVERGED);

@@ -64,7 +64,10 @@ public final class HostEntryFrames {
         return buffer;
     }
 
-    /** Encodes the first entry of a log, and returns its length in bytes. */
+    /**
+     * Encodes the first entry of a log, with the two halves of the cluster's UUID and the engine's random seed. Returns
+     * its length in bytes.
+     */
     public int clusterStart(final long clusterHigh, final long clusterLow, final long seed) {
         writeHeader(ClusterStartEncoder.TEMPLATE_ID, START_BLOCK_LENGTH);
         start.wrap(buffer, HEADER_LENGTH)
@@ -75,11 +78,11 @@ public final class HostEntryFrames {
     }
 
     /**
-     * Encodes the entry with which an existing cluster restarts from an empty state. Only one host writes it, so it
+     * Encodes the entry with which an existing cluster restarts from an empty state. Only one server writes it, so it
      * uses the current schema version.
      *
      * @param firstNewChunk an ID above all chunk IDs that the cluster has ever assigned.
-     * @param ems the extent managers that must report first.
+     * @param ems the IDs of the extent managers that must report their usage before any space is granted.
      * @return the frame length in bytes.
      */
     public int startAfresh(final long firstNewChunk, final int[] ems) {
@@ -102,6 +105,7 @@ public final class HostEntryFrames {
      * Encodes the entry that raises the feature level for the rest of the log. It uses schema version 2.
      *
      * @param level the new {@link io.stowage.engine.state.FeatureLevel}.
+     * @param release the software version that introduced the level.
      * @return the frame length in bytes.
      */
     public int raiseLevel(final int level, final int release) {
@@ -125,10 +129,11 @@ public final class HostEntryFrames {
     }
 
     /**
-     * Encodes the set of chunks that sent a keepalive. Only a standalone server or the leader encodes it, so it uses
-     * the current schema version.
+     * Encodes the log entry that lists the chunks that sent a keepalive. Only a standalone server or the leader encodes
+     * it, so it uses the current schema version.
      *
      * @param words a bit set indexed by each chunk's row in the engine's chunk table.
+     * @param count the number of 64-bit words to encode.
      * @return the frame length in bytes.
      */
     public int chunksHeard(final long[] words, final int count) {

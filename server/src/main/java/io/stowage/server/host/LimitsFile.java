@@ -26,7 +26,10 @@ public final class LimitsFile {
 
     private LimitsFile() {}
 
-    /** Returns the path of the file, which may not exist. It has the format of the configuration file. */
+    /**
+     * Returns the path of {@code limits.conf} in a data directory. The file may not exist, and has the format of the
+     * configuration file.
+     */
     public static Path of(final Path directory) {
         return directory.resolve(NAME);
     }

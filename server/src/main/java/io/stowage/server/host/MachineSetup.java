@@ -23,7 +23,10 @@ public final class MachineSetup {
         this.settings = settings;
     }
 
-    /** Locks the engine's tables in memory, if configured. Call after they are loaded. */
+    /**
+     * Locks the engine's tables in RAM to prevent swapping, if configured. A refusal by the kernel is only logged. Call
+     * after the tables are loaded.
+     */
     public void lockMemory(final Engine engine) {
         if (!settings.lockMemory()) {
             return;
@@ -46,7 +49,7 @@ public final class MachineSetup {
         LOGGER.info("{} bytes of tables are locked in memory", locked);
     }
 
-    /** Pins the calling thread to the configured CPUs, if any. */
+    /** Pins the calling thread to the configured CPUs, if any. A refusal by the kernel is only logged. */
     public void pinThread() {
         if (settings.cpus().isEmpty()) {
             return;

@@ -20,8 +20,9 @@ public final class NewChunkIds {
     private NewChunkIds() {}
 
     /**
-     * Returns an ID a random distance above both the clock-based ID and all IDs that the engine has assigned. The clock
-     * alone would repeat IDs if it is set back, or if one backup is restored twice within minutes.
+     * Returns the first ID for new chunks after a restore: a random distance above both the seconds since 2020 and all
+     * IDs that the engine has assigned. The clock alone would repeat IDs if it is set back, or if one backup is
+     * restored twice within minutes.
      */
     public static long first(final Engine engine, final long timeMs, final RandomGenerator random) {
         final long least = Math.max(byClock(timeMs), Integer.toUnsignedLong(engine.nextChunkId()));

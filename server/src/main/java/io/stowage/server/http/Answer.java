@@ -25,7 +25,7 @@ public final class Answer {
     private final boolean isGzip;
     private final List<Map.Entry<String, String>> headers;
 
-    /** Creates a response without copying the body. */
+    /** Creates a response without copying the body. {@code isGzip} says that the body is already gzipped. */
     public Answer(final int code, final String contentType, final byte[] body, final boolean isGzip) {
         this(code, contentType, body, isGzip, List.of());
     }

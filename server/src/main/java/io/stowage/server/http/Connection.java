@@ -241,7 +241,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
                         || (state == State.SENDING && nowNs - answeredNs >= RESPONSE_TIMEOUT_NS));
     }
 
-    /** Returns whether the connection is only waiting for its client, and has no response in progress. */
+    /** Returns whether the connection is waiting for its client to send the request, or to close after the response. */
     boolean isIdle() {
         return state == State.RECEIVING || state == State.ENDING;
     }

@@ -171,7 +171,10 @@ final class PortLoop {
         }
     }
 
-    /** Returns the immediate response to a request, or null after queuing it for a worker thread. */
+    /**
+     * Returns the response to a connection's request if it is available at once, including errors and the refusal when
+     * too many requests are waiting. Otherwise queues the request for a worker thread, and returns null.
+     */
     private @Nullable Answer route(final Connection connection) {
         final Request request = connection.request();
         if (request == null) {

@@ -43,9 +43,10 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     private long refusedCount;
 
     /**
-     * Creates the adapter for one subscription.
+     * Creates the adapter that validates the requests of one Aeron subscription, and adds them to {@code batch}.
      *
-     * @param keepAlives answers the requests that need not be logged.
+     * @param origin maps that subscription's streams to sessions.
+     * @param keepAlives answers the keepalives that need not be logged.
      */
     public RequestAdapter(
             final Origin origin,
@@ -88,7 +89,10 @@ public final class RequestAdapter implements ControlledFragmentHandler {
         supervisor.onImageLost(origin, image.sessionId());
     }
 
-    /** Returns the number of frames dropped because no reply could be sent. */
+    /**
+     * Returns the number of frames dropped without a reply, because they were too short, were invalid session messages,
+     * or had no open session.
+     */
     public long droppedCount() {
         return droppedCount;
     }
@@ -99,8 +103,8 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     }
 
     /**
-     * Reassembles fragmented frames only for open sessions, and drops other fragments. Handshake frames are never
-     * fragmented.
+     * Passes a fragment on for reassembly and handling, but drops parts of a fragmented message if the sender has no
+     * open session. Unfragmented messages, which include all handshake frames, always pass.
      */
     private Action onRawFragment(
             final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader) {

@@ -36,7 +36,7 @@ public final class RequestBatch implements RequestSink {
         /**
          * Handles a command.
          *
-         * @param sessionId the sender's session, or 0 for the host.
+         * @param sessionId the sender's session, or 0 for the server's own entries.
          */
         void onCommand(long sessionId, DirectBuffer buffer, int offset, int length);
 
@@ -69,7 +69,7 @@ public final class RequestBatch implements RequestSink {
     }
 
     /**
-     * Updates the timestamp for the next commands. The batch must not contain any.
+     * Reads the clock to set the timestamp of the next commands. Throws if the batch already contains commands.
      *
      * @param mayGoBack whether log time follows a clock that was set back; otherwise it stays constant until the clock
      *     catches up.
@@ -89,8 +89,8 @@ public final class RequestBatch implements RequestSink {
     }
 
     /**
-     * Returns whether one of the host's own entries fits into the batch. The limit on the number of requests does not
-     * apply to these.
+     * Returns whether an entry that the server itself writes, such as a clock tick, fits into the batch. The limit on
+     * the number of requests does not apply to these.
      */
     public boolean fitsHostEntry(final int length) {
         return appender.fits(length);

@@ -10,7 +10,7 @@ public interface RequestSink {
     /**
      * Adds a command, which must fit.
      *
-     * @param sessionId the sender's session, or 0 for the host.
+     * @param sessionId the sender's session, or 0 for the server's own entries.
      */
     void addCommand(long sessionId, DirectBuffer source, int offset, int length);
 

@@ -67,15 +67,18 @@ public final class RequestValidator {
     }
 
     /**
-     * Treats commands above the active feature level as unknown, so that this member behaves like an older one in the
-     * same cluster. Returns this.
+     * Makes the validator refuse commands, and role permissions, that were introduced after the active feature level,
+     * which {@code inForce} supplies. This member then behaves like an older one in the same cluster. Returns this.
      */
     public RequestValidator atLevel(final IntSupplier inForce) {
         level = inForce;
         return this;
     }
 
-    /** Validates a frame, and returns what to do with it. */
+    /**
+     * Checks a frame's format, cluster, sender and permission, and returns whether it is a valid command, a valid
+     * query, to be refused, or too short to answer. The details of a refusal are kept until the next one.
+     */
     public Verdict check(
             final SessionIdentity identity, final DirectBuffer buffer, final int offset, final int length) {
         if (length < ANSWERABLE_LENGTH) {

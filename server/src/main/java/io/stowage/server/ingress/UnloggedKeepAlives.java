@@ -47,12 +47,15 @@ public final class UnloggedKeepAlives {
         return liveChunks;
     }
 
-    /** Returns the number of words in use in the bit set, or 0 if it is empty. */
+    /**
+     * Returns the number of 64-bit words up to the last set bit in the set of chunks with unlogged keepalives, or 0 if
+     * it is empty.
+     */
     public int wordCount() {
         return wordCount;
     }
 
-    /** Clears the bit set, after it has been added to the log. */
+    /** Clears the set of chunks with unlogged keepalives, normally after it has been added to the log. */
     public void clear() {
         Arrays.fill(liveChunks, 0, wordCount, 0);
         wordCount = 0;

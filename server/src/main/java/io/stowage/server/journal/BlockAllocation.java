@@ -65,7 +65,10 @@ final class BlockAllocation {
         return call(file, PUNCH_HOLE_AND_KEEP_SIZE, offset, length);
     }
 
-    /** Allocates blocks from offset 0 like {@link #allocate}, but without changing the file's length. */
+    /**
+     * Allocates disk blocks for the first {@code length} bytes of a file, even beyond its end, without changing the
+     * file's length. Returns false if this is not supported, and throws if there is no space.
+     */
     static boolean allocateBeyondEnd(final Path file, final long length) throws IOException {
         return call(file, KEEP_SIZE, 0, length);
     }

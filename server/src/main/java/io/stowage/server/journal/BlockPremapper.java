@@ -30,7 +30,10 @@ final class BlockPremapper {
         this.onMapped = onMapped;
     }
 
-    /** Switches to the start of a new file. The blocks of the previous one must have been released. */
+    /**
+     * Makes a new journal file the one whose blocks are mapped, from its start. The mapped blocks of the previous file
+     * must have been released.
+     */
     void beginFile(final MappedFile cycleFile) {
         file = cycleFile;
         requestedBlock = 0;
@@ -48,7 +51,10 @@ final class BlockPremapper {
         }
     }
 
-    /** Returns the block that contains the offset, waiting for it to be mapped if necessary. */
+    /**
+     * Returns the memory-mapped block of the journal file that contains the offset, waiting for it to be mapped if
+     * necessary.
+     */
     MappedBlock enter(final long offset) throws IOException {
         worker.finish();
         if (ahead == null || !ahead.contains(offset)) {

@@ -74,7 +74,8 @@ record CycleScan(
     }
 
     /**
-     * Returns the log position after the last batch with a valid header. Checksums and any later data are not examined.
+     * Returns the log position at which a file's unbroken sequence of batches with valid headers ends, or 0 if it has
+     * none. Checksums are not verified.
      */
     static long endPosition(final CycleFile file) {
         try (MappedCycle cycle = new MappedCycle(file)) {

@@ -109,8 +109,10 @@ final class CycleWriter implements AutoCloseable {
     private long touchedEnd;
 
     /**
-     * Creates a writer, whose first commit creates the first file.
+     * Creates a writer, whose first commit creates the first journal file.
      *
+     * @param runDirectory the directory for the files written until the journal is closed.
+     * @param firstCycle the sequence number of the first file.
      * @param canAllocate whether the file system can preallocate blocks.
      * @param advice the memory advice for mapped writes, or null to write through the file and flush each commit.
      * @param errorHandler receives non-fatal errors.
@@ -222,7 +224,10 @@ final class CycleWriter implements AutoCloseable {
         return next != null && next.contains(offset) ? next : null;
     }
 
-    /** Prefetches the memory for the next write into the CPU cache. */
+    /**
+     * Prefetches the mapped memory for the next write into the CPU cache. Does nothing before a file's first record, or
+     * if every commit is flushed, which bypasses the mapping.
+     */
     void prefetch() {
         final MappedBlock current = block;
         if (current != null && !isForced) {
@@ -247,8 +252,9 @@ final class CycleWriter implements AutoCloseable {
     }
 
     /**
-     * Preallocates disk blocks ahead of the writer, so that a full disk causes an exception here rather than a fault in
-     * the mapping. Does nothing if the file system cannot preallocate, which leaves only the free space check.
+     * Preallocates disk blocks up to {@code aheadBytes} beyond the write offset, so that a full disk causes an
+     * exception here rather than a fault in the mapping. Does nothing if no file is open yet, or the file system cannot
+     * preallocate, which leaves only the free space check.
      */
     void reserve(final long aheadBytes) throws IOException {
         if (channel != null && canAllocate) {
@@ -342,7 +348,10 @@ final class CycleWriter implements AutoCloseable {
         channel = file;
     }
 
-    /** Returns the file offset after a record and any metadata that Chronicle has appended to it. */
+    /**
+     * Returns the file offset for the next record: {@code excerptEnd}, where the last one ends, plus any metadata that
+     * Chronicle has appended there.
+     */
     private long endAfter(final long excerptEnd) {
         try (MappedCycle mapped = new MappedCycle(new CycleFile(cycle, path()))) {
             final ExcerptCursor cursor = new ExcerptCursor(mapped);
@@ -391,8 +400,8 @@ final class CycleWriter implements AutoCloseable {
     }
 
     /**
-     * Returns a page-aligned offset from which the file is unused, leaving a page for Chronicle's end marker after the
-     * last record.
+     * Returns the page-aligned offset from which a journal file is unused if its last record ends at {@code offset}. It
+     * leaves one page for Chronicle's end marker.
      */
     static long unusedFrom(final long offset) {
         return BitUtil.align(offset, PAGE_LENGTH) + PAGE_LENGTH;

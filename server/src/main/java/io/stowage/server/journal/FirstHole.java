@@ -36,8 +36,8 @@ record FirstHole(CycleScan scan, long position, List<CycleFile> later) {
     }
 
     /**
-     * Returns whether valid batches, or a gap in the file numbers, follow the hole. It is false for the torn tail or
-     * empty next file that a killed process leaves.
+     * Returns whether valid batches, or a gap in the file numbers, follow the point where the journal's contiguous
+     * valid data ends. It is false for the torn tail or empty next file that a killed process leaves.
      */
     boolean isFollowedByData() {
         return scan.validFollows()

@@ -75,6 +75,7 @@ public final class Journal implements AutoCloseable {
      * Renames a data directory's journal so that it is no longer used, and returns the new path.
      *
      * @param lock the lock on the directory, whose journal must not be open.
+     * @param position a log position, used only in the new name.
      * @throws JournalException if it cannot be renamed.
      */
     public static Path setAside(final JournalDirectoryLock lock, final long position) {
@@ -136,7 +137,10 @@ public final class Journal implements AutoCloseable {
         isGivenUp = true;
     }
 
-    /** Closes the appender, and releases the directory lock unless the caller supplied it. */
+    /**
+     * Flushes and closes the journal and records a clean close, unless it has failed or no appender was created.
+     * Releases the directory lock unless the caller supplied it.
+     */
     @Override
     public void close() {
         if (closed) {
@@ -195,8 +199,8 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Tests whether the file system can preallocate, using a block that already exists. This also links the native call
-     * before the first commit.
+     * Returns whether preallocation is enabled and the file system supports it, by trying it on a block that already
+     * exists. This also links the native call before the first commit.
      */
     private boolean canAllocate() throws IOException {
         return context.reserveBytes() > 0
@@ -233,7 +237,10 @@ public final class Journal implements AutoCloseable {
             this.config = config;
         }
 
-        /** Returns a copy that counts as unused, for opening a journal again. */
+        /**
+         * Returns a copy of these settings with which a journal can be opened again, since each instance may be used
+         * only once.
+         */
         public Context copy() {
             final Context copied = new Context(config.copy());
             copied.directory = directory;

@@ -113,8 +113,8 @@ public final class JournalAppender implements AutoCloseable {
     /**
      * Writes the open batch, and makes it as durable as the {@link SyncLevel} says. An empty batch writes nothing.
      *
-     * @return the position after the batch.
-     * @throws JournalFailedException if a write or a force failed, which is final.
+     * @return the log position after the batch.
+     * @throws JournalFailedException if a write or flush failed, after which the appender is unusable.
      */
     public long commit() {
         checkUsable();
@@ -166,17 +166,19 @@ public final class JournalAppender implements AutoCloseable {
     }
 
     /**
-     * Returns whether the disk has space for the next batch; if not, commands should be refused. It is cheap, since it
-     * uses the result of the last {@link #checkSpace()} and preallocation.
+     * Returns whether the free disk space is above the configured minimum, and the preallocated space has not run out;
+     * if not, commands should be refused. It is cheap, since it uses the results of the last {@link #checkSpace()} and
+     * preallocation.
      */
     public boolean hasSpace() {
         return space.hasSpace() && !isReserveShort;
     }
 
     /**
-     * Measures the free space, and tops up the preallocation. Call at least once a second.
+     * Measures the free disk space and, if that is above the minimum, tops up the preallocation. Call at least once a
+     * second.
      *
-     * @return the new value of {@link #hasSpace()}.
+     * @return whether there is space to accept commands, as from {@link #hasSpace()}.
      */
     public boolean checkSpace() {
         if (closed || failure != null) {

@@ -116,14 +116,13 @@ public final class JournalDirectoryLock implements AutoCloseable {
         }
     }
 
-    /** Returns the locked directory. */
     public Path directory() {
         return directory;
     }
 
     /**
-     * Returns whether the directory is new, or has been copied, restored or may have lost entries since {@link #sign}
-     * last marked it as the original.
+     * Returns whether the directory was new, copied or restored when it was locked, or its journal has since been found
+     * to be possibly missing entries. {@link #sign} clears this only for the next start.
      */
     public boolean isCopy() {
         return isCopy;
@@ -139,8 +138,8 @@ public final class JournalDirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Marks this directory as the original, so that copies made until it is closed are recognised as copies. For a
-     * copy, call this once its chunk IDs have been raised.
+     * Marks this directory as the original, so that any copy of it is recognised as one at startup. If it is itself a
+     * copy, call this once the next chunk ID has been raised past those that may have been assigned since.
      *
      * @throws JournalException if the mark file cannot be written.
      */
@@ -175,15 +174,18 @@ public final class JournalDirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Writes the cluster that the directory belongs to, once it is known.
+     * Writes the two halves of the cluster's UUID to the directory's mark file.
      *
-     * @throws JournalException if the mark cannot be written.
+     * @throws JournalException if the file cannot be written.
      */
     public void cluster(final long high, final long low) {
         write(mark.withCluster(high, low), true);
     }
 
-    /** Records the position at which the journal was cleanly closed, or that it is open. */
+    /**
+     * Writes to the mark file the log position at which the journal was cleanly closed, or -1 while it is open, so that
+     * the next start can detect lost entries.
+     */
     void closedPosition(final long position) {
         // This is only a hint, and not worth a flush. It may be stale after a power loss.
         write(mark.withClosedPosition(position), false);

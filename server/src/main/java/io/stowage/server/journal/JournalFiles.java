@@ -105,7 +105,10 @@ final class JournalFiles {
         Files.delete(run);
     }
 
-    /** Renames the journal's directory to a name that is not taken. */
+    /**
+     * Renames the journal's directory to {@code journal.before-POSITION}, with a numeric suffix if that exists, and
+     * returns the new path.
+     */
     static Path setAside(final Path directory, final long position) {
         final Path from = journalDirectory(directory);
         final String name = JOURNAL_DIRECTORY + ".before-" + position;

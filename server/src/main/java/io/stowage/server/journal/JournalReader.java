@@ -138,8 +138,8 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Opens the journal file that contains the start position. Returns false if there are no files yet, and throws if
-     * that position is no longer retained.
+     * Opens the journal file that contains the start position. Returns false if reading starts at 0 and there are no
+     * files yet. Throws if a later start position has no files, or is no longer retained.
      */
     private boolean start() {
         cycles = JournalFiles.cycles(directory);
@@ -168,7 +168,10 @@ public final class JournalReader implements AutoCloseable {
         return true;
     }
 
-    /** Moves to the next batch, in the next file if necessary. Returns false if there is none yet. */
+    /**
+     * Moves to the next valid batch, in the next file if necessary. Returns false at the current end of the journal or
+     * at a torn tail, and throws on other damage.
+     */
     private boolean toNextBatch() {
         if (peek() == ExcerptState.VALID) {
             return true;
@@ -193,8 +196,8 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Refreshes the list of files, which a running server adds and deletes. The current file stays first, even if it
-     * was deleted.
+     * Refreshes the list of journal files, which a running server adds and deletes. Once reading has begun, the list
+     * starts with the current file, even if that was deleted.
      */
     private void listAgain() {
         final List<CycleFile> found = JournalFiles.cycles(directory);

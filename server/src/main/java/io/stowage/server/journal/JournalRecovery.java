@@ -35,10 +35,11 @@ final class JournalRecovery {
     }
 
     /**
-     * Recovers the journal of a locked data directory.
+     * Recovers the journal of a locked data directory, truncating a torn tail, and unflushed data after a hole.
      *
      * @param firstPosition the position at which the log starts if it is empty.
-     * @throws JournalDamagedException if a valid batch follows invalid data, or a cycle file is missing.
+     * @param durablePosition the position up to which the journal is known to have been flushed.
+     * @throws JournalDamagedException if the remaining journal has a valid batch after invalid data, or lacks a file.
      * @throws JournalException if the files cannot be read or written.
      */
     static RecoveryReport recover(

@@ -16,8 +16,9 @@ public final class JournalRetention {
     private JournalRetention() {}
 
     /**
-     * Deletes the files that snapshots cover and the retention settings do not protect, oldest first, and returns their
-     * number. Age is measured from the newest log entry, so a week of downtime by itself deletes nothing.
+     * Deletes the journal files that snapshots cover and the retention settings do not protect, oldest first, and
+     * returns their number. The newest two always stay. Age is measured from the newest log entry, so a week of
+     * downtime by itself deletes nothing.
      *
      * @param covered the position before which no retained snapshot needs the journal; 0 deletes nothing.
      * @param keepBytes the minimum amount of log to retain.
@@ -55,10 +56,10 @@ public final class JournalRetention {
     }
 
     /**
-     * Removes the oldest file if a snapshot covers it, whatever the retention settings. The snapshot must reach into the next file, whose first batch is
-     * then durable and marks the start of the journal.
+     * Deletes the oldest journal file, whatever the retention settings, if the snapshot at log position {@code covered}
+     * reaches into the next file. That file's first batch is then durable, and marks the start of the journal.
      *
-     * @return false if no file can be removed.
+     * @return false if no file can be deleted.
      */
     public static synchronized boolean removeOldest(final Path directory, final long covered) throws IOException {
         if (secondFilePosition(directory) >= covered) {
@@ -70,8 +71,8 @@ public final class JournalRetention {
     }
 
     /**
-     * Returns the position that a snapshot must exceed for the oldest file to be deleted, or {@link Long#MAX_VALUE} if
-     * that is the only file with entries.
+     * Returns the log position at which the second journal file starts, which a snapshot must exceed for the oldest
+     * file to be deleted. Returns {@link Long#MAX_VALUE} if there is no second file, or it is empty.
      */
     public static synchronized long secondFilePosition(final Path directory) {
         final List<CycleFile> cycles = JournalFiles.cycles(directory);

@@ -53,7 +53,10 @@ final class JournalWorker implements AutoCloseable {
         }
     }
 
-    /** Runs a job on the worker thread, and waits for it. */
+    /**
+     * Runs a job on the worker thread after any earlier one has finished, waits for it, and rethrows a failure of
+     * either.
+     */
     void await(final Job wanted) throws IOException {
         finish();
         begin(wanted);

@@ -52,8 +52,9 @@ final class MappedBlock {
     }
 
     /**
-     * Copies the buffer's remaining bytes into the mapping, as a journal record's content. The disk blocks must be
-     * preallocated: otherwise a full disk causes a fault, which the JVM reports at an arbitrary later point.
+     * Copies the buffer's remaining bytes into the mapping, after the header word of the journal record at file offset
+     * {@code excerptOffset}. The disk blocks must be preallocated: otherwise a full disk causes a fault, which the JVM
+     * reports at an arbitrary later point.
      */
     void write(final long excerptOffset, final ByteBuffer content) {
         memory.putBytes(
@@ -64,8 +65,8 @@ final class MappedBlock {
     }
 
     /**
-     * Makes a journal record visible to readers by writing its header word. The content must be written, and its length
-     * a multiple of 4.
+     * Makes the journal record at file offset {@code excerptOffset} visible to readers, by writing its header word. The
+     * content must be written, and its length a multiple of 4.
      */
     void publish(final long excerptOffset, final int length) {
         memory.putIntRelease((int) (excerptOffset - start), length);

@@ -29,7 +29,10 @@ final class MarkSignature {
 
     private MarkSignature() {}
 
-    /** Returns whether the mark file was copied from another directory, or restored over a newer one. */
+    /**
+     * Returns whether a data directory is a copy or was restored, because its mark file does not hold the change time
+     * of its stamp file. For a directory of an older release, which has neither, it guesses from file times.
+     */
     static boolean isCopy(final Path directory, final MarkFile mark) throws IOException {
         final Path file = directory.resolve(JournalFiles.MARK_FILE);
         final Path stamp = directory.resolve(JournalFiles.STAMP_FILE);

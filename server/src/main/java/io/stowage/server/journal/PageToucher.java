@@ -56,8 +56,9 @@ final class PageToucher implements AutoCloseable {
     }
 
     /**
-     * Requests pre-faulting of fewer than 65,536 whole pages, replacing any request not yet started. Called on the
-     * writer thread; neither blocks nor allocates.
+     * Requests background pre-faulting of {@code length} bytes from {@code address}, which must be whole pages and
+     * fewer than 65,536. Replaces any request not yet started, and does nothing once the kernel has refused repeatedly.
+     * Called on the writer thread; neither blocks nor allocates.
      */
     void touch(final long address, final long length) {
         if (!isRefused) {
@@ -67,8 +68,8 @@ final class PageToucher implements AutoCloseable {
     }
 
     /**
-     * Cancels the pending request and waits for a running one, so that pages no longer needed do not allocate disk
-     * blocks. Thread-safe.
+     * Cancels the pending pre-faulting request and waits for a running one, so that pages no longer needed do not
+     * allocate disk blocks. Thread-safe.
      */
     void cancel() {
         wanted.set(NOTHING);

@@ -35,7 +35,7 @@ public final class ReserveFile {
         }
     }
 
-    /** Frees the reserved blocks. Returns false if there was no reserve. */
+    /** Frees the reserved disk blocks by deleting the file that holds them. Returns false if it did not exist. */
     public boolean release() throws IOException {
         heldBytes = 0;
         return Files.deleteIfExists(file);

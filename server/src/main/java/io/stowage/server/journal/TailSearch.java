@@ -47,7 +47,10 @@ final class TailSearch {
         return validFollows;
     }
 
-    /** Returns the offset after the last non-zero byte, which is at least the end of the good batches. */
+    /**
+     * Returns the file offset at which the non-zero data ends, which is at least the end of the good batches. Not
+     * meaningful if the search stopped at a later valid batch.
+     */
     int usedEnd() {
         return usedEnd;
     }

@@ -48,8 +48,8 @@ public final class DiskFailureWatch implements AutoCloseable {
     }
 
     /**
-     * Returns whether a flush has been running for several seconds, or a recent one took that long. Recent ones count
-     * because a blocked thread notices its timeout only when the disk responds again.
+     * Returns whether a flush has been running for over five seconds, or one that took that long ended in the last 30.
+     * The latter counts because a blocked thread notices its timeout only when the disk responds again.
      */
     public boolean isUnresponsive() {
         return isOverdue() || System.nanoTime() - suspectUntilNs < 0;

@@ -30,7 +30,10 @@ public final class DiskFaults {
         this.directory = directory;
     }
 
-    /** Returns the failure to report for a disk access that failed with the given error. */
+    /**
+     * Wraps the error of a failed disk access in a fatal exception, whose message says whether the disk is read-only,
+     * full or faulty.
+     */
     public HostFailedException failure(final Throwable error) {
         if (mentions(error, READ_ONLY)) {
             return failure("is read-only; check the kernel log, then repair and remount the file system", error);
@@ -51,8 +54,9 @@ public final class DiskFaults {
     }
 
     /**
-     * Returns the error handler for Aeron's archive and consensus module. After a failed write or flush, they abandon
-     * the recording and retry elections forever, so this handler stops the host.
+     * Returns a handler that forwards all errors to {@code errors}, but turns disk errors into fatal ones, which stop
+     * the server. After a failed write or flush, Aeron's archive and consensus module would otherwise abandon the
+     * recording and retry elections forever.
      */
     public ErrorHandler escalatingTo(final ErrorHandler errors) {
         return error -> errors.onError(
@@ -71,8 +75,9 @@ public final class DiskFaults {
     }
 
     /**
-     * Returns whether an error is a general file I/O error. Subclasses are excluded: they are network errors, or a
-     * missing file because a peer requested a part of the log that was just deleted.
+     * Returns whether an error's class is exactly {@link IOException} or {@link FileSystemException}. Other subclasses
+     * are excluded: they are network errors, or a missing file because a peer requested a part of the log that was just
+     * deleted.
      */
     private static boolean isFileError(final Throwable error) {
         return error.getClass() == IOException.class || error.getClass() == FileSystemException.class;

@@ -66,13 +66,17 @@ public final class ServerErrorLog implements AutoCloseable {
                 mapped, new LoggingErrorHandler(new DistinctErrorLog(new UnsafeBuffer(mapped), clock)));
     }
 
-    /** Reads the current error log of a running or stopped server, and returns the number of distinct errors. */
+    /**
+     * Passes each distinct error in the current error log of a running or stopped server to the consumer. Returns their
+     * number, or 0 if there is no log.
+     */
     public static int read(final Path directory, final ErrorConsumer consumer) {
         return read(directory, FILE, consumer);
     }
 
     /**
-     * Reads an error log of a running or stopped server, and returns the number of distinct errors.
+     * Passes each distinct error in an error log of a running or stopped server to the consumer. Returns their number,
+     * or 0 if the log does not exist.
      *
      * @param name {@link #FILE} or {@link #PREVIOUS_FILE}.
      */

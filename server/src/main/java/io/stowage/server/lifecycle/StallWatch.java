@@ -17,7 +17,12 @@ public final class StallWatch {
     private int idleChecks;
     private volatile boolean isStalled;
 
-    /** Creates the watch. {@code progress} supplies any number that keeps changing while the thread is healthy. */
+    /**
+     * Creates the watch.
+     *
+     * @param progress supplies any number that keeps changing while the engine thread is healthy.
+     * @param stop runs once that number has not changed for six timeouts.
+     */
     public StallWatch(final LongSupplier progress, final Runnable stop) {
         this.progress = progress;
         this.stop = stop;
@@ -34,7 +39,10 @@ public final class StallWatch {
         }
     }
 
-    /** Returns whether the thread has made no progress for one timeout. Thread-safe. */
+    /**
+     * Returns whether the engine thread has made no progress for at least one timeout, which is ten checks.
+     * Thread-safe.
+     */
     public boolean isStalled() {
         return isStalled;
     }

@@ -12,7 +12,10 @@ public final class VitalThreads implements ThreadFactory {
     private final BooleanSupplier isEndExpected;
     private final Supplier<HostFailedException> ended;
 
-    /** Creates a factory that reports an unexpected end with a generic message naming the thread. */
+    /**
+     * Creates a thread factory that reports a fatal error, naming the thread, if a thread throws, or returns while
+     * {@code isEndExpected} is false.
+     */
     public VitalThreads(final ErrorHandler errors, final BooleanSupplier isEndExpected) {
         this(
                 errors,
@@ -22,7 +25,10 @@ public final class VitalThreads implements ThreadFactory {
                         null));
     }
 
-    /** Creates a factory that gets the failure from {@code ended} when a thread ends without an exception. */
+    /**
+     * Creates a thread factory that reports a fatal error if a thread throws, or returns while {@code isEndExpected} is
+     * false. In the latter case, {@code ended} supplies the error.
+     */
     public VitalThreads(
             final ErrorHandler errors, final BooleanSupplier isEndExpected, final Supplier<HostFailedException> ended) {
         this.errors = errors;

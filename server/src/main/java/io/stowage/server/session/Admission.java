@@ -63,16 +63,17 @@ public final class Admission {
     }
 
     /**
-     * Returns whether a connect request may get any reply. A server without secrets never sends to a third party's
-     * address, not even a refusal.
+     * Returns whether a connect request may get any reply, even a refusal. False only if the server has no secrets and
+     * the reply would go to a remote address other than the request's source.
      */
     boolean mayAnswer(final ConnectAttempt attempt) {
         return !settings.secrets().isEmpty() || !attempt.repliesToThirdParty();
     }
 
     /**
-     * Checks a connect request, and returns the refusal or null. It includes the session limit, so that a full server
-     * refuses before the challenge.
+     * Checks a connect request's protocol version, cluster and role, and returns the refusal, or null to proceed to the
+     * challenge. Also refuses a remote client if no secrets are configured, and any client if the session limit is
+     * reached.
      */
     public @Nullable Refusal onRequest(final ClientClaim claim, final boolean isLocal, final OpenSessions sessions) {
         final Refusal refusal = versionClusterAndRole(claim);
@@ -97,7 +98,9 @@ public final class Admission {
     }
 
     /**
-     * Decides how to handle a connect request that is presented as credentials to Aeron Cluster or a member's archive.
+     * Decides on a connect request that is presented as credentials to Aeron Cluster or a member's archive. An invalid
+     * role is rejected. Otherwise a local client is accepted if no secrets are configured, a client for which there is
+     * a secret is challenged, and any other is rejected.
      */
     public Step onCredentials(final ClientClaim claim, final boolean isLocal) {
         if (!isRole(claim.role())) {
@@ -120,15 +123,19 @@ public final class Admission {
         return hasSecret(claim) ? wrongProof(claim) : CREDENTIALS_NEEDED.withoutDetail();
     }
 
-    /** Returns whether the response to a member's challenge is valid. */
+    /**
+     * Returns whether {@code answer}, a client's response to a cluster member's challenge {@code nonce}, proves that it
+     * knows a secret of the identity that it claims.
+     */
     public boolean onCredentialsProof(final ClientClaim claim, final byte[] nonce, final ProofFrame answer) {
         return proof(claim, false, nonce, answer) == null;
     }
 
     /**
-     * Checks an authenticated session's connect request from the replicated log, and returns the refusal or null. <b>Do
-     * not change:</b> all members must decide identically, including older releases. It therefore reads no settings,
-     * and new checks belong in {@link #onCredentials}.
+     * Checks a connect request from the replicated log: its protocol version, cluster and role, and that it claims the
+     * identity that the session authenticated as. Returns the refusal or null. <b>Do not change:</b> all members must
+     * decide identically, including older releases. It therefore reads no settings, and new checks belong in
+     * {@link #onCredentials}.
      */
     public @Nullable Refusal onLoggedRequest(final ClientClaim claim, final SessionIdentity identity) {
         final Refusal refusal = versionClusterAndRole(claim);
@@ -143,8 +150,9 @@ public final class Admission {
     }
 
     /**
-     * Checks a connect request in a datagram, and returns the refusal or null. Refusals have no text, which would make
-     * them longer than the request; the client knows each reason code.
+     * Returns the refusal for a connect request in a datagram if its protocol version is incompatible or this server is
+     * not the leader, otherwise null. Refusals have no text, which would make them longer than the request; the client
+     * knows each reason code.
      */
     public @Nullable Refusal onDatagramRequest(final ClientClaim claim, final boolean isLeading) {
         final Refusal refusal = version(claim);
@@ -155,8 +163,9 @@ public final class Admission {
     }
 
     /**
-     * Checks a challenge response in a datagram, and returns the refusal or null. Refusals have text only if the proof
-     * is valid.
+     * Checks a challenge response in a datagram, and returns the refusal or null. The client must be an authenticated
+     * chunk of this cluster, this server must be the leader, and {@code openCount} must be below {@code maxSessions}.
+     * Refusals have text only if the proof is valid.
      */
     public @Nullable Refusal onDatagramProof(
             final boolean isLocal,
@@ -186,10 +195,11 @@ public final class Admission {
     }
 
     /**
-     * Checks a connect request over TLS, and returns the refusal or null. The session limit is checked later, when the
-     * host opens the session.
+     * Checks the protocol version, cluster and role of a connect request over TLS, and returns the refusal or null.
+     * Members are always refused. The session limit is checked later, when the session is opened.
      *
-     * @param isKnown whether the client is local or has a certificate for its role.
+     * @param isKnown whether the client is local or has a certificate for its role, which is required if no secrets are
+     *     configured.
      */
     public @Nullable Refusal onTlsRequest(final ClientClaim claim, final boolean isKnown) {
         final Refusal refusal = versionClusterAndRole(claim);
@@ -202,15 +212,18 @@ public final class Admission {
         return settings.secrets().isEmpty() && !isKnown ? CREDENTIALS_NEEDED : null;
     }
 
-    /** Checks a challenge response over TLS, and returns the refusal or null. */
+    /**
+     * Checks a challenge response over TLS. Returns null if it proves the secret, or if the client is local and no
+     * secrets are configured; otherwise the refusal.
+     */
     public @Nullable Refusal onTlsProof(
             final ClientClaim claim, final boolean isLocal, final byte[] nonce, final ProofFrame answer) {
         return proof(claim, isLocal, nonce, answer);
     }
 
     /**
-     * Checks the protocol version, cluster and role. These checks must not change, because {@link #onLoggedRequest}
-     * uses them.
+     * Checks the protocol version, cluster and role, and returns the first refusal or null. These checks must not
+     * change, because {@link #onLoggedRequest} uses them, and all releases must agree there.
      */
     private @Nullable Refusal versionClusterAndRole(final ClientClaim claim) {
         Refusal refusal = version(claim);

@@ -125,8 +125,8 @@ public final class Authorisation {
     }
 
     /**
-     * Returns whether any role may send a message type. It is false for replies, events, the host's own entries and
-     * unknown types.
+     * Returns whether at least one role may send a message type. It is false for replies, events, the server's own log
+     * entries and unknown types.
      */
     public boolean isKnown(final int templateId) {
         return templateId >= 0 && templateId < TEMPLATES && known[templateId];
@@ -138,7 +138,10 @@ public final class Authorisation {
         return templates != null && templateId >= 0 && templateId < TEMPLATES && templates[templateId];
     }
 
-    /** Returns whether a command needs a cluster, while this is a standalone server. */
+    /**
+     * Returns true if this is a standalone server and the command is one that it must refuse for having no members:
+     * {@code SetMemberList}.
+     */
     public boolean lacksMembers(final int templateId) {
         if (!hasMembers) {
             for (final int about : ABOUT_MEMBERS) {

@@ -33,7 +33,11 @@ final class HandshakeLimiter {
         this.supervisor = supervisor;
     }
 
-    /** Returns whether a handshake may begin, evicting a stalled one if necessary. */
+    /**
+     * Returns whether a handshake may begin. At the total or per-address limit, it may only if the oldest one counted
+     * there has stalled, which is then closed. At the limit on handshakes that reply to a third party's address, a
+     * further such one may not.
+     */
     boolean mayBegin(final ConnectAttempt attempt, final long nowNs) {
         int total = 0;
         int fromAddress = 0;

@@ -19,7 +19,8 @@ public final class RefusalFrame {
     public RefusalFrame() {}
 
     /**
-     * Encodes a reply.
+     * Encodes a command reply, usually a refusal. {@code expected} and {@code found} are the required and the offending
+     * value, if the reason has any.
      *
      * @param position the current log position.
      * @return a buffer with the {@link #LENGTH} bytes of the frame at offset 0, valid until the next call.

@@ -71,7 +71,8 @@ public final class Refusals {
     }
 
     /**
-     * Records the outcome of a handshake, for counters, the log and health reports.
+     * Records a refused handshake for counters and the log, and for health reports if a secret was wrong or missing. A
+     * redirect to the leader is ignored.
      *
      * @param address the source address without the port, or an empty string if unknown.
      * @param refusal null if the client was accepted, which removes it from the list of refused clients.
@@ -113,7 +114,10 @@ public final class Refusals {
         return secretCount;
     }
 
-    /** Returns the clients that were refused for their secret in the last hour, and have not connected since. */
+    /**
+     * Returns the clients that were refused for a wrong or missing secret in the last hour and have not connected
+     * since, at most the latest {@link #MAX_LOCKOUTS}.
+     */
     public synchronized List<Lockout> lockouts() {
         final long nowNs = clock.nanoTime();
         lockouts.values().removeIf(lockout -> nowNs - lockout.lastNs() > KEPT_NS);

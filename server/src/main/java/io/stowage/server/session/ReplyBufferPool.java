@@ -41,7 +41,10 @@ public final class ReplyBufferPool {
         }
     }
 
-    /** Returns the smallest size class that holds the given number of bytes, or the largest class if none does. */
+    /**
+     * Returns the index of the smallest buffer size that holds {@code capacity} bytes, or of the largest size if none
+     * does.
+     */
     private int sizeOf(final int capacity) {
         int size = 0;
         while (bytes(size) < Math.min(capacity, maxCapacity)) {
@@ -59,7 +62,10 @@ public final class ReplyBufferPool {
         return maxCapacity;
     }
 
-    /** Returns a buffer of the next size above the given capacity, which must be below the limit. */
+    /**
+     * Takes from the pool, or allocates, a buffer of the next size above {@code capacity} bytes, which must be below
+     * the limit.
+     */
     UnsafeBuffer takeLarger(final int capacity) {
         final int size = sizeOf(capacity + 1);
         final int count = keptCounts[size];
@@ -72,7 +78,7 @@ public final class ReplyBufferPool {
         return block;
     }
 
-    /** Returns a buffer to the pool. */
+    /** Returns a buffer to the pool, or drops it if the pool has enough of that size. */
     void release(final UnsafeBuffer block) {
         final int size = sizeOf(block.capacity());
         if (keptCounts[size] < kept[size].length) {

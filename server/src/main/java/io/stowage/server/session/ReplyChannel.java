@@ -52,8 +52,8 @@ public final class ReplyChannel {
     }
 
     /**
-     * Obtains the publication if it is ready. Returns false if the driver has refused it. Call only while
-     * {@link #isOpening}.
+     * Obtains the requested Aeron publication if it is ready. Returns false if the driver has refused it, and true if
+     * it is ready or still pending. Call only while {@link #isOpening}.
      */
     public boolean pollOpening(final Aeron aeron) {
         try {
@@ -85,7 +85,10 @@ public final class ReplyChannel {
         return publication == null ? 0 : publication.maxMessageLength() - prefix.capacity();
     }
 
-    /** Sends a frame, or queues it if it cannot be sent now. */
+    /**
+     * Sends a frame, or queues it if it cannot be sent now or earlier frames are waiting. It is dropped if the queue is
+     * full, the frame is too long, or the channel is closed; the result says which.
+     */
     public SendOutcome send(final DirectBuffer buffer, final int offset, final int length) {
         if (!hasQueued()) {
             final SendOutcome outcome = offer(buffer, offset, length);
@@ -115,7 +118,10 @@ public final class ReplyChannel {
         return SendOutcome.SENT;
     }
 
-    /** Releases the buffer of a queue that has been unused since the last tick. The delay lets bursts reuse it. */
+    /**
+     * Returns the reply queue's buffer to the pool if the queue is empty and nothing was queued since the previous
+     * call. The delay lets bursts reuse it.
+     */
     public void tick() {
         if (queue.isEmpty() && !queueUsed) {
             queue.release();

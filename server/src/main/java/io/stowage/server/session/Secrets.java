@@ -75,7 +75,10 @@ public final class Secrets {
         return secrets == null ? null : secrets.getFirst().clone();
     }
 
-    /** Returns a copy in which all member secrets are replaced by a new random one for each of the given members. */
+    /**
+     * Returns a copy in which the secrets of all cluster members are removed, and each of the given members gets its
+     * own new random one. Other roles' secrets are kept.
+     */
     public Secrets withMembers(final SecureRandom random, final List<Integer> members) {
         final Secrets copy = new Secrets();
         byOwner.forEach((owner, secrets) -> {

@@ -100,8 +100,8 @@ public final class Session implements SessionIdentity {
     }
 
     /**
-     * Returns whether the server has been waiting longer than the given time for the client's next handshake step. It
-     * is false while the handshake is still queued.
+     * Returns whether the server has been waiting for longer than the duration {@code timeNs} for the client's next
+     * handshake step. It is false while the handshake is still queued.
      */
     boolean isWaitingFor(final long timeNs, final long nowNs) {
         return isAwaitingClient && nowNs - awaitingSinceNs > timeNs;
@@ -141,6 +141,8 @@ public final class Session implements SessionIdentity {
     /**
      * Changes the session's state. Returns false, and changes nothing, if {@link SessionState} does not allow the
      * transition.
+     *
+     * @param why the reason if the session is ending, or null; only the first is kept.
      */
     boolean transitionTo(final SessionState next, final @Nullable EndReason why) {
         if (!state.mayBecome(next)) {

@@ -49,10 +49,12 @@ public final class SessionAdapter {
     }
 
     /**
-     * Handles a session message, whose schema and template the caller has checked.
+     * Handles a connect request, challenge response, session keepalive or close, whose schema and template the caller
+     * has checked.
      *
-     * @param session the session on the image, or null.
-     * @return false if the message was dropped as malformed or unexpected.
+     * @param origin maps the subscription's streams to sessions.
+     * @param session the existing session of the client's stream, {@code image}, or null.
+     * @return false if the message was dropped as malformed, unexpected or over a limit.
      */
     public boolean onFrame(
             final Origin origin,

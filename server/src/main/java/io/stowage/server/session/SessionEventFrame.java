@@ -33,7 +33,10 @@ public final class SessionEventFrame {
         this.maxCommandLength = maxCommandLength;
     }
 
-    /** Encodes the result of a handshake with {@link #encode}: open if the refusal is null, and otherwise refused. */
+    /**
+     * Encodes the event that reports a handshake's result to the client: open if {@code why} is null, and otherwise
+     * refused for that reason. The buffer is valid until the next event is encoded.
+     */
     public DirectBuffer verdict(
             final long correlationId, final long sessionId, final long position, final @Nullable Refusal why) {
         return why == null

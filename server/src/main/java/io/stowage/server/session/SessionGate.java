@@ -28,8 +28,9 @@ final class SessionGate {
     }
 
     /**
-     * Starts or continues a handshake. Returns false if the request is dropped because its response address is not
-     * allowed or a handshake limit is reached.
+     * Starts a handshake, which replaces any earlier session of the same stream, or continues it if the request is a
+     * retransmission. Returns false if the request is dropped because its response address is not allowed or a
+     * handshake limit is reached; otherwise true, even if it will be refused.
      */
     boolean onConnect(final Origin origin, final ConnectAttempt attempt, final long nowNs) {
         final Session before = origin.sessionOf(attempt.aeronSessionId());

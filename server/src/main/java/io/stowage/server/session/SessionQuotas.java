@@ -17,12 +17,21 @@ public final class SessionQuotas {
 
     private SessionQuotas() {}
 
-    /** Returns the maximum total number of sessions, including all reserves. */
+    /**
+     * Returns the absolute maximum number of sessions: the configured limit {@code maxSessions}, plus the extra
+     * sessions reserved for operators and the other roles.
+     */
     public static int totalLimit(final int maxSessions) {
         return withReserves(maxSessions) + RESERVED_FOR_OPERATORS;
     }
 
-    /** Returns whether a role may open another session, given the numbers open in total and for each role. */
+    /**
+     * Returns whether a role may open another session. The total may exceed {@code maxSessions} by small per-role
+     * reserves, but only operators may use those of other roles.
+     *
+     * @param open the number of open sessions.
+     * @param openOf gives the number of open sessions of a role.
+     */
     public static boolean hasCapacity(
             final Role role, final int maxSessions, final int open, final ToIntFunction<Role> openOf) {
         if (role == Role.OPERATOR) {

@@ -67,9 +67,9 @@ public final class SessionSupervisor {
     }
 
     /**
-     * Sends or queues a frame for a session, and closes the session if its queue overflows.
+     * Sends or queues a frame for a session, and closes the session if its queue overflows or its channel is gone.
      *
-     * @return false if the frame is too long for the response channel and was not sent.
+     * @return false only if the frame is too long for the response channel and was not sent.
      */
     public boolean send(final Session session, final DirectBuffer buffer, final int offset, final int length) {
         final SendOutcome outcome = session.replies().send(buffer, offset, length);
@@ -85,7 +85,9 @@ public final class SessionSupervisor {
         return session.replies().maxFrameLength();
     }
 
-    /** Returns the number of frames that were queued because a response channel was full. */
+    /**
+     * Returns the total number of frames that have had to be queued because a response channel could not accept them.
+     */
     public long queuedCount() {
         return queuedCount;
     }
@@ -152,8 +154,8 @@ public final class SessionSupervisor {
     }
 
     /**
-     * Ends a session, and sends the client the reason after any queued frames. Does nothing if the session is already
-     * ending.
+     * Ends a session, and sends the client the reason after any queued frames. A session whose response channel is not
+     * connected yet is closed without notice. Does nothing if the session is already ending or closed.
      */
     public void end(final Session session, final EndReason why, final long nowNs) {
         final SessionState before = session.state();

@@ -62,7 +62,11 @@ public final class DiskSpace {
 
     private volatile long snapshotBytes;
 
-    /** Creates the manager without accessing the directory. */
+    /**
+     * Creates the manager of a data directory's free space, without accessing the directory.
+     *
+     * @param isMember true for a cluster member, false for a standalone server.
+     */
     public DiskSpace(
             final Path directory,
             final Journal.Context journal,
@@ -97,8 +101,8 @@ public final class DiskSpace {
     }
 
     /**
-     * Returns whether a member can start a journal and stay well above the minimum free space. This needs less than the
-     * target, at which reclaiming stops.
+     * Returns whether a member has enough free disk space to restart its suspended journal: the configured minimum, one
+     * snapshot, and a margin.
      */
     public boolean hasSpaceForJournal() {
         return freeBytes()
@@ -118,8 +122,8 @@ public final class DiskSpace {
     }
 
     /**
-     * Reclaims space if it is short, and returns whether it is still short and a new snapshot would allow a journal
-     * file to be deleted.
+     * Returns whether to take a snapshot early to free disk space. If automatic snapshots are on and space is short, it
+     * first deletes old files, and returns true if space is still short and the journal has more than one file.
      */
     public boolean wantsJournalSnapshot() {
         return settings.isOn()
@@ -129,7 +133,9 @@ public final class DiskSpace {
     }
 
     /**
-     * Reclaims space before the journal is opened. If the disk stays nearly full, a member discards its whole journal.
+     * Deletes temporary files, old journal files and snapshots if free space is below its target, before the journal is
+     * opened. If the disk stays nearly full, a member also sets its current journal aside, and deletes as much of it as
+     * needed.
      */
     public synchronized void reclaimAtStart(final JournalDirectoryLock lock) {
         if (shortfallBytes() == 0) {
@@ -146,14 +152,18 @@ public final class DiskSpace {
         }
     }
 
-    /** Renames a member's closed journal, which is then the first to be deleted. */
+    /**
+     * Renames a member's closed journal, so that it is no longer used and is deleted first when space is short. Returns
+     * the new path, whose name includes {@code position}.
+     */
     public synchronized Path setJournalAside(final JournalDirectoryLock lock, final long position) {
         return Journal.setAside(lock, position);
     }
 
     /**
      * Deletes old journal files and snapshots while free space is below its target, and returns the bytes still
-     * missing. On a member it also preallocates or releases the emergency reserve.
+     * missing. A standalone server without automatic snapshots deletes nothing. A member also preallocates or releases
+     * its emergency reserve.
      */
     public synchronized long reclaim() {
         try {

@@ -29,9 +29,11 @@ public final class OutgoingBackup implements AutoCloseable {
     }
 
     /**
-     * Writes the snapshot, replacing any previous one.
+     * Writes a snapshot for a client to download, by replaying the journal into a second engine. Replaces any previous
+     * one.
      *
-     * @param position the log position that it must include; this waits for a member's journal, which may lag.
+     * @param position the log position that it must include; this waits up to ten seconds for a member's journal, which
+     *     may lag.
      * @throws SnapshotException if the journal does not reach the position, or the file cannot be written.
      */
     public synchronized SnapshotFile make(final Limits limits, final long position) {
@@ -54,8 +56,8 @@ public final class OutgoingBackup implements AutoCloseable {
     }
 
     /**
-     * Reads up to {@code maxBytes} bytes of the snapshot, and deletes it after its last byte. Returns null if the snapshot
-     * at that position is no longer kept, or the offset is outside it.
+     * Reads up to {@code maxBytes} bytes of the backup file from {@code offset}, and deletes the file after its last
+     * byte. Returns null if the offset is outside it, or there is no backup taken at log position {@code position}.
      */
     public synchronized byte @Nullable [] read(final long position, final long offset, final int maxBytes) {
         final SnapshotFile kept = current;

@@ -35,7 +35,7 @@ public final class SnapshotIntake implements AutoCloseable {
     }
 
     /**
-     * Creates the temporary file.
+     * Starts to receive a snapshot, by creating a temporary file for it.
      *
      * @param home the data directory, which the caller must have locked.
      * @return the receiver, to be closed by the caller.
@@ -121,7 +121,8 @@ public final class SnapshotIntake implements AutoCloseable {
     }
 
     /**
-     * Publishes what was loaded as a snapshot of the data directory.
+     * Atomically renames the received temporary file, making it the data directory's snapshot for the given log
+     * position.
      *
      * @throws SnapshotException if it cannot be renamed.
      */

@@ -32,7 +32,10 @@ public final class SnapshotMaker {
         this(home, store, () -> store.restore(limits));
     }
 
-    /** Creates a maker that gets the initial state for each attempt from a supplier. */
+    /**
+     * Creates a snapshot maker for the data directory {@code home}. For each attempt, {@code start} supplies the engine
+     * onto which the journal is replayed.
+     */
     SnapshotMaker(final Path home, final SnapshotStore store, final Supplier<SnapshotStore.Restored> start) {
         this.home = home;
         this.store = store;

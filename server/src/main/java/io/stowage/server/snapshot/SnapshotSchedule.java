@@ -57,7 +57,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     }
 
     /**
-     * Starts the schedule.
+     * Starts the thread that takes snapshots of the data directory {@code home} as the log grows.
      *
      * @param position supplies the log position, and must be thread-safe.
      * @param isWantedEarly whether a snapshot is needed now, to reclaim disk space.

@@ -10,7 +10,7 @@ package io.stowage.server.snapshot;
  * @param journalKeepMs the period of journal to retain even if snapshots cover it; 0 retains by size only.
  */
 public record SnapshotSettings(long intervalBytes, int keep, long journalKeepBytes, long journalKeepMs) {
-    /** Validates the values. */
+    /** Throws if a value is negative, or no snapshot would be kept. */
     public SnapshotSettings {
         if (intervalBytes < 0 || keep < 1 || journalKeepBytes < 0 || journalKeepMs < 0) {
             throw new IllegalArgumentException(

@@ -111,8 +111,9 @@ public final class SnapshotStore {
     }
 
     /**
-     * Records that the limits change at a position, at which a snapshot must exist. Recovery then refuses earlier
-     * snapshots, because replaying the earlier log with the new limits would give a different state.
+     * Writes a marker that the engine's table size limits change at a log position, at which a snapshot must exist.
+     * Recovery then refuses earlier snapshots, because replaying the earlier log with the new limits would give a
+     * different state.
      *
      * @throws SnapshotException if the marker cannot be written.
      */
@@ -156,7 +157,8 @@ public final class SnapshotStore {
     /**
      * Loads the newest valid snapshot, or returns an empty engine at position 0 if there is none.
      *
-     * @throws SnapshotException if a valid snapshot exceeds the limits, so that a replay would give a different state.
+     * @throws SnapshotException if that snapshot exceeds the table size limits, or there is none from after their last
+     *     change, so that a replay would give a different state.
      */
     public Restored restore(final Limits limits) {
         return restore(limits, Long.MAX_VALUE, Long.MAX_VALUE);
@@ -204,8 +206,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Throws if a replay from the position would cross the last change of the engine's table size limits. Requests for
-     * a position before that change, or for a point in time, are allowed.
+     * Throws if a replay from {@code position} to {@code maxPosition} would cross the last change of the engine's table
+     * size limits, unless {@code maxTimestampMs} limits it by time. The message includes {@code warnings}.
      */
     private void requireSameLimits(
             final long position, final long maxPosition, final long maxTimestampMs, final List<String> warnings) {
@@ -218,7 +220,10 @@ public final class SnapshotStore {
         }
     }
 
-    /** Loads a snapshot into an empty engine. Returns a description of the file's fault, or null on success. */
+    /**
+     * Loads a snapshot into an empty engine. Returns a description of the file's fault, or null on success. Throws if
+     * it is intact but exceeds the engine's limits.
+     */
     private static @Nullable String load(final SnapshotFile file, final Engine engine) {
         try {
             return read(file, (buffer, length) -> {

@@ -68,14 +68,14 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
     }
 
     /**
-     * Updates the batch's timestamp. From feature level 2, log time follows a clock that is set back; at level 1, such
-     * a step would make all chunks appear unresponsive.
+     * Reads the clock to set the timestamp of the next batch. From feature level 2, log time follows a clock that is
+     * set back. At level 1 it never decreases, because that would make all chunks appear unresponsive.
      */
     void readClock(final RequestBatch batch) {
         batch.readClock(engine.level() >= FeatureLevel.V0_2);
     }
 
-    /** Uses an idle cycle to prefetch journal memory and precompute the next placement. */
+    /** Uses an idle cycle to prefetch journal memory, and to precompute the chunks for the likely next allocation. */
     void prepareNext() {
         appender.prefetch();
         engine.speculate();
@@ -112,8 +112,8 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
     }
 
     /**
-     * Measures the disk's free space and returns whether the journal has enough. Cheap enough to call every second, but
-     * not for every batch.
+     * Measures the disk's free space, sets or clears the full-disk health fault, and returns whether the journal has
+     * enough. Cheap enough to call every second, but not for every batch.
      */
     boolean checkSpace() {
         disk.report(appender.checkSpace(), appender.freeBytes());

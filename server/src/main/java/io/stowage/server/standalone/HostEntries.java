@@ -48,8 +48,9 @@ final class HostEntries {
     }
 
     /**
-     * Moves as many queued entries into the batch as fit. The list of chunks that sent a keepalive precedes the tick,
-     * so that the tick does not mark them unresponsive.
+     * Adds the server's own pending log entries to the batch, as far as they fit: closed sessions, then a clock tick if
+     * one is due. The tick is preceded by the list of chunks that sent a keepalive, so that it does not mark them
+     * unresponsive.
      */
     void drainTo(final RequestBatch batch, final UnloggedKeepAlives keepAlives) {
         int drained = 0;

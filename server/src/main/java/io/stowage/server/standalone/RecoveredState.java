@@ -127,8 +127,9 @@ record RecoveredState(
     }
 
     /**
-     * If the limits have changed, takes a snapshot using the old ones, because a replay with the new ones could grant
-     * or refuse different commands. Returns the position up to which the old limits apply, or 0 if they are unchanged.
+     * If the engine's table size limits have changed, makes sure that a snapshot taken with the old ones covers the
+     * whole journal, because a replay with the new ones could grant or refuse different commands. Returns the journal's
+     * end position in that case, otherwise 0.
      */
     private static long snapshotIfLimitsChanged(final StandaloneServer.Context ctx, final Journal journal) {
         final Limits before = LimitsFile.read(ctx.directory());

@@ -31,7 +31,10 @@ final class ReplyPublisher implements ReplySink {
         this.datagrams = datagrams;
     }
 
-    /** Returns the number of replies and events passed to sessions since the start. */
+    /**
+     * Returns the number of replies and events passed to Aeron sessions since the start. Those for datagram sessions
+     * are not counted.
+     */
     long sentCount() {
         return sentCount;
     }

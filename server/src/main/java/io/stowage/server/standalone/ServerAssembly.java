@@ -201,7 +201,8 @@ public final class ServerAssembly implements AutoCloseable {
 
     /**
      * Takes a snapshot and deletes the journal files that it covers if the disk is nearly full, because the server
-     * would otherwise refuse to start.
+     * would otherwise refuse to start. Does nothing if that would free no file, automatic snapshots are off, or the
+     * journal has lost entries.
      */
     private void snapshotIfDiskIsFull() {
         final Limits limits = LimitsFile.read(ctx.directory());
@@ -282,8 +283,9 @@ public final class ServerAssembly implements AutoCloseable {
     }
 
     /**
-     * Writes a final snapshot, so that the next start has nothing to replay. If it cannot be written, the journal still
-     * has all commands.
+     * Flushes the journal, writes a final snapshot so that the next start has nothing to replay, and deletes surplus
+     * snapshots. A failed flush is thrown. A failed snapshot is only logged, because the journal still has all
+     * commands.
      */
     private void writeFinalSnapshot(final Engine engine) {
         try {

@@ -73,8 +73,8 @@ final class SessionRecorder implements SessionListener {
     }
 
     /**
-     * Logs the sessions that ended since the last tick, in one line per reason, because a dying process may end
-     * hundreds.
+     * Updates the session counters, and warns about the sessions that ended abnormally since the last call. It logs one
+     * line per reason, because a dying process may end hundreds.
      */
     @Override
     public void onTick() {

@@ -26,8 +26,7 @@ record CertificateNames(List<String> hostNames, List<String> addresses) {
     }
 
     /**
-     * Returns whether a client that connects to this host name or address would accept the certificate. Does not use
-     * DNS.
+     * Returns whether the certificate's names match a host name, also by wildcard, or an IP address. Does not use DNS.
      */
     boolean include(final String host) {
         final InetAddress address = literal(host);

@@ -119,7 +119,9 @@ final class Certificates implements AutoCloseable {
         return engine;
     }
 
-    /** Returns the roles named by the organisational units of the client's certificate. */
+    /**
+     * Returns the roles named by the organisational units (OU) of the client's certificate; empty if it presented none.
+     */
     static Set<Role> rolesOf(final SSLSession session) {
         final Set<Role> roles = EnumSet.noneOf(Role.class);
         try {
@@ -135,7 +137,10 @@ final class Certificates implements AutoCloseable {
         return roles;
     }
 
-    /** Returns the role, if any, that an organisational unit names. The names are those of the secret files. */
+    /**
+     * Returns the role that a certificate's organisational unit (OU) names, or an empty set. The names are operator,
+     * extent-manager, service-manager, and agent or chunk.
+     */
     private static Set<Role> roleOf(final String unit) {
         return switch (unit.strip().toLowerCase(Locale.ROOT).replaceAll("[ _]", "-")) {
             case "operator" -> Set.of(Role.OPERATOR);
@@ -163,8 +168,8 @@ final class Certificates implements AutoCloseable {
     }
 
     /**
-     * Returns the expiry of a certificate's CA. If the bundle has several versions of that CA, the latest expiry
-     * counts.
+     * Returns the expiry of the CA in {@code ca.crt} that issued a certificate, or empty if it is not there. If the
+     * file has several versions of that CA, the latest expiry counts.
      */
     private Optional<Instant> issuerExpiry(final X509Certificate issued) {
         try {

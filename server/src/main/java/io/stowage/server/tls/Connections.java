@@ -37,7 +37,10 @@ public final class Connections {
         return all.size();
     }
 
-    /** Registers a new connection as unauthenticated. Returns null if a limit is reached and none can be evicted. */
+    /**
+     * Registers a new connection as unauthenticated. At a connection limit, it first closes the oldest unauthenticated
+     * connection counted there, or returns null if there is none that is a second old.
+     */
     @Nullable
     Caller register(final Channel channel, final long nowNs) {
         final Caller caller = new Caller(this, channel, nowNs);

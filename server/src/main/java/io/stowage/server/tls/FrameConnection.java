@@ -138,8 +138,8 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Returns whether another frame may be processed. An unauthenticated client must first read its replies, because
-     * reply queues for a thousand such clients would take a gigabyte.
+     * Returns whether another frame may be processed: always for an authenticated client, and otherwise only while the
+     * socket accepts more output. Queuing replies for a thousand unauthenticated clients could take a gigabyte.
      */
     private boolean mayBeAnswered() {
         return isAuthenticated || channel.isWritable();
@@ -170,7 +170,11 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Handles a frame, or returns false if it must be retried later. */
+    /**
+     * Handles a frame in the input buffer, for the session that has the number {@code stream} on this connection.
+     * Returns false if it must be retried later, because the session is still opening or the server applies back
+     * pressure; true if it was processed or discarded.
+     */
     private boolean onFrame(final int stream, final int offset, final int length) {
         final int templateId = Engine.templateId(inView, offset, length);
         if (templateId == ConnectRequestDecoder.TEMPLATE_ID) {
@@ -210,7 +214,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         return true;
     }
 
-    /** Registers a session that is starting its handshake, and ends any earlier session on its stream. */
+    /**
+     * Registers a session that is starting its handshake, and ends any earlier session with the same stream number on
+     * this connection.
+     */
     void begin(final TlsClientSession session) {
         final TlsClientSession before = sessions.get(session.stream);
         if (before != null) {
@@ -226,7 +233,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         return pendingHandshakes;
     }
 
-    /** Marks the connection as authenticated, once any of its sessions is. */
+    /**
+     * Marks the connection as authenticated, once any of its sessions is. This lifts the frame size limit, timeout and
+     * eviction that apply to unauthenticated connections.
+     */
     void markAuthenticated() {
         isAuthenticated = true;
         caller.admit();
@@ -239,7 +249,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         handshakes.sendSessionEvent(this, session, null);
     }
 
-    /** Refuses or closes a session, and sends the reason to the client. */
+    /**
+     * Refuses or closes a session, and sends the reason to the client. If it was open and was the last session, the
+     * connection is closed too.
+     */
     void end(final TlsClientSession session, final Refusal why) {
         handshakes.sendSessionEvent(this, session, why);
         forget(session);
@@ -275,7 +288,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         return channel.isWritable();
     }
 
-    /** Buffers a frame, to be sent by the end of this duty cycle, so that several frames share a TLS record. */
+    /**
+     * Buffers a frame for the session that has the number {@code stream} on this connection, or drops it if the
+     * connection is closing. It is sent by the end of this duty cycle, so that several frames share a TLS record.
+     */
     void send(final int stream, final DirectBuffer frame, final int offset, final int length) {
         if (isClosing) {
             return;

@@ -44,7 +44,11 @@ final class FrameHandshakes {
         this.admission = new Admission(host.clusterId(), settings);
     }
 
-    /** Handles a connect request. Returns false if it is malformed. */
+    /**
+     * Handles a connect request for the session numbered {@code stream} on a connection: refuses it, redirects it to
+     * the leader, accepts it by its client certificate, or sends a challenge. Returns false only if the request is
+     * malformed.
+     */
     boolean onRequest(
             final FrameConnection connection,
             final int stream,
@@ -77,7 +81,10 @@ final class FrameHandshakes {
         return true;
     }
 
-    /** Handles a challenge response. Returns false if it is malformed or matches no outstanding challenge. */
+    /**
+     * Checks a challenge response, and connects, refuses or redirects the session. Returns false only if the response
+     * is malformed or matches no outstanding challenge; a wrong proof returns true.
+     */
     boolean onProof(final TlsClientSession session, final DirectBuffer buffer, final int offset, final int length) {
         final byte[] nonce = session.nonce;
         if (nonce == null || !answer.wrap(buffer, offset, length) || answer.sessionId() != session.id) {

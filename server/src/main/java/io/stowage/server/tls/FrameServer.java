@@ -55,12 +55,15 @@ final class FrameServer {
         return nowNs;
     }
 
-    /** Returns whether there are sessions to which the host may send events. */
+    /** Returns whether any authenticated session exists, to which the server may send events at any time. */
     boolean hasSessions() {
         return !relayed.isEmpty() || (chunks != null && !chunks.isEmpty());
     }
 
-    /** Returns whether a relayed session is waiting for the host's reply, so that latency matters. */
+    /**
+     * Returns whether, at the last poll, any session relayed through an internal SDK session was connecting or waiting
+     * for a reply. The listener then polls more often.
+     */
     boolean isAwaiting() {
         return isAwaiting;
     }

@@ -80,8 +80,8 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
     }
 
     /**
-     * Converts a failure to open the internal session into a refusal for the client, keeping the host's result and
-     * message.
+     * Converts a failure to open the internal session into a refusal for the client, with the same message. It keeps
+     * the server's result code if there is one, and otherwise uses BUSY.
      */
     static Refusal refusalOf(final StowageException refused) {
         final boolean isOfHost = refused.result() != ResultCode.NULL_VAL;

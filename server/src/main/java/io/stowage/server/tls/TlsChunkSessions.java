@@ -69,7 +69,10 @@ final class TlsChunkSessions implements MessageHandler {
         return byId.isEmpty() && waiting.isEmpty();
     }
 
-    /** Adds a session, which is opened by the next poll at which the host serves chunks. */
+    /**
+     * Queues a chunk's session, and returns the object that forwards its frames to the engine. The next poll at which
+     * the server serves chunks opens it, or refuses it if the session limit is reached.
+     */
     TlsClientSession.Upstream add(final TlsClientSession session) {
         final ChunkSession row = new ChunkSession(session);
         waiting.add(row);
@@ -102,7 +105,10 @@ final class TlsChunkSessions implements MessageHandler {
         session.connection.open(session, Math.min(host.maxCommandLength(), MAX_FRAME_LENGTH));
     }
 
-    /** Sends a reply or event from the main loop to its sessions. */
+    /**
+     * Sends a message that the main loop has queued: a reply to its session, or an event to the sessions of one chunk
+     * or of all. Recipients that are not connected over TLS are ignored.
+     */
     @Override
     public void onMessage(final int kind, final MutableDirectBuffer buffer, final int index, final int length) {
         final long to = buffer.getLong(index);

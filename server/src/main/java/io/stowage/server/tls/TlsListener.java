@@ -251,8 +251,8 @@ public final class TlsListener implements AutoCloseable {
     }
 
     /**
-     * Closes a connection after an error. I/O errors, TLS errors and handshake overload are not reported as errors of
-     * the host.
+     * Closes a connection after an error. Also reports the error to the server's error handler, unless it is an I/O
+     * error, a TLS error or a full handshake queue.
      */
     private void onError(final ChannelHandlerContext context, final Throwable error) {
         if (!(error instanceof IOException
@@ -290,7 +290,10 @@ public final class TlsListener implements AutoCloseable {
         shutDown();
     }
 
-    /** Returns how long to block on the sockets, given the time since the last work; 0 means to poll. */
+    /**
+     * Returns how many nanoseconds to block on the sockets, given the time {@code quietNs} since the last work; 0 means
+     * to poll without blocking. The wait is shortest while a reply is pending, and longest without sessions.
+     */
     private long pauseAfter(final long quietNs) {
         if (frames.isAwaiting()) {
             return quietNs < BUSY_NS ? 0 : BUSY_PAUSE_NS;

@@ -67,8 +67,8 @@ final class MemberDirectories {
     }
 
     /**
-     * Simulates a power loss with nothing flushed since a log position. Zeroes the log from there and all other
-     * recordings, but leaves the catalog and {@code recording.log} current.
+     * Simulates a power loss in the data directory {@code member}. Zeroes the replicated log from {@code position} on,
+     * and all other archive files, such as snapshots, completely. The catalog and {@code recording.log} stay unchanged.
      */
     static void loseSince(final Path member, final long position) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(member.resolve("archive"), "*.rec")) {

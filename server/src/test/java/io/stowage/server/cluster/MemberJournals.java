@@ -29,8 +29,9 @@ final class MemberJournals {
     }
 
     /**
-     * Asserts that the journals have the same entries and state up to the end of the shortest, which must exceed
-     * {@code fewestEntries}. Their lengths differ because members stop one after another.
+     * Asserts that each member's journal replays to that member's final state, and that all agree in entries and state
+     * up to the end of the shortest, which must have more than {@code fewestEntries} entries. Their lengths differ
+     * because members stop one after another.
      */
     void assertConsistent(final int fewestEntries) {
         final List<List<String>> journals = new ArrayList<>();
@@ -48,7 +49,7 @@ final class MemberJournals {
                 summaries.stream().mapToLong(ServerSummary::position).min().orElseThrow());
     }
 
-    /** Replays a member's journal and returns the number of nodes. */
+    /** Replays the journal of member {@code id}, and returns the number of registered storage nodes at its end. */
     int nodes(final int id) {
         final int[] nodes = new int[1];
         try (Engine engine = new Engine(Limits.small())) {

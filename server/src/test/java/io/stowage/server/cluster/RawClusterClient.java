@@ -135,7 +135,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         return cluster().isClosed();
     }
 
-    /** Offers the frame until the publication accepts it. */
+    /** Offers the frame until the publication accepts it. Fails after two minutes. */
     public void send(final UnsafeBuffer frame) {
         awaitUntil(() -> cluster().offer(frame, 0, frame.capacity()) > 0, "the frame was not taken");
     }
@@ -156,8 +156,8 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
     }
 
     /**
-     * Sends an idempotent command until it gets a reply, and returns the result. Resends after a timeout, and
-     * reconnects if the session is lost.
+     * Sends an idempotent command until it gets a reply, and returns the result. Resends after a timeout or a leader
+     * change, reconnects if the session is lost, and fails after two minutes.
      */
     ResultCode sendWithRetry(final Supplier<UnsafeBuffer> command) {
         final long deadline = System.nanoTime() + DEADLINE_NS;
@@ -240,8 +240,8 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
     }
 
     /**
-     * Sends the most recently built frame and returns its reply. Returns null after a timeout, a lost session or a
-     * leader change.
+     * Sends {@code frame}, which must be the one that {@code frames} built last, and returns its reply, discarding
+     * others. Returns null after a timeout, a lost session or a leader change.
      */
     private @Nullable UnsafeBuffer exchange(final UnsafeBuffer frame) {
         final long correlationId = frames.lastCorrelationId();

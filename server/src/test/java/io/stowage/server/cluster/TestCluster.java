@@ -66,7 +66,10 @@ public final class TestCluster implements AutoCloseable {
                 .ipcTermBufferLength(1 << 20));
     }
 
-    /** Suppresses ticks and feature level upgrades, so that the log does not grow while clients are idle. */
+    /**
+     * Makes members that start later tick only once an hour and keep their feature level, so that the log does not grow
+     * while clients are idle.
+     */
     TestCluster withoutTicks() {
         tickIntervalMs = TimeUnit.HOURS.toMillis(1);
         upgradePolicy = UpgradePolicy.HOLD;

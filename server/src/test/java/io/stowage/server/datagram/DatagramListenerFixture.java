@@ -132,7 +132,10 @@ final class DatagramListenerFixture implements DatagramHost {
         return sender[0];
     }
 
-    /** Simulates the server loop's reply to a chunk registration in the newest session. */
+    /**
+     * Simulates the server loop's reply to a registration in the newest session, with {@code chunk} as the assigned
+     * chunk ID.
+     */
     void replyToRegistration(final ResultCode result, final int chunk) {
         final UnsafeBuffer reply = new UnsafeBuffer(
                 new byte[MessageHeaderEncoder.ENCODED_LENGTH + RegisterChunkReplyEncoder.BLOCK_LENGTH]);

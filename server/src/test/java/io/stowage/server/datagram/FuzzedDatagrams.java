@@ -50,7 +50,10 @@ public final class FuzzedDatagrams {
         }
     }
 
-    /** Returns well-formed protocol datagrams in this target's input format. */
+    /**
+     * Returns seed inputs for the fuzzer: a valid connect request, challenge response and keepalive, each prefixed with
+     * its length.
+     */
     public static List<byte[]> corpus() {
         final DatagramListenerFixture listener = new DatagramListenerFixture();
         final byte[] request = listener.connectRequest();

@@ -45,7 +45,10 @@ final class AppendingProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /** Waits for the next acknowledged batch and returns its position, or -1 once the process has exited. */
+    /**
+     * Waits for the child process to acknowledge its next batch, and returns the journal position. Returns -1 once its
+     * output has ended or cannot be read.
+     */
     long nextPosition() {
         try {
             while (true) {
@@ -112,7 +115,10 @@ final class AppendingProcess implements AutoCloseable {
         process.onExit().join();
     }
 
-    /** Appends until it is killed. */
+    /**
+     * Appends random batches to a journal and prints each committed position, until the process is killed. The
+     * arguments are the directory, the sync level and the random seed.
+     */
     public static void main(final String[] arguments) {
         final Random random = new Random(Long.parseLong(arguments[2]));
         final UnsafeBuffer command = new UnsafeBuffer(new byte[4000]);

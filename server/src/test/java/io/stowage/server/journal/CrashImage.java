@@ -26,7 +26,10 @@ final class CrashImage {
         this.image = image;
     }
 
-    /** Writes random batches, and copies the journal while it is still open. */
+    /**
+     * Writes random batches to a journal below {@code scratch}, with files of about {@code cycleBytes}, and returns a
+     * copy taken while it is still open, as a crash would leave it.
+     */
     static CrashImage of(final Path scratch, final int batches, final long cycleBytes, final long seed) {
         return of(scratch, batches, cycleBytes, seed, SyncLevel.BATCH);
     }
@@ -82,8 +85,8 @@ final class CrashImage {
     }
 
     /**
-     * Returns the offset of each batch's Chronicle length word in a cycle file, followed by the offset at which the
-     * next batch would start.
+     * Returns the byte offset of each batch's length word in the journal file with index {@code cycleIndex}, followed
+     * by the offset at which the next batch would start.
      */
     static List<Integer> excerptOffsets(final Path directory, final int cycleIndex) {
         final List<Integer> offsets = new ArrayList<>();

@@ -24,7 +24,8 @@ public final class LicenceModel {
     }
 
     /**
-     * Records the registration of a chunk whose capacity the licence covers.
+     * Counts a registered chunk's raw capacity against the licence, without checking the limit. A larger earlier value
+     * is kept.
      *
      * @param bytes the raw capacity in the registration, or 0 if not yet known.
      */
@@ -38,9 +39,9 @@ public final class LicenceModel {
     }
 
     /**
-     * Checks the raw capacity that a chunk reports in a keepalive, and records it if the licence covers it.
-     *
-     * @return whether the whole capacity is covered; if not, none of the increase may be used.
+     * Returns whether the licence allows the raw capacity {@code bytes} that a chunk reports. True if the chunk has not
+     * grown, or if the total stays within the limit, in which case the increase is recorded. If false, none of the
+     * increase may be used.
      */
     public boolean covers(final int chunk, final long bytes) {
         final long known = rawBytes.getOrDefault(chunk, 0L);

@@ -8,7 +8,12 @@ import java.util.TreeMap;
  * lists every running copy and keeps no totals.
  */
 public final class SlotModel {
-    /** A running segment copy, which counts against the concurrency limit of each of its chunks. */
+    /**
+     * A running segment copy, which counts against the concurrency limit of each of its chunks.
+     *
+     * @param em the extent manager that runs it.
+     * @param version that extent manager's space report version when the copy was granted.
+     */
     private record Running(int em, long version, List<Integer> chunks) {}
 
     private final TreeMap<Long, Running> running = new TreeMap<>();
@@ -23,7 +28,12 @@ public final class SlotModel {
                 .count();
     }
 
-    /** Records a granted segment copy, which counts against the concurrency limit of each of the chunks. */
+    /**
+     * Adds the running segment copy {@code number} of extent manager {@code em}, which counts against the concurrency
+     * limit of each of {@code chunks}.
+     *
+     * @param version the space report version that its request carried.
+     */
     public void granted(final long number, final int em, final long version, final List<Integer> chunks) {
         running.put(number, new Running(em, version, List.copyOf(chunks)));
     }

@@ -38,7 +38,10 @@ public final class WidthModel {
     /** Creates a cluster without extents. */
     public WidthModel() {}
 
-    /** Records a grant of extents with {@code width} segments each. */
+    /**
+     * Marks extents of {@code width} segments as in use in a pool's tier, at least until extent manager {@code em}
+     * completes a space report with a version above {@code version}.
+     */
     public void granted(final int em, final long version, final int pool, final Tier tier, final int width) {
         known(new Key(em, pool, tier))
                 .granted
@@ -47,10 +50,13 @@ public final class WidthModel {
     }
 
     /**
-     * Applies a completed space report.
+     * Updates the extent widths (segments per extent) that extent manager {@code em} uses in each pool and tier, from
+     * its completed space report.
      *
-     * @param version the report's space version; it covers grants with lower versions.
-     * @param reportedWidths the widths that the report lists, for all pools together; empty if it does not report widths.
+     * @param version the report's version; widths granted under lower versions now remain only if the report supports
+     *     them.
+     * @param reportedWidths the widths that the report lists, for all pools together; empty if it does not report
+     *     widths.
      * @param held for each pool ID, the tiers in which the report has any space.
      */
     public void reported(
@@ -72,8 +78,9 @@ public final class WidthModel {
     }
 
     /**
-     * Returns the widths that remain in one tier after a report. Reported widths may belong to another pool, so if some
-     * of them are known in this tier, the others do not count here.
+     * Returns the extent widths (segments per extent) that remain in one tier after a report: {@code known} if none are
+     * reported, otherwise those in both sets, or all reported ones if the sets are disjoint. Modifies {@code known}.
+     * The intersection is preferred because reported widths may belong to another pool.
      */
     private static Set<Integer> remainingWidths(final Set<Integer> known, final Set<Integer> reportedWidths) {
         if (reportedWidths.isEmpty()) {

@@ -67,8 +67,8 @@ final class CallEditor implements CodeTransform {
     }
 
     /**
-     * Emits code that skips the call if the argument equals {@code value}. The arguments and the receiver are saved in
-     * locals during the comparison.
+     * Emits code that skips the call if its argument at index {@code argument} equals {@code value}. The arguments and
+     * the receiver are saved in locals during the comparison.
      */
     private static void dropWhere(
             final CodeBuilder code, final InvokeInstruction invoke, final int argument, final int value) {

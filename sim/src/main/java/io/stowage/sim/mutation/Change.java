@@ -7,26 +7,29 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 
-/** A mutation of the value on top of the operand stack. */
+/** A bytecode mutation of the value on top of the JVM's operand stack, such as a call's argument or result. */
 sealed interface Change {
     ClassDesc LIST = ConstantDescs.CD_List;
 
-    /** Replaces the value with a constant; a boolean is 0 or 1. */
+    /** A bytecode mutation that replaces a call's argument or result with a constant; a boolean is 0 or 1. */
     record Constant(long value) implements Change {}
 
-    /** Adds an amount, which may be negative. */
+    /** A bytecode mutation that adds {@code amount}, which may be negative, to a call's argument or result. */
     record Plus(long amount) implements Change {}
 
-    /** Multiplies the value by a factor. */
+    /** A bytecode mutation that multiplies a call's argument or result by {@code factor}. */
     record Times(long factor) implements Change {}
 
-    /** Replaces the number {@code of} with {@code value}, and leaves all other numbers unchanged. */
+    /** A bytecode mutation that replaces a call's argument or result with {@code value} if it equals {@code of}. */
     record Replace(int of, int value) implements Change {}
 
-    /** Replaces the value with {@code System.nanoTime()}, which the deterministic engine must never read. */
+    /**
+     * A bytecode mutation that replaces a call's argument or result with {@code System.nanoTime()}, which the
+     * deterministic engine must never read.
+     */
     record Clock() implements Change {}
 
-    /** Drops the last element of a list. */
+    /** A bytecode mutation that drops the last element of a list that a call takes or returns. */
     record WithoutLast() implements Change {}
 
     /** Writes the code that changes the value on top of the stack. */
@@ -91,7 +94,10 @@ sealed interface Change {
         }
     }
 
-    /** Emits code that pushes a number, or {@code null} if the kind is a reference. */
+    /**
+     * Emits code that pushes {@code value} as an int or long, {@code null} for a reference, or nothing for void. Throws
+     * for floating-point kinds.
+     */
     static void push(final CodeBuilder code, final TypeKind kind, final long value) {
         switch (kind) {
             case LONG -> code.loadConstant(value);

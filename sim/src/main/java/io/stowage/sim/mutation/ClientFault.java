@@ -62,8 +62,8 @@ record ClientFault(Mistake mistake) implements Fault {
     }
 
     /**
-     * Same as {@link #open}. The engine is correct and agrees with the reference model, so no check needs to be
-     * disabled.
+     * Creates the same simulation runner as {@link #open}. With a faulty client, the engine still agrees with the
+     * reference model, so no check needs to be disabled.
      */
     @Override
     public FaultyRun openWithOwnInvariantOnly() {

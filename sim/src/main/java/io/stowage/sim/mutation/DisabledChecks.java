@@ -15,7 +15,10 @@ final class DisabledChecks {
 
     private DisabledChecks() {}
 
-    /** Returns the bytecode edits that disable the checks other than the given invariant's. */
+    /**
+     * Returns the bytecode edits that disable the simulator checks that could detect a fault before {@code invariant}
+     * does. Others, such as determinism and fencing, stay enabled.
+     */
     static List<ClassEdit> allBut(final Invariant invariant) {
         final List<ClassEdit> edits = new ArrayList<>();
         edits.add(edit(SIMULATION + "ReferenceModelCheck", "compare", Edit.returns(0)));

@@ -5,7 +5,10 @@ sealed interface Edit {
     /** Removes the selected calls, and uses zero, false or null as their result. */
     record Drop(Call call) implements Edit {}
 
-    /** Skips the selected calls when an argument has the given value. Only for void instance methods. */
+    /**
+     * A bytecode mutation that skips the selected calls when their argument at index {@code argument} equals
+     * {@code value}. Only for void instance methods.
+     */
     record DropWhere(Call call, int argument, int value) implements Edit {}
 
     /** Makes the selected calls, but changes their result. */

@@ -31,7 +31,8 @@ public sealed interface Fault permits EngineFault, ClientFault {
     FaultyRun openWithOwnInvariantOnly();
 
     /**
-     * Creates a shrinker for failing simulations with this fault. It also runs the resulting scenarios with the fault.
+     * Creates an object that reduces a simulation that fails with this fault to a small reproduction. It yields nothing
+     * for invariants that only {@code SafetySimulation} checks.
      *
      * @throws IllegalStateException if an edit no longer matches the code.
      */

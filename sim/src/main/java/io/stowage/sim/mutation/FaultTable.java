@@ -39,7 +39,7 @@ final class FaultTable {
     }
 
     /**
-     * Parses one line of the file.
+     * Parses one line of {@code faults.txt} into a bug to inject.
      *
      * @throws IllegalStateException if the line is malformed.
      */

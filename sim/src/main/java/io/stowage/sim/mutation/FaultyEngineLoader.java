@@ -29,7 +29,13 @@ final class FaultyEngineLoader extends ClassLoader {
         this.library = library;
     }
 
-    /** Creates a runner in a new loader. All edited classes are loaded and verified immediately. */
+    /**
+     * Creates a simulation runner in a new class loader that applies {@code edits}. All edited classes are loaded and
+     * verified immediately.
+     *
+     * @param fault the fault's name, for messages.
+     * @param invariant selects the kind of simulation that checks it.
+     */
     static FaultyRun open(final String fault, final Invariant invariant, final List<ClassEdit> edits) {
         @SuppressWarnings("unchecked") // the object is the new loader's LoadedRun or LoadedSafetyRun
         final BiFunction<Long, Integer, String> run = (BiFunction<Long, Integer, String>) load(
@@ -37,7 +43,12 @@ final class FaultyEngineLoader extends ClassLoader {
         return run::apply;
     }
 
-    /** Creates a shrinker in a new loader. All edited classes are loaded and verified immediately. */
+    /**
+     * Creates a minimiser of failing simulations, in a new class loader that applies {@code edits}. All edited classes
+     * are loaded and verified immediately.
+     *
+     * @param fault the fault's name, for messages.
+     */
     static FaultyShrink openShrinker(final String fault, final List<ClassEdit> edits) {
         @SuppressWarnings("unchecked") // the object is the new loader's LoadedShrink
         final BiFunction<List<Long>, Consumer<String>, List<String>> shrink =

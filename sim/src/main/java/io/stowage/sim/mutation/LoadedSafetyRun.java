@@ -3,7 +3,10 @@ package io.stowage.sim.mutation;
 import io.stowage.sim.simulation.SafetySimulation;
 import java.util.function.BiFunction;
 
-/** Like {@link LoadedRun}, for a {@link SafetySimulation} of at most its default length. */
+/**
+ * Runs a {@link SafetySimulation} for a seed and a step count, capped at its default, and returns its first violation
+ * or an empty string. Like {@link LoadedRun}, it can be called from another class loader.
+ */
 public final class LoadedSafetyRun implements BiFunction<Long, Integer, String> {
     public LoadedSafetyRun() {}
 

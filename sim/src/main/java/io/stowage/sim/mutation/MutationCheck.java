@@ -54,7 +54,7 @@ public final class MutationCheck {
     }
 
     /**
-     * Checks the faults one after another.
+     * Injects each fault in turn, and runs simulations until one detects it or the seeds run out.
      *
      * @param progress receives each result as soon as it is known.
      * @return a result for each fault, in the same order.

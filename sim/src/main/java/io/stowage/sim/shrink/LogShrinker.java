@@ -40,7 +40,10 @@ final class LogShrinker {
         return outcome;
     }
 
-    /** Shrinks the log. The first entry is always kept, and the entry that shows the violation becomes the last. */
+    /**
+     * Removes log entries as long as the same invariant is still violated, within a replay budget. The first entry is
+     * always kept, and the entry that shows the violation becomes the last.
+     */
     void shrink() {
         truncateAtViolation();
         final LogEntry start = log.getFirst();

@@ -54,8 +54,8 @@ final class RunShrinker {
     }
 
     /**
-     * Halves the number of steps while the run still fails, and returns whether it got shorter. This helps only if the
-     * failure shows at the end of the run.
+     * Halves the number of steps while the simulation still violates the same invariant and the search budget lasts.
+     * Returns whether it got shorter. This helps only if the failure shows at the end of the simulation.
      */
     private boolean tryFewerSteps() {
         boolean improved = false;

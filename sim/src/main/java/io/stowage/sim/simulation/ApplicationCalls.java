@@ -97,7 +97,10 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         copyDelayMs = ms;
     }
 
-    /** Makes every call of the given kind throw; null ends this. */
+    /**
+     * Makes every extent table, disk or listener call of the kind {@code call} throw; null ends this. Resets the
+     * failure count.
+     */
     void failAlways(final @Nullable Call call) {
         alwaysFailing = call;
         failures = 0;
@@ -116,7 +119,10 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         return failures >= times && failedAtNs - firstFailureNs >= durationNs;
     }
 
-    /** Returns whether a call failed so recently that the keeper may not yet know if a save that threw was stored. */
+    /**
+     * Returns whether a fault was injected into any call in the last two seconds, so that the {@code ExtentKeeper} may
+     * not yet know if a save that threw was stored.
+     */
     boolean mayBeInDoubt() {
         return hasFailedSince(world.nowNs() - RETRY_NS);
     }
@@ -210,8 +216,8 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
     }
 
     /**
-     * Starts a disk operation, sometimes with an injected failure or a delay of up to 15 s, either before or after it
-     * takes effect.
+     * Runs a disk operation with random faults: it may throw at once, or else fail or be delayed by up to 15 s, either
+     * before or after it takes effect.
      */
     private <T> CompletableFuture<T> start(final Call call, final Supplier<CompletableFuture<T>> operation) {
         mayThrow(call);

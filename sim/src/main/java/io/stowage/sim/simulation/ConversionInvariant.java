@@ -53,7 +53,11 @@ final class ConversionInvariant {
         this.tiers = tiers;
     }
 
-    /** Checks the running conversions and the latest changes to extents. Called after each step. */
+    /**
+     * Checks that running changes of an extent's tier or layout keep its spread over failure domains unless urgent, and
+     * are cancelled when one of their chunks is lost (S24). Also checks that completed tier changes follow the extent's
+     * policy (S17). Called after each step.
+     */
     void check() {
         for (final ExtentApplication em : ems) {
             for (final Conversion conversion : em.calls().conversions.values()) {
@@ -143,8 +147,9 @@ final class ConversionInvariant {
     }
 
     /**
-     * Returns whether the extent manager reports that it cannot apply a tier policy. That can happen even with free
-     * space, if the only permitted layout would span fewer failure domains.
+     * Returns whether the extent manager reports an obstacle for any extent: a refused pin to the performance tier if
+     * {@code policy} is pinned, and otherwise a policy that is not applied. That can happen even with free space, if
+     * the only permitted layout would span fewer failure domains.
      */
     private boolean reportsObstacle(final ExtentApplication em, final ExtentPolicy policy) {
         return policy.isPinned()
@@ -154,8 +159,9 @@ final class ConversionInvariant {
     }
 
     /**
-     * Describes an extent whose tier or pinning differs from its policy, although all chunks have space to convert it
-     * and no obstacle is reported. Returns null if there is none.
+     * Describes an extent that should have moved to the tier or pinning of its policy but has not, or returns null. An
+     * extent is excused if it has stale segments, its extent manager reports an obstacle, or the target tier has too
+     * few nodes or any chunk without ample usable space.
      */
     @Nullable
     String unconverted(final List<SpaceRow> space, final FleetOracle oracle) {

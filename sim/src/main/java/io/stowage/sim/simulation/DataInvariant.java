@@ -52,7 +52,10 @@ final class DataInvariant {
                 : after.stale() < before.stale() ? "stale segment rebuilt" : "segment relocated";
     }
 
-    /** Describes a difference between the extent tables and the disks or the server, or returns null if they agree. */
+    /**
+     * Describes the first unnoticed missing segment, undeleted orphan, or difference from the server's per-chunk usage
+     * in {@code space}. Returns null if extent tables, disks and server agree.
+     */
     @Nullable
     String disagreement(final List<SpaceRow> space) {
         for (final ExtentApplication em : ems) {

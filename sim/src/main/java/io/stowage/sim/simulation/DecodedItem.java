@@ -11,7 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A decoded item of a request for space: either segments to allocate, or the destination of a reposition. */
+/**
+ * A decoded item of a request for space: either segments to allocate, or the destination of a segment's move or
+ * rebuild.
+ *
+ * @param anywhere the tier, provisioning and priority, with chunk 0.
+ * @param protects whether the segment restores or preserves redundancy.
+ * @param isRx whether it is the destination of a copy.
+ * @param formerPlace the chunk that lost the segment and may take it back as a last resort, or 0.
+ */
 record DecodedItem(
         RowKey anywhere,
         int segments,
@@ -65,8 +73,8 @@ record DecodedItem(
     }
 
     /**
-     * Decodes a request item for a segment's move or rebuild. The destination must be in the pool of the replaced
-     * segment, and apart from the extent's other segments.
+     * Decodes a request item for a segment's rebuild, if {@code recovers}, or else its move. The destination must be in
+     * the pool of the replaced segment, and apart from the extent's other segments.
      */
     static DecodedItem of(
             final ReserveForRepositionDecoder.ItemsDecoder item,

@@ -41,7 +41,10 @@ final class DeltaRows {
         return rows;
     }
 
-    /** Returns two rows for each converted amount: one subtracts it from thick space, and one adds it to thin space. */
+    /**
+     * Decodes a change of segments from thick to thin provisioning. Each entry yields two usage changes: one subtracts
+     * it from thick space, and one adds it to thin space.
+     */
     private static List<Row> of(final UpdateProvisionDecoder update) {
         final int em = (int) update.header().sender();
         final List<Row> rows = new ArrayList<>();

@@ -115,8 +115,8 @@ final class Disk {
     }
 
     /**
-     * Writes to a thin segment until it holds {@code bytes}. Returns false, and writes nothing, if the tier lacks the
-     * space.
+     * Grows a thin segment's used space to at least {@code bytes}, rounded up to a block, and returns true. Returns
+     * false, and writes nothing, if the tier lacks the space.
      */
     boolean fill(final Segment segment, final long bytes) {
         final long wanted = Math.ceilDiv(bytes, THIN_BLOCK_BYTES) * THIN_BLOCK_BYTES - segment.usedBytes();

@@ -52,7 +52,10 @@ final class DiskHealthInvariant {
         this.seen = seen;
     }
 
-    /** Records the disk's condition if the command is a keepalive that the engine accepted. */
+    /**
+     * If {@code frame} is a keepalive that the engine accepted, stores the disk condition that it reports, against
+     * which the disk's score is later checked. A changed condition restarts the count of periods.
+     */
     void onAnswered(final byte[] frame, final byte[] reply) {
         if (FrameFields.templateId(reply) == KeepAliveReplyDecoder.TEMPLATE_ID) {
             final KeepAliveDecoder keepAlive =
@@ -77,7 +80,12 @@ final class DiskHealthInvariant {
         lastTickMs += lastTickMs == 0 ? 0 : pausedMs;
     }
 
-    /** Handles a log entry written by the server itself. If it is a tick that ends a period, checks all scores. */
+    /**
+     * If the server's own log entry {@code frame} is a tick that ends a ten-second period, checks every disk's health
+     * score against its reported condition.
+     *
+     * @param view supplies the engine's chunk states by ID.
+     */
     void onHostEntry(
             final byte[] frame, final long timestampMs, final Supplier<Map<Integer, EngineView.ChunkRow>> view) {
         if (FrameFields.templateId(frame) != TickDecoder.TEMPLATE_ID) {
@@ -95,8 +103,8 @@ final class DiskHealthInvariant {
     }
 
     /**
-     * Returns whether slow disks must count as outliers: enough disks have been fast for a whole period to outweigh
-     * those that may be slow.
+     * Returns whether the engine must recognise slow disks as outliers: the live disks that have been fast for a whole
+     * period number at least three, and at least as many as the disks that were ever slow.
      */
     private boolean areSlowOutliers(final Map<Integer, EngineView.ChunkRow> chunks) {
         int fast = 0;

@@ -37,7 +37,7 @@ final class DiskInvariant {
         }
     }
 
-    /** Records that an operator has removed a chunk. */
+    /** Marks a chunk as removed by an operator, so that the server may reject it and its disk may get a new ID. */
     void onRemoved(final int chunk) {
         removed.add(chunk);
     }
@@ -50,8 +50,8 @@ final class DiskInvariant {
     }
 
     /**
-     * Checks that an accepted keepalive came from the chunk's registered address. Only this check distinguishes a disk
-     * from its clone.
+     * Checks that an accepted keepalive from {@code bay} came from the chunk's registered address, {@code place}. Only
+     * this check distinguishes a disk from its clone.
      */
     void onKeepAlive(final DriveBay bay, final EngineView.AddressRow place) {
         if (!bay.isAt(place)) {
@@ -82,7 +82,7 @@ final class DiskInvariant {
         }
     }
 
-    /** Checks that the engine lists none of the chunks whose removal its current state has recorded. */
+    /** Checks that none of the removed chunk IDs in {@code gone} appears in the engine's chunk list, {@code places}. */
     void checkStillRemoved(final List<EngineView.AddressRow> places, final Set<Integer> gone) {
         for (final EngineView.AddressRow place : places) {
             if (gone.contains(place.chunk())) {

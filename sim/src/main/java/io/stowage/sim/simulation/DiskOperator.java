@@ -47,7 +47,10 @@ final class DiskOperator {
         submit("setConfig", "'key':'RECOVER_DELAY_MS','value':5000");
     }
 
-    /** Applies a random action to a random chunk: maintenance, isolation, removal, or placing a segment. */
+    /**
+     * Picks a random chunk, and may set or clear its maintenance or isolation, remove it, or place a segment on it if
+     * it is alive.
+     */
     void act() {
         final List<EngineView.AddressRow> places = server.addresses();
         if (places.isEmpty()) {
@@ -83,7 +86,10 @@ final class DiskOperator {
         }
     }
 
-    /** Drains and removes a chunk without stopping its daemon. */
+    /**
+     * Drops a chunk's segments and asks the server to remove it, without stopping its daemon. The invariant checks
+     * treat it as removed only if the server agrees.
+     */
     private void remove(final EngineView.AddressRow place) {
         submit("removeChunk", "'chunk':" + place.chunk());
         segments.remove(place.chunk());

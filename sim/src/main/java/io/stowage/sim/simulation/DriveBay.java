@@ -174,7 +174,10 @@ final class DriveBay implements ChunkListener {
         return started;
     }
 
-    /** Returns an incarnation number from the machine's clock. Each machine has a different clock skew. */
+    /**
+     * Returns the number that identifies this start of the daemon: the machine's clock in milliseconds. Each machine
+     * has a different clock skew.
+     */
     private long incarnation() {
         return world.timestampMs() + machine * 1_009L;
     }

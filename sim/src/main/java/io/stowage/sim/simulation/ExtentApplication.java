@@ -29,8 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated block store that runs the real keeper, with its workload, session and restarts. Each process has one
- * {@link ClientVersion}, so a restart may be an upgrade or a downgrade.
+ * A simulated block store that runs the real {@code ExtentKeeper}, with its workload, session and restarts. Each
+ * process has one {@link ClientVersion}, so a restart may be an upgrade or a downgrade.
  */
 final class ExtentApplication {
     private static final int PREFETCHED_EXTENTS = 24;
@@ -120,12 +120,18 @@ final class ExtentApplication {
         return isCurrent() ? volumes.policy(extent) : ExtentPolicy.NONE;
     }
 
-    /** Returns the node that should hold a local replica of the extent, or 0 for none. */
+    /**
+     * Returns the node where the extent's volume is attached, which should hold a replica; 0 if there is none or the
+     * extent is erasure-coded.
+     */
     int attachedNode(final ExtentRecord extent) {
         return extent.kind().dataShards() == 0 ? policy(extent.id()).attachedNode() : 0;
     }
 
-    /** Makes the next poll allocate enough extents to use up the prefetched placements. */
+    /**
+     * Makes the next poll allocate enough extents to use up the placements reserved in advance. Has no effect if this
+     * application does not prefetch.
+     */
     void allocateBurst() {
         burst = prefetches ? PREFETCHED_EXTENTS : 0;
     }
@@ -148,8 +154,10 @@ final class ExtentApplication {
     }
 
     /**
-     * Erases a random part of the segments on a restarted chunk. The keeper can detect this only by comparing the disk
-     * with its table.
+     * Erases a random subset of the segments on a restarted chunk. The {@code ExtentKeeper} can detect this only by
+     * comparing the disk with its table.
+     *
+     * @param chunkIncarnation the chunk's restart count from which they are missing.
      */
     void wipe(final int chunk, final long chunkIncarnation) {
         for (final ExtentRecord extent : table.values()) {
@@ -255,8 +263,9 @@ final class ExtentApplication {
     }
 
     /**
-     * Requests space to move an extent to the performance tier or pin it there, bypassing the keeper's own checks so
-     * that the server's limits are tested. The keeper releases any resulting grant, because it did not ask for it.
+     * Requests space to pin an extent that is in the performance tier, or else to move it there. This bypasses the
+     * {@code ExtentKeeper}'s own checks, so that the server's limits are tested. The keeper releases any resulting
+     * grant, because it did not ask for it.
      */
     private void requestConversion(final ExtentRecord extent) {
         final boolean pins = extent.kind().tier() == Tier.PERFORMANCE;
@@ -285,8 +294,9 @@ final class ExtentApplication {
     }
 
     /**
-     * Writes to every extent, to raise its generation. A crash loses generations that were raised only in memory, and
-     * the keeper deletes no segment that is newer than the table.
+     * Writes to every extent, to raise its generation (data version). This lets orphans be deleted: a crash loses
+     * generations that were raised only in memory, and the {@code ExtentKeeper} deletes no segment that is newer than
+     * its table.
      */
     void writeAll() {
         List.copyOf(table.keySet()).forEach(extent -> write(extent, 0));

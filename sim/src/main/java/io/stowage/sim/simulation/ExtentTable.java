@@ -50,15 +50,18 @@ final class ExtentTable {
         return segments.stream().anyMatch(Segment::isRx);
     }
 
-    /** Fills the destination of a copy with the source's data. Returns false if the disk lacks the space. */
+    /**
+     * Fills a copy's thin destination with as many bytes as the source holds, and returns false if the disk lacks the
+     * space. A thick destination needs no filling, and always returns true.
+     */
     boolean copyOver(final Segment source, final Segment destination) {
         return !destination.isThin()
                 || fleet.disk(destination.chunk).fill(destination, source.isThin() ? source.usedBytes() : source.bytes);
     }
 
     /**
-     * Returns a new list of the segments lost with a chunk that is permanently gone: those on it that the engine no
-     * longer counts.
+     * Returns the segments on a permanently gone chunk that the engine no longer counts; empty if the chunk is not
+     * gone.
      */
     List<Segment> lostWith(final int chunk) {
         return fleet.isGone(chunk)

@@ -27,15 +27,19 @@ final class FenceCheck {
 
     private final Map<Role, Map<Integer, KnownClient>> known = new EnumMap<>(Role.class);
 
-    /** Returns whether the engine must refuse the command without changing its state. */
+    /**
+     * Returns whether the engine must refuse a command, because it names another cluster, or comes from an earlier
+     * process or an older session of its sender.
+     */
     boolean mustBeRefused(final long sessionId, final byte[] frame) {
         final CommandHeaderDecoder header = header(frame);
         return namesAnotherCluster(header) || isOlder(sessionId, frame, header);
     }
 
     /**
-     * Checks the engine's reply to a command, and records the sender's incarnation and session if the command was
-     * accepted.
+     * Checks that a command from another cluster or from an outdated process or session was refused, and that no other
+     * got {@code FENCED}. An accepted extent manager command or chunk keepalive makes its process and session the
+     * sender's newest.
      */
     void onAnswered(final long sessionId, final byte[] frame, final byte[] reply) {
         final ResultCode result = FrameFields.result(reply);
@@ -60,7 +64,10 @@ final class FenceCheck {
         }
     }
 
-    /** Forgets an extent manager or chunk that was removed from the engine. */
+    /**
+     * Forgets the newest process and session of the removed extent manager or chunk with ID {@code sender}, so that
+     * none of its commands counts as outdated.
+     */
     void forget(final Role role, final int sender) {
         known.computeIfAbsent(role, absent -> new HashMap<>()).remove(sender);
     }
@@ -103,8 +110,8 @@ final class FenceCheck {
     }
 
     /**
-     * Returns whether the engine has recorded the command's sender. For a reservation, it does so even if it granted
-     * nothing.
+     * Returns whether a reply implies that the engine has recorded the sender's process and session: it is OK or
+     * PARTIAL, or is a reservation reply, even one that grants nothing.
      */
     private static boolean isAccepted(final byte[] reply) {
         final int templateId = FrameFields.templateId(reply);

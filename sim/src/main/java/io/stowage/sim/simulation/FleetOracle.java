@@ -69,8 +69,10 @@ final class FleetOracle {
     }
 
     /**
-     * Returns how many failure domains of a level may fail at once, in the worst case, with the extent still readable.
-     * Capped at {@link #MAX_LOSSES}.
+     * Returns how many failure domains may fail at once, in the worst case, with the extent still readable: at most
+     * {@link #MAX_LOSSES}, and 0 if it is already unreadable.
+     *
+     * @param level the kind of domain, as an index into {@link #LEVELS}.
      */
     int survives(final ExtentRecord extent, final int level) {
         return survival.computeIfAbsent(extent, this::tryAllLosses)[level];
@@ -102,8 +104,11 @@ final class FleetOracle {
     }
 
     /**
-     * Returns whether the extent is readable now, has a good segment on these nodes, and could not be served without
-     * them ({@link #isServedWithout}).
+     * Returns whether the extent is readable now, has a good segment on {@code nodes}, and could not be read without
+     * them.
+     *
+     * @param seesWipes whether segments erased in a chunk restart known to the server count as missing on the other
+     *     nodes.
      */
     boolean dependsOn(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
         final int copies = copies(extent);
@@ -152,8 +157,9 @@ final class FleetOracle {
     }
 
     /**
-     * Rates a segment move as 1 (better), 0 or -1 (worse), like {@link #gain(List, int, int)}. While the preferred zone
-     * has too few of the extent's other segments, entering that zone is always better and leaving it worse.
+     * Rates a segment move as 1 (better), 0 or -1 (worse), like {@link #gain(List, int, int)}. If the other segments,
+     * on the chunks {@code siblings}, do not put a majority of all {@code width} segments (one, if two) in the
+     * preferred {@code zone}, entering that zone is always better and leaving it worse.
      */
     int gain(final List<Integer> siblings, final int source, final int destination, final int zone, final int width) {
         final boolean isShort =

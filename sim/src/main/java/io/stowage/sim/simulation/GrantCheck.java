@@ -70,8 +70,9 @@ final class GrantCheck {
     }
 
     /**
-     * Builds the model of the current cluster, with chunk states from the engine, and space and topology from the
-     * reference models. Running commands are omitted: they affect only the load, which is not checked here.
+     * Builds the placement model of the current cluster, with the engine's chunk states from {@code rows}, and space
+     * and topology from the reference models. Running copies are omitted: they affect only the load, which is not
+     * checked here.
      */
     Cluster cluster(final Map<Integer, EngineView.ChunkRow> rows) {
         final SequencedMap<Integer, Chunk> chunks = new TreeMap<>();
@@ -222,8 +223,9 @@ final class GrantCheck {
     }
 
     /**
-     * Checks a {@code NO_SLOT} refusal: at least one chunk must be at its limit of concurrent copies. For a move, any
-     * running copy is enough, because moves yield to waiting rebuilds, which the model does not track.
+     * Checks a {@code NO_SLOT} refusal: at least one chunk must satisfy {@code isFull}. For a rebuild, that means its
+     * limit of concurrent copies. For a move, any running copy is enough, because moves yield to waiting rebuilds,
+     * which the model does not track.
      */
     private static void requireFull(
             final DecodedItem wanted, final Map<Integer, EngineView.ChunkRow> chunks, final Predicate<Integer> isFull) {
@@ -317,7 +319,8 @@ final class GrantCheck {
     }
 
     /**
-     * Checks that an item is refused as invalid if it prefers a chunk that it excludes, or a zone that does not exist.
+     * Checks that an item that both prefers and excludes an existing chunk is refused as {@code MALFORMED}, and that
+     * one that prefers an unknown zone is refused before placement is tried.
      */
     private static void requireValidPreferences(
             final DecodedItem wanted,

@@ -23,7 +23,10 @@ final class GroundTruth {
         this.grants = grants;
     }
 
-    /** Checks S1 for one chunk: the engine counts at least the real usage, for both thick and thin space. */
+    /**
+     * Checks that the engine's per-tier usage {@code rows} of one chunk count at least its real usage, for both thick
+     * and thin space (S1).
+     */
     void checkNeverUnderCounted(final int chunk, final List<EngineView.SpaceRow> rows) {
         checkNeverUnderCounted(chunk, neededOn(chunk), rows);
     }
@@ -65,8 +68,8 @@ final class GroundTruth {
     }
 
     /**
-     * Adds the bytes that the engine must count for a segment: none if the engine has forgotten it, the measured bytes
-     * if it is thin and has been measured, and otherwise its nominal size.
+     * Adds to {@code needed} the bytes that the engine must count for a segment: none if the engine has forgotten it,
+     * the measured bytes if it is thin, fully copied and measured, and otherwise its nominal size.
      */
     private void add(final RequiredBytes needed, final Segment segment) {
         if (segment.isForgotten()) {

@@ -45,7 +45,10 @@ final class HeadroomInvariants {
         model = modelCheck.model();
     }
 
-    /** Records the space available to new data before a command that adds capacity. */
+    /**
+     * Saves the space available to new data if the command {@code frame} registers a chunk or raises the capacity of
+     * one of {@code chunks}, so that {@link #after} can check that it did not shrink. Otherwise clears it.
+     */
     void before(final byte[] frame, final Set<Integer> chunks) {
         before = switch (FrameFields.templateId(frame)) {
             case RegisterChunkDecoder.TEMPLATE_ID -> view.headroom();
@@ -77,8 +80,9 @@ final class HeadroomInvariants {
     }
 
     /**
-     * Returns whether the chunk has shrunk below the data that it holds. The excess counts again when the chunk grows
-     * back, so S10 does not apply.
+     * Returns whether the chunk's capacity in a tier is below its allocated bytes, excluding incoming copies. The
+     * excess counts again when the chunk grows back, so growth may then reduce the space for new data, as an exception
+     * to S10.
      */
     private boolean isOverfull(final int chunk, final Tier tier) {
         final Terms terms = model.terms(chunk, tier);

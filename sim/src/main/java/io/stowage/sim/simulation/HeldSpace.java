@@ -7,8 +7,8 @@ import io.stowage.codecs.Tier;
 import java.util.List;
 
 /**
- * Sums the nominal space that the keepers hold: their extent tables, their prefetched placements, and the new layouts
- * of their running conversions.
+ * Sums the space that the extent managers hold, with thin segments at full size: their saved extents, their placements
+ * reserved in advance, and the destinations of their running tier or layout changes.
  */
 final class HeldSpace {
     private final List<ExtentApplication> ems;
@@ -34,7 +34,10 @@ final class HeldSpace {
         return segments[tier == Tier.CAPACITY ? 0 : 1];
     }
 
-    /** Returns the nominal bytes that the keepers hold in the row's chunk and tier. */
+    /**
+     * Returns the bytes that all extent managers store or have reserved in the chunk and tier of {@code row}, with thin
+     * segments at full size.
+     */
     long bytes(final SpaceRow row) {
         long bytes = in(row.tier())[row.chunk()] * ExtentRecord.SEGMENT_BYTES;
         for (int spaceClass = 0; spaceClass < SpaceClass.COUNT; spaceClass++) {
@@ -45,7 +48,10 @@ final class HeldSpace {
         return bytes;
     }
 
-    /** Returns the bytes that the server counts in the row, with thin segments at their nominal size. */
+    /**
+     * Returns the bytes that the server counts as allocated in one tier of a chunk, with thin segments at full size
+     * instead of their written size.
+     */
     static long counted(final SpaceRow row) {
         return row.allocated() - row.thinUsed() - row.thinNewFresh() - row.thinNewAging() + row.thinNominal();
     }

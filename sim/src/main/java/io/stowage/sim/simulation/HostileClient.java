@@ -23,7 +23,7 @@ final class HostileClient {
         frames = new HostileFrames(world);
     }
 
-    /** Sends a randomly chosen kind of invalid command. */
+    /** Sends a randomly chosen kind of invalid command, and checks that the server refuses it. */
     void attack() {
         final SimulatedExtentManager em = ems.get(world.below(ems.size()));
         final SimulatedChunk chunk = fleet.any();

@@ -23,12 +23,15 @@ final class InFlightGrants {
         change(segment, segment.bytes);
     }
 
-    /** Stops counting a segment as in flight. From now on, its extent manager accounts for it. */
+    /**
+     * Subtracts a segment from the bytes that are granted but not yet in an extent table, because it was stored,
+     * released or lost.
+     */
     void ended(final Segment segment) {
         change(segment, -segment.bytes);
     }
 
-    /** Returns a copy of the bytes in flight on a chunk, indexed by space class. */
+    /** Returns a copy of the bytes granted on a chunk but not yet in an extent table, indexed by space class. */
     long[] on(final int chunk) {
         return bytes.getOrDefault(chunk, new long[CLASSES]).clone();
     }

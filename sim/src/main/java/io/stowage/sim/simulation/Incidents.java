@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Injects one lasting fault into a cluster that has converged. Random faults pass too quickly, and overlap too much,
- * for invariants that give the keeper a deadline.
+ * Injects one lasting fault, such as a dead node, into a cluster that has converged. Random faults pass too quickly,
+ * and overlap too much, for invariants that give the {@code ExtentKeeper} a deadline.
  */
 final class Incidents {
     /** The time to wait for a dead chunk to be declared lost, with a margin. */
@@ -48,7 +48,10 @@ final class Incidents {
         this.simulation = simulation;
     }
 
-    /** Runs the incident that the seed selects. Consecutive seeds cycle through all incidents. */
+    /**
+     * Runs one of nine lasting-fault scenarios, such as a dead node or a failing disk, selected by {@code seed} modulo
+     * 9.
+     */
     void runFor(final long seed) {
         final ChunkFacts chunk = fleet.oracle().chunk(fleet.anyChunk());
         switch (Math.floorMod(seed, 9)) {
@@ -75,8 +78,8 @@ final class Incidents {
     }
 
     /**
-     * Kills the victim's node and waits for the repairs. One kind of call keeps throwing in each application while the
-     * rebuilds begin.
+     * Permanently kills all chunks on the node of {@code victim}, and waits for the repairs. While the rebuilds begin,
+     * one random kind of call from each {@code ExtentKeeper} to its application keeps throwing.
      */
     private void killNode(final ChunkFacts victim) {
         inDomain(victim, FleetOracle.NODE).forEach(chunk -> fleet.restart(chunk.id(), Integer.MAX_VALUE));
@@ -98,7 +101,11 @@ final class Incidents {
         simulation.awaitRepairs();
     }
 
-    /** Makes one kind of call keep throwing in each application, and checks that the server reports it (S25). */
+    /**
+     * Makes one random kind of call from each {@code ExtentKeeper} to its application keep throwing during a drain.
+     * Checks that the server reports a health problem for those that failed often and long enough (S25), then ends the
+     * fault and waits for repairs.
+     */
     private void failCall() {
         ems.forEach(em -> em.calls().failAlways(anyCall()));
         fleet.submit("removeChunk", "'chunk':" + fleet.anyChunk());
@@ -123,8 +130,9 @@ final class Incidents {
     }
 
     /**
-     * Puts the chunk's rack into maintenance. During it, extents become due to move to the capacity tier, and
-     * placements are prefetched without that rack.
+     * Puts the rack of the chunk {@code member} into maintenance for a few seconds. Meanwhile, extents become due to
+     * move to the capacity tier, and placements are reserved in advance without that rack. Afterwards, those placements
+     * are used up.
      */
     private void maintainRack(final ChunkFacts member) {
         inDomain(member, FleetOracle.RACK)
@@ -211,7 +219,8 @@ final class Incidents {
     }
 
     /**
-     * Pauses the server during a burst of allocations. The sessions stay open, so the keepers cannot detect the pause.
+     * Pauses the server during a burst of allocations. The sessions stay open, so the extent managers cannot detect the
+     * pause.
      */
     private void pauseServer() {
         ems.forEach(ExtentApplication::allocateBurst);

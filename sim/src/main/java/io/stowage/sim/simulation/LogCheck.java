@@ -117,8 +117,9 @@ public final class LogCheck implements AutoCloseable {
     }
 
     /**
-     * Returns the engine's first space row that differs from the model. Empty unless the violation is a failed
-     * comparison or sum, because the model may have applied only part of an entry that violates another invariant.
+     * Returns the first chunk and tier whose space counters differ between engine and reference model. Empty if none
+     * does, or if the violation message {@code text} is about neither that comparison nor a wrong sum: the model may
+     * then have applied only part of the entry.
      */
     private Optional<SpaceDifference> difference(final String text) {
         if (!text.startsWith("twin:") && !text.startsWith("S9:")) {

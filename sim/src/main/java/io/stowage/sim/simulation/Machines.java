@@ -25,7 +25,11 @@ final class Machines {
     private final List<String> addresses;
     private int serials;
 
-    /** Creates machines with two disks and one empty bay each. */
+    /**
+     * Creates machines of three bays each, with up to two of the {@code disks} per machine.
+     *
+     * @param claimsId whether the daemons declare that they store their chunk IDs.
+     */
     Machines(
             final World world,
             final Network network,
@@ -85,7 +89,10 @@ final class Machines {
         }
     }
 
-    /** Pulls all but one of each disk and its clones. Only an operator can resolve that conflict. */
+    /**
+     * Removes duplicate disks from their bays, so that one copy of each cloned disk remains. Only an operator can
+     * resolve that conflict.
+     */
     void pullClones() {
         final Set<Integer> seen = new HashSet<>();
         for (final DriveBay bay : bays) {

@@ -14,7 +14,10 @@ final class MemberListCheck {
     private long generation;
     private Map<Integer, String> hosts = Map.of();
 
-    /** Checks the engine's reply if the command is {@code SetMemberList}. */
+    /**
+     * If the command is {@code SetMemberList}, checks that the engine accepted it exactly if it has a newer generation
+     * or repeats the current list. An accepted list becomes the current one.
+     */
     void onAnswered(final byte[] frame, final byte[] reply) {
         if (FrameFields.templateId(frame) != SetMemberListDecoder.TEMPLATE_ID) {
             return;

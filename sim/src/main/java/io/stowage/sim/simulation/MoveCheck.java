@@ -59,8 +59,8 @@ record MoveCheck(SlotModel slots) {
     }
 
     /**
-     * Checks that each of the chunks runs fewer copies than the concurrency limit for moves. Call this before the new
-     * move is counted.
+     * Checks that each of a move's source and destination chunks, {@code ends}, runs fewer copies than the concurrency
+     * limit for moves. Call this before the new move is counted.
      */
     void requireShare(final Settings settings, final List<Integer> ends) {
         for (final int chunk : ends) {

@@ -81,7 +81,10 @@ final class MoveInvariant {
         restoredAtNs = world.nowNs();
     }
 
-    /** Records which chunks are too full to receive segments from a running drain. Called after each step. */
+    /**
+     * Timestamps each nearly full chunk tier whose pool is draining data from that tier. For a few seconds, balance
+     * moves off it are exempt from the checks of spread and locality. Called after each step.
+     */
     void observe(final FleetOracle oracle) {
         if (oracle.chunks().stream().allMatch(chunk -> chunk.adminState() == AdminState.IN_USE)) {
             return;
@@ -103,8 +106,8 @@ final class MoveInvariant {
     }
 
     /**
-     * Returns whether the move frees space on a chunk that blocks a drain. Only such a balance move may lower the
-     * spread or evict a local replica.
+     * Returns whether the move's source chunk was too full to receive a running drain's segments within the last three
+     * seconds. Only such a balance move may reduce failure-domain spread or evict a replica from its volume's node.
      */
     private boolean freesSpaceForDrain(final Move move) {
         return world.nowNs() - blockedDrainAtNs.getOrDefault(new ChunkTier(move.source, move.tier), -PLAN_NS) < PLAN_NS;
@@ -125,7 +128,7 @@ final class MoveInvariant {
         }
     }
 
-    /** Returns the granted moves of a reposition request. */
+    /** Decodes a request to move or rebuild segments, with its reply, and returns the items that got a destination. */
     private List<Move> decode(final byte[] request, final byte[] reply) {
         final ReserveForRepositionReplyDecoder.ItemsDecoder answers = new ReserveForRepositionReplyDecoder()
                 .wrapAndApplyHeader(new UnsafeBuffer(reply), 0, new MessageHeaderDecoder())
@@ -190,8 +193,8 @@ final class MoveInvariant {
     }
 
     /**
-     * Returns a chunk's fill in percent before the command's {@code later} moves were granted, with {@code extraSegments}
-     * segments added (or removed, if negative).
+     * Returns the fill of a chunk's tier in percent, excluding prefetched space and the {@code later} moves granted by
+     * the same command. {@code extraSegments} segments are added, or removed if negative.
      */
     private double fillPercent(final int chunk, final Tier tier, final List<Move> later, final int extraSegments) {
         final SpaceRow row = server.space(chunk).stream()
@@ -207,8 +210,9 @@ final class MoveInvariant {
     }
 
     /**
-     * Describes an extent that has no replica on the node where its volume is attached, although a move could put one
-     * there. Returns null if there is none.
+     * Describes an extent that has no replica on the node where its volume is attached, although a move within the fill
+     * and spread limits could put one there; null if there is none. Ignores extents that are pinned, have stale
+     * segments or prefer a zone.
      */
     @Nullable
     String remoteExtent(final List<ExtentApplication> ems, final FleetOracle oracle) {

@@ -85,7 +85,10 @@ final class OpenRequests {
         }
     }
 
-    /** Records that the engine has discarded all grants to this extent manager. */
+    /**
+     * Marks the grants of all open requests as discarded by the engine, so that the checks no longer expect it to count
+     * them.
+     */
     void markForgotten() {
         deferred.values().forEach(segments -> segments.forEach(segment -> segment.forgotten(true)));
         for (final Request open : inFlight.values()) {

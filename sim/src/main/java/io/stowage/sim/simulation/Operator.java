@@ -62,7 +62,10 @@ final class Operator {
         run("{\"command\":\"createPool\",\"name\":\"" + POOL + "\"}");
     }
 
-    /** Sends a random command: one that changes what may be granted, or one that the engine must refuse. */
+    /**
+     * Usually sends a random administrative command, which changes what may be granted or must be refused. Some calls
+     * also send a new server member list.
+     */
     void act() {
         moveMembers();
         final List<Integer> ids = List.copyOf(server.chunks().keySet());
@@ -113,8 +116,8 @@ final class Operator {
     }
 
     /**
-     * Periodically sends a newer member list, and in between a late one: an older generation, or a different list of
-     * the current generation.
+     * Sends a newer server member list on every fourth call. Some other calls send one that must be refused: an older
+     * generation, or a different list of the current generation.
      */
     private void moveMembers() {
         acts++;
@@ -145,8 +148,8 @@ final class Operator {
     }
 
     /**
-     * Picks an outcome for a draining chunk: completes its removal or moves it to a pool, which both need it to be
-     * empty, or cancels the removal.
+     * Sends one random command for a draining chunk: complete its removal or move it to a pool, which both need it to
+     * be empty, or cancel the removal.
      */
     private void endRemoval(final int chunk) {
         final int choice = world.below(100);
@@ -198,7 +201,10 @@ final class Operator {
                 "\"maxChunks\":" + chunks + ",\"maxRawBytes\":" + rawBytes + ",\"expiry\":" + expiryMs);
     }
 
-    /** Removes a random extent manager, while it runs or after stopping it. It always reconnects later. */
+    /**
+     * Unless this fault is disabled, removes a random extent manager from the server, while it runs or after stopping
+     * it. It always reconnects later.
+     */
     private void removeExtentManager() {
         if (!world.allows(OperatorEffects.EM_REMOVED)) {
             return;

@@ -16,8 +16,8 @@ record PreferenceCheck(PreferenceRules rules, DecodedItem wanted) {
     private static final double TOO_CLOSE_PPM = 1e-3;
 
     /**
-     * Checks that the chosen chunk is among the best feasible ones, and that it is the preferred chunk if the rules
-     * demand that.
+     * Checks that {@code chosen} ranks best among the {@code feasible} chunks. It must be the request's preferred chunk
+     * if the rules demand that, and otherwise be among those that the rules rank emptiest.
      */
     void check(final List<Chunk> feasible, final Chunk chosen) {
         final Request request = rules.request();

@@ -34,7 +34,10 @@ final class PrefetchedSegments {
         segments.stream().filter(segment -> !segment.isForgotten()).forEach(consumer);
     }
 
-    /** Moves a random segment into the extent table. This needs no session. */
+    /**
+     * Moves a random segment that was reserved in advance into the extent table, and updates the SDK's usage totals in
+     * {@code ledger}. This needs no server session.
+     */
     void useAny(final ExtentLedger ledger, final ExtentTable table) {
         final Segment segment = removeAny();
         ledger.usePrefetched(segment.chunk, segment.spaceClass(), segment.bytes);
@@ -53,7 +56,9 @@ final class PrefetchedSegments {
         }
     }
 
-    /** Marks all segments as no longer counted by the engine. */
+    /**
+     * Marks all prefetched segments as discarded by the engine, so that the checks no longer expect it to count them.
+     */
     void markForgotten() {
         forEachCounted(grants::ended);
         segments.forEach(segment -> segment.forgotten(true));

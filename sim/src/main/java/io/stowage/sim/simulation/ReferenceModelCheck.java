@@ -113,8 +113,9 @@ final class ReferenceModelCheck {
     }
 
     /**
-     * Returns whether the frame duplicates a delta or release that was already applied. Senders number their commands,
-     * so distinct commands never have equal frames.
+     * Returns whether the frame repeats a usage update or space release that was already applied, and remembers it if
+     * it is new. False for all other commands. Senders number their commands, so distinct commands never have equal
+     * frames.
      */
     private boolean isDuplicate(final int templateId, final byte[] frame) {
         return switch (templateId) {
@@ -307,7 +308,10 @@ final class ReferenceModelCheck {
         }
     }
 
-    /** Applies a keepalive to the model, ignoring capacity that the licence does not cover. */
+    /**
+     * Applies the keepalive at log {@code position} to the model, ignoring growth that the licence does not cover.
+     * Checks that the engine's {@code result} is OK exactly if the licence covers the reported capacity.
+     */
     private void onKeepAlive(final long position, final KeepAliveDecoder keepAlive, final ResultCode result) {
         final int chunk = (int) keepAlive.chunk();
         final long fence = keepAlive.fence();

@@ -24,8 +24,8 @@ final class RepairInvariant {
     }
 
     /**
-     * Checks that the keeper blocks writes to an extent only during a copy or conversion, or shortly after a failed
-     * call.
+     * Checks that the {@code ExtentKeeper} blocks writes to an extent only while copying a segment, while changing its
+     * tier or layout, or shortly after a failed application call.
      */
     void check() {
         for (final ExtentApplication em : ems) {

@@ -27,12 +27,18 @@ final class ReportDeadline {
         this.network = network;
     }
 
-    /** Returns whether the extent manager's current report must by now reflect the extent's latest change. */
+    /**
+     * Returns whether the server must know of the extent's latest change by now: it is over three round trips old, and
+     * the extent manager has had a reliable connection for several seconds.
+     */
     boolean isDue(final ExtentApplication em, final ExtentRecord extent) {
         return world.nowNs() - extent.changedNs() > ROUND_TRIPS_NS && isInformed(em);
     }
 
-    /** Returns whether the extent manager and the server have been able to reach each other for several seconds. */
+    /**
+     * Returns whether the network has been reliable, and the extent manager's session open, for several seconds, so
+     * that it and the server must know each other's state.
+     */
     boolean isInformed(final ExtentApplication em) {
         return network.isReliableSince(world.nowNs() - RECOVERY_NS)
                 && em.isConnectedSince(world.nowNs() - 3 * ROUND_TRIPS_NS);

@@ -142,8 +142,8 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     }
 
     /**
-     * Restores a random backup. It may have been restored before, or come from a history that a later restore or state
-     * loss discarded.
+     * Restarts the server from a random backup, after ten simulated minutes of downtime. The backup may have been
+     * restored before, or come from a history that a later restore or state loss discarded.
      */
     void restore() {
         world.advanceMs(OUTAGE_MS);

@@ -60,8 +60,9 @@ final class RestoreInvariant {
     }
 
     /**
-     * Checks the reply to a request for space: after a restore, the server must refuse with {@code NOT_READY} until all
-     * reports have arrived or its wait has expired, and no longer.
+     * Checks the reply to a request for space. {@code NOT_READY} is allowed only while space reports are missing after
+     * a restore, the wait for them has not expired, and a health finding shows it. No space may be granted during that
+     * wait.
      */
     void onReply(final byte[] reply) {
         final long waitedMs = firstContactMs == NEVER ? 0 : world.timestampMs() - firstContactMs;

@@ -171,7 +171,9 @@ final class SafetyFleet {
         return world.nowNs() >= daemons.get(chunk - 1).upAtNs;
     }
 
-    /** Stops a chunk's daemon for {@code downMs}, and returns its next incarnation. */
+    /**
+     * Stops a chunk's daemon for {@code downMs}, and returns the incarnation (start count) with which it will restart.
+     */
     long restart(final int chunk, final long downMs) {
         final Daemon daemon = daemons.get(chunk - 1);
         daemon.upAtNs = world.nowNs() + TimeUnit.MILLISECONDS.toNanos(downMs);
@@ -212,7 +214,12 @@ final class SafetyFleet {
         return world.nowNs() - changedAtNs >= durationNs;
     }
 
-    /** Sends the keepalives that are due, with the measured thin data of each chunk. */
+    /**
+     * Sends the keepalives that are due from running daemons, and registers a chunk again if the server does not know
+     * it.
+     *
+     * @param thinBytes returns the written thin bytes for a chunk ID.
+     */
     void poll(final IntToLongFunction thinBytes) {
         for (final Daemon daemon : daemons) {
             if (isUp(daemon.id) && world.nowNs() >= daemon.keepAliveAtNs) {

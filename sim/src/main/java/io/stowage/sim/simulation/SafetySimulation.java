@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates one history of block stores that run the real keeper: random faults, then convergence, then one of the
- * {@link Incidents}. The checks are in the classes whose names end in "Invariant", and are listed in
- * {@code docs/internals/simulation.md}.
+ * Simulates one history of block stores that run the real {@code ExtentKeeper}: random faults, then convergence, then
+ * one lasting fault from {@link Incidents}. The checks are in the classes whose names end in "Invariant", and are
+ * listed in {@code docs/internals/simulation.md}.
  */
 public final class SafetySimulation implements AutoCloseable {
     /** The default number of steps: 48 seconds of virtual time. */
@@ -296,7 +296,8 @@ public final class SafetySimulation implements AutoCloseable {
     }
 
     /**
-     * Stops the faults and runs until the cluster has converged. The operators stop without releasing their stop locks.
+     * Stops the faults, cancels all drains, and runs until the cluster has stayed converged for five seconds. Throws if
+     * that takes over five virtual minutes. The operators stop without releasing their node shutdown locks.
      */
     private void heal() {
         world.stopFaults();

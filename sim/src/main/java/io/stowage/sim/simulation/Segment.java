@@ -45,13 +45,18 @@ final class Segment {
         isRx = source != null;
     }
 
-    /** Creates the destination segment of a move or rebuild. */
+    /**
+     * Creates the segment on {@code chunk} into which {@code source} is being moved or rebuilt.
+     *
+     * @param version the space report version under which it was reserved.
+     */
     static Segment destination(final int chunk, final int spaceClass, final long version, final Segment source) {
         return new Segment(chunk, spaceClass, source.width, source.bytes, version, source);
     }
 
     /**
-     * Records the engine's ID for the copy that fills this segment, and the chunks that it reads. Returns this segment.
+     * Stores the engine's ID, {@code number}, and the source chunks of the copy that fills this segment, which now
+     * counts against their concurrency limits. Returns this segment.
      */
     Segment startCopy(final long number, final List<Integer> sources) {
         reposition = number;

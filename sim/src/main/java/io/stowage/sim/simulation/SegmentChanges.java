@@ -20,8 +20,9 @@ final class SegmentChanges {
     }
 
     /**
-     * Deletes a segment. Aborts the copy if it is the destination of one, releases the reservation if it is unchanged
-     * since the grant, and otherwise reports it as removed.
+     * Deletes a segment. A copy into it is aborted. Otherwise its reservation is released if the segment is unchanged
+     * and no space report has covered it yet, and else it is reported as removed. If the release cannot be sent now,
+     * the segment stays.
      */
     void drop(final Segment segment, final long nowNs) {
         if (segment.isRx()) {
@@ -31,7 +32,10 @@ final class SegmentChanges {
         }
     }
 
-    /** Converts a thick segment to thin, unless it is the destination of a running copy. */
+    /**
+     * Changes a segment to thin provisioning, and notifies the SDK. Does nothing if it is already thin or is the
+     * destination of a running copy.
+     */
     void makeThin(final Segment segment) {
         if (segment.isRx() || segment.isThin()) {
             return;
@@ -43,7 +47,7 @@ final class SegmentChanges {
         world.seen.add("segment made thin");
     }
 
-    /** Ends each running copy with a probability of {@code perMille} in 1,000. */
+    /** Completes or aborts each running copy with a probability of {@code perMille} in 1,000. */
     void endCopies(final int perMille, final long nowNs) {
         for (final Segment segment : List.copyOf(table.segments())) {
             if (segment.isRx() && world.chance(perMille)) {

@@ -25,7 +25,13 @@ final class SentTables {
     private Map<Long, ExtentRecord> atReport = Map.of();
     private Map<Long, ExtentRecord> atHeartbeat = Map.of();
 
-    /** Wraps a sink so that the table is copied whenever a spread report or heartbeat is sent. */
+    /**
+     * Wraps {@code sink} to save a copy of {@code table} whenever a heartbeat or a report of survivable failures is
+     * sent.
+     *
+     * @param mayBeInDoubt whether the outcome of a save may be unknown at that time, so that the report need not match
+     *     the table exactly.
+     */
     FrameSink record(
             final FrameSink sink, final SortedMap<Long, ExtentRecord> table, final BooleanSupplier mayBeInDoubt) {
         return new FrameSink() {
@@ -60,8 +66,8 @@ final class SentTables {
     }
 
     /**
-     * Returns whether the last accepted spread report must match the table exactly. It need not if the keeper was
-     * unsure whether a save was stored, because it then reports the worse case.
+     * Returns whether the last accepted report of survivable failures must match the extent table exactly. It need not
+     * if the {@code ExtentKeeper} was unsure whether a save was stored, because it then reports the worse case.
      */
     boolean isReportExact() {
         return isReportExact;

@@ -88,7 +88,10 @@ final class SimulatedChunk implements ChunkListener {
         return ids.isEmpty() ? 0 : ids.last();
     }
 
-    /** Records that the engine has lost all measurements of this chunk. */
+    /**
+     * Discards this chunk's sent and accepted usage measurements after the engine has lost them, so that no segment
+     * counts as measured.
+     */
     void onForgotten() {
         sent.clear();
         applied = new ThinUsageReading();
@@ -178,7 +181,10 @@ final class SimulatedChunk implements ChunkListener {
         protocol = newProtocol();
     }
 
-    /** Records that the engine accepted a keepalive, and therefore knows the measurement in it. */
+    /**
+     * Makes the usage measurement of an accepted keepalive the one that the engine is expected to know. The sender's
+     * start count and the correlation ID identify the keepalive; throws if it is not among those recently sent.
+     */
     void onApplied(final long incarnationOfSender, final long correlationId) {
         final ThinUsageReading reading = sent.get(key(incarnationOfSender, correlationId));
         if (reading == null) {
@@ -242,7 +248,10 @@ final class SimulatedChunk implements ChunkListener {
         protocol.onConnected(recording(network.sink(opened)));
     }
 
-    /** Starts or completes a measurement. It takes a random time, so its values are already old when it completes. */
+    /**
+     * Starts a measurement of the disk's usage if none is running, and completes it once its random duration has
+     * passed. The values are read at the start, so they are already old by then.
+     */
     private void measure() {
         if (open == null) {
             protocol.startMeasurement(next);

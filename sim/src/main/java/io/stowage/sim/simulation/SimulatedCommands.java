@@ -43,7 +43,10 @@ final class SimulatedCommands {
         this.world = world;
     }
 
-    /** Loads the commands that are still running into the protocol of a new process. */
+    /**
+     * Registers the transfers between tiers that survived a crash with the new process's {@code protocol}, and drops
+     * those that were waiting to start.
+     */
     void preload(final ExtentProtocol protocol) {
         for (int i = 0; i < running.length; i++) {
             if (running[i] > 0) {
@@ -53,7 +56,10 @@ final class SimulatedCommands {
         }
     }
 
-    /** Marks the running commands, and those that start before the next session opens, as unknown to the engine. */
+    /**
+     * Marks the running transfers between tiers, and those that start before the next session opens, as unknown to the
+     * engine, so that it need not count them.
+     */
     void markForgotten() {
         isKnown = false;
         for (int i = 0; i < running.length; i++) {
@@ -67,7 +73,8 @@ final class SimulatedCommands {
     }
 
     /**
-     * Marks the commands on chunks that are not in {@code chunks}, and so no longer exist, as unknown to the engine.
+     * Marks the transfers on chunks missing from {@code chunks}, the IDs that still exist, as unknown to the engine, so
+     * that it need not count them.
      */
     void forgetRemovedChunks(final Set<Integer> chunks) {
         for (int i = 0; i < running.length; i++) {
@@ -78,7 +85,10 @@ final class SimulatedCommands {
         }
     }
 
-    /** Records that the engine has accepted a new session. The client learns of it later, in {@link #onSession}. */
+    /**
+     * Notes that the engine has accepted a new session, so that it must count the transfers that start after the client
+     * learns of it in {@link #onSession}.
+     */
     void onConnectAccepted() {
         isKnown = true;
     }
@@ -113,7 +123,7 @@ final class SimulatedCommands {
         protocol.wantSlots(slots.kind, slots.chunk, waiting[i]);
     }
 
-    /** Aborts all running commands. */
+    /** Aborts all running transfers between tiers, and returns their concurrency permits to {@code protocol}. */
     void stop(final ExtentProtocol protocol) {
         for (int i = 0; i < running.length; i++) {
             for (; running[i] > 0; running[i]--) {
@@ -134,7 +144,12 @@ final class SimulatedCommands {
         return true;
     }
 
-    /** Checks that no more commands run than the engine counts, apart from those that it cannot know of (S4). */
+    /**
+     * Checks that extent manager {@code em} runs no more transfers between tiers than the engine counts, apart from
+     * those that the engine cannot know of (S4).
+     *
+     * @param bound returns the engine's count for a kind of transfer and a chunk.
+     */
     void check(final int em, final ToIntFunction<Slots> bound) {
         for (int i = 0; i < running.length; i++) {
             final int counted = bound.applyAsInt(SHARED.get(i));

@@ -114,7 +114,10 @@ final class SimulatedExtentManager implements ExtentListener {
         return commands;
     }
 
-    /** Visits the granted segments that are not yet in the table: in flight, deferred or prefetched. */
+    /**
+     * Visits the granted segments that the engine must count but that are not yet in the extent table: those of open
+     * requests, and those reserved in advance.
+     */
     void forEachGranted(final Consumer<Segment> consumer) {
         open.forEachGranted(consumer);
         stock.forEachCounted(consumer);
@@ -174,8 +177,8 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /**
-     * Crashes the process and restarts it with a higher incarnation. The table survives; the ledger and the open
-     * requests are lost.
+     * Crashes the process and starts a new one with a higher incarnation (start count), which connects after
+     * {@code afterMs}. The extent table survives; the SDK's state and the open requests are lost.
      */
     void restart(final long afterMs) {
         disconnect(afterMs);
@@ -183,15 +186,16 @@ final class SimulatedExtentManager implements ExtentListener {
         startProcess();
     }
 
-    /** Like {@link #restart}, but deletes all extents first. */
+    /** Deletes all segments, then crashes the process and starts a new one, which connects after {@code afterMs}. */
     void restartEmptied(final long afterMs) {
         table.clear();
         restart(afterMs);
     }
 
     /**
-     * Starts a second process with the same table and incarnation. The first one keeps running for a while, with its
-     * old session and its own ledger.
+     * Starts a second process with the same extent table and incarnation (start count), while the first keeps running
+     * on its old session for a while. Does nothing unless the client is connected and ready, and no earlier process
+     * still runs.
      */
     void supersede() {
         final Connection old = connection;
@@ -251,8 +255,8 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /**
-     * Records that the engine has discarded all its records of this extent manager. The next space report restores
-     * them.
+     * Marks all segments, grants and transfers of this extent manager as discarded by the engine, so that the checks do
+     * not expect it to count them until they are reported again.
      */
     void onForgotten() {
         table.markForgotten();
@@ -262,9 +266,9 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /**
-     * Records that the engine has revoked this extent manager's copy slots. If the client could not know that, because
-     * it has not connected since a restart or a backward clock step, its running copies are exempt from the check that
-     * each holds a slot.
+     * Handles the engine's revocation of this extent manager's permits to run copies. If the client has not connected
+     * since a restart or a backward clock step, it cannot know of that, so its running copies become exempt from the
+     * permit check. Otherwise does nothing.
      */
     void onExpired() {
         if (isExpiryUnknown) {
@@ -273,12 +277,18 @@ final class SimulatedExtentManager implements ExtentListener {
         }
     }
 
-    /** Returns whether the engine must still count a running copy against its chunks' concurrency limits. */
+    /**
+     * Returns whether the engine must still count the copy into this segment against its chunks' concurrency limits.
+     * False if the client was asked to stop it, or its permits expired without its knowledge.
+     */
     boolean mustHoldSlots(final Segment copy) {
         return !isOverdue && !toStop.contains(copy.reposition());
     }
 
-    /** Records that the engine has accepted a connection from this extent manager. */
+    /**
+     * Notes that the engine has accepted a connection, so that it must count the new session's transfers between tiers.
+     * Ignored while a replaced process still runs.
+     */
     void onConnectAccepted() {
         if (superseded == null) {
             commands.onConnectAccepted();
@@ -286,8 +296,8 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /**
-     * Marks the segments that an applied report covers as counted by the engine, if the report came from the current
-     * session.
+     * Marks the segments reserved before the applied space report {@code version} as counted by the engine again, if
+     * the report came from the current session.
      */
     void onReportApplied(final long sessionId, final long version) {
         if (connection != null && connection.sessionId == sessionId) {
@@ -495,7 +505,10 @@ final class SimulatedExtentManager implements ExtentListener {
         }
     }
 
-    /** Settles a deferred reply: commits a random part of its segments, releases the others, and ends the request. */
+    /**
+     * Settles a reservation reply whose acceptance was postponed: stores a random subset of its segments, releases the
+     * others, and ends the request.
+     */
     private void decide(final long correlationId) {
         for (final Segment segment : open.takeDeferred(correlationId)) {
             if (world.chance(700)) {

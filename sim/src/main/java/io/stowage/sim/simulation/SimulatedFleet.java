@@ -64,7 +64,7 @@ final class SimulatedFleet {
         return chunks.stream().anyMatch(chunk -> chunk.hasOrHadId(id));
     }
 
-    /** Returns the daemon that has this chunk ID, or had it before a removal. */
+    /** Returns the daemon that has this chunk ID, or had it before a removal. Throws a violation if there is none. */
     SimulatedChunk chunk(final int id) {
         for (final SimulatedChunk chunk : chunks) {
             if (chunk.hasOrHadId(id)) {

@@ -101,7 +101,12 @@ final class SimulatedServer implements AutoCloseable {
         view.config().forEach(modelCheck.model()::configure);
     }
 
-    /** Discards the log and all snapshots, and restarts with an empty state that the clients must fill again. */
+    /**
+     * Discards the log and all snapshots, and restarts with an empty state that the clients must fill again.
+     *
+     * @param ems the number of extent managers whose reports the engine must await.
+     * @param firstNewChunk the lowest ID for new chunks.
+     */
     void loseState(final long placementSeed, final int ems, final int firstNewChunk) {
         network.forgetAll();
         unloggedKeepAlives.clear();

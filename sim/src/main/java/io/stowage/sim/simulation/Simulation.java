@@ -83,8 +83,8 @@ public final class Simulation implements AutoCloseable {
     }
 
     /**
-     * Runs a simulation, and returns the invariant violation or exception that ended it, prefixed with its step; empty
-     * if there was none.
+     * Runs the simulation {@code history}, and returns the invariant violation or exception that ended it, prefixed
+     * with the current {@code step}; empty if there was none.
      */
     static List<String> violations(final Runnable history, final IntSupplier step) {
         try {
@@ -181,7 +181,10 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /** Checks the chunks whose accounting or real usage this step may have changed. */
+    /**
+     * Compares the engine's space accounting with the reference model and the real usage, for the chunks that may have
+     * changed since the last call.
+     */
     private void checkTouched() {
         for (final int chunk : world.touched.take()) {
             final List<EngineView.SpaceRow> rows = server.view().space(chunk);
@@ -190,7 +193,10 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /** Checks all chunks, and recomputes every sum in the engine, the reference model and the ground truth. */
+    /**
+     * Compares the engine's space accounting with the reference model and the real usage for all chunks, and recomputes
+     * the totals of all three. Also checks the space kept free for rebuilds.
+     */
     private void checkAll() {
         server.engine().verify();
         server.modelCheck().model().verify();

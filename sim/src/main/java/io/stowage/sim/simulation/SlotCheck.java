@@ -32,8 +32,10 @@ final class SlotCheck {
     }
 
     /**
-     * Checks concurrent transfers between tiers: the extent managers' quotas add up to at most {@code limit}, and none
-     * runs more transfers than the engine counts for it.
+     * Checks concurrent transfers between tiers. For each kind of transfer and chunk, the engine permits at most
+     * {@code limit} in total, and no extent manager runs more than the engine counts for it.
+     *
+     * @param chunks the IDs of the existing chunks; transfers on others are exempt from the second check.
      */
     static void checkCommands(
             final Engine engine, final List<SimulatedExtentManager> ems, final Set<Integer> chunks, final int limit) {

@@ -43,7 +43,11 @@ final class SlotExpiryCheck {
         holders = isTick(frame) ? holders(engine) : Set.of();
     }
 
-    /** Checks an applied log entry, and returns the extent managers whose permits to run copies (slots) it expired. */
+    /**
+     * Updates how long each extent manager has been unresponsive, after the log entry {@code frame}. For a tick, checks
+     * that their permits to run copies expire neither early nor late, and returns those whose permits just expired.
+     * Returns an empty set for other entries.
+     */
     Set<Integer> after(
             final Engine engine,
             final Settings settings,

@@ -46,7 +46,10 @@ final class StagedReports {
         }
     }
 
-    /** Returns all rows of a report that the engine has applied, after checking its row count and checksum. */
+    /**
+     * Removes and returns the collected usage entries of the space report that {@code end} completes. Throws if the
+     * engine accepted it despite a wrong entry count or checksum.
+     */
     Map<RowKey, Amount> end(final ReportSpaceEndDecoder end) {
         final int em = (int) end.header().sender();
         final Staged staged = byEm.getOrDefault(em, new Staged());

@@ -37,7 +37,10 @@ final class StaleRequests {
         return reported.getOrDefault(em, 0L) > 1;
     }
 
-    /** Returns a reservation request with the version before that of the last report. */
+    /**
+     * Returns a reservation request that must be refused, because its version is one below that of the extent manager's
+     * last space report.
+     */
     byte[] reservation(final int em, final long incarnation) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
         final ReserveForAllocationWriter writer = new ReserveForAllocationWriter();

@@ -25,7 +25,10 @@ final class StateLossCheck {
         awaited.addAll(ems);
     }
 
-    /** Checks the engine's reply to a command, and tracks which reports are still missing. */
+    /**
+     * Checks that, after a loss of state, the engine grants no space while a space report is missing, and never replies
+     * {@code NOT_READY} when none is. Then updates which reports are missing.
+     */
     void onAnswered(final byte[] frame, final byte[] reply) {
         final int replied = FrameFields.templateId(reply);
         final boolean grants = replied == ReserveForAllocationReplyDecoder.TEMPLATE_ID

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks prefetching. S20: a prefetched placement is one that the server would grant now. S21: no allocation waits
- * while a prefetched placement could serve it.
+ * Checks the placements that clients reserve in advance (prefetching). S20: such a placement is one that the server
+ * would grant now. S21: no allocation waits while one could serve it.
  */
 final class StockInvariant {
     /** The time after a change within which a connected keeper must have rechecked its prefetched placements. */
@@ -41,8 +41,9 @@ final class StockInvariant {
     }
 
     /**
-     * Checks that the prefetched placements just used are still valid, and that no allocation waits while one is
-     * available for it. Called after each step.
+     * Checks that no allocation waits over a second while a placement reserved in advance could serve it. If the
+     * cluster and the connection have been stable, also checks that such placements just used are still valid. Called
+     * after each step.
      */
     void check() {
         for (final ExtentApplication em : ems) {
@@ -111,8 +112,10 @@ final class StockInvariant {
     }
 
     /**
-     * Returns whether the largest node may be a critical host: large enough to hold a segment of every extent that
-     * still fits.
+     * Returns whether the largest usable node may be large enough to hold a segment of every extent that still fits, so
+     * that placement may prefer it over a better spread. Also true if no node is usable.
+     *
+     * @param rows the usage of the chunks in the pool and tier of {@code kind}.
      */
     private static boolean mayHaveCriticalHost(
             final ExtentKind kind, final List<SpaceRow> rows, final FleetOracle oracle) {

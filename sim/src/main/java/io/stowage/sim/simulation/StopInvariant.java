@@ -35,7 +35,7 @@ final class StopInvariant {
 
     private record ExtentKey(int em, long extent) {}
 
-    /** The expected state of a stop lock that keeps nodes in maintenance. */
+    /** The expected state of an operator's exclusive request to stop nodes, which keeps them in maintenance. */
     private static final class Hold {
         private final long owner;
         private final Set<Integer> nodes;
@@ -72,7 +72,10 @@ final class StopInvariant {
         this.deadline = deadline;
     }
 
-    /** Records that an operator has put a node into maintenance until {@code untilMs}, or ended its maintenance (0). */
+    /**
+     * Expects the node to be in manual maintenance until {@code untilMs}. A value of 0 ends its maintenance, including
+     * any that a stop request holds it in.
+     */
     void onMaintenance(final int node, final long untilMs) {
         manualMaintenance.put(node, untilMs);
         if (hold != null && untilMs == 0) {
@@ -189,8 +192,8 @@ final class StopInvariant {
     }
 
     /**
-     * Checks that no extent needs the nodes that are held in maintenance for an approved stop. Only extents that a
-     * fault has hit since the approval are exempt.
+     * Checks that no extent needs the nodes that are held in maintenance for an approved stop. Extents are exempt if a
+     * fault unknown to the approval has hit them, or if they were already unreadable without those nodes then.
      */
     private void checkHeld(final Hold confirmed, final FleetOracle oracle) {
         for (final ChunkFacts chunk : oracle.chunks()) {

@@ -35,8 +35,8 @@ final class SupersededProcess implements ExtentListener {
     }
 
     /**
-     * Polls the process. Returns true once it has ended, because it was fenced, lost its session or reached the end of
-     * its lifetime.
+     * Polls the replaced process and returns false, or disconnects it and returns true if the server has rejected it,
+     * its session is lost, or its three-second lifetime is over.
      */
     boolean poll() {
         final boolean isOver = world.nowNs() >= endsAtNs

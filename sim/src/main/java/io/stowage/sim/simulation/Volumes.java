@@ -73,7 +73,8 @@ final class Volumes {
     }
 
     /**
-     * Removes the performance tier from all two-tier policies, so that their extents must move to the capacity tier.
+     * Removes the performance tier from all volume policies that also allow the capacity tier, so that their extents
+     * must move there.
      */
     void keepOnlyCapacityKinds() {
         for (int volume = 0; volume < COUNT; volume++) {

@@ -50,7 +50,10 @@ final class Workload {
                 .maxRowsPerMessage(4);
     }
 
-    /** Returns the probability, in 1,000, of deleting a segment in one step. It rises with the size of the table. */
+    /**
+     * Returns the probability, in 1,000, of deleting a segment in one step. It rises from 100 to 900 with the number of
+     * {@code segments} that the extent manager holds.
+     */
     int dropPerMille(final int segments) {
         return Math.min(900, 100 + 500 * segments / comfortableSegments);
     }
@@ -68,7 +71,10 @@ final class Workload {
         return items;
     }
 
-    /** Fills a request to move or rebuild random segments, and returns those segments. */
+    /**
+     * Clears {@code request}, fills it with up to three random segments to move or rebuild, and returns them. The list
+     * may be empty, because destinations of running copies are skipped.
+     */
     List<Segment> fill(final RepositionRequest request, final ExtentTable table) {
         request.clear(world.chance(500) ? RepositionKind.MIGRATE : RepositionKind.RECOVER);
         final List<Segment> moved = new ArrayList<>();

@@ -65,7 +65,10 @@ final class World {
         return chance(perMille) && !faultsStopped && !without.contains(kind);
     }
 
-    /** Like {@link #drawFault}, but also counts the fault if it occurs. */
+    /**
+     * Returns true, and counts one fault of this kind, with a probability of {@code perMille} in 1,000. Always false if
+     * the kind is disabled or faults have been stopped.
+     */
     boolean drawAndCountFault(final String kind, final int perMille) {
         final boolean occurs = drawFault(kind, perMille);
         if (occurs) {

@@ -44,8 +44,8 @@ public class MemoryApplication {
     }
 
     /**
-     * Writes a new generation of an extent to the given chunks, without waiting for running copies. The caller must
-     * mark the other segments as stale.
+     * Writes a new generation (data version) of extent {@code id} to the given chunks, without waiting for running
+     * copies, and records the write as acknowledged. The caller must mark the other segments as stale.
      */
     public void writeTo(final long id, final List<Integer> chunks) throws IOException {
         final Extent before = extent(id);

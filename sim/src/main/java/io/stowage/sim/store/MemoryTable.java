@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** An in-memory extent table. Generations that were raised but not saved are lost in a simulated restart. */
+/**
+ * An in-memory extent table. An extent's generation (data version) can be raised without saving it, and that change is
+ * lost in a simulated restart.
+ */
 public class MemoryTable implements ExtentTable {
     public final Set<Long> deleted = new HashSet<>();
     public boolean isFull;

@@ -38,8 +38,8 @@ public final class SimulatedKeeper {
     private @Nullable ExtentProtocol protocol;
 
     /**
-     * Creates the table and one disk for each chunk, whose port must equal its ID. The keeper's intervals are shortened
-     * so that all its background work happens within a minute.
+     * Creates an empty extent table, and disks for the chunk IDs 1 to {@code chunks}, whose ports must equal their IDs.
+     * The {@code ExtentKeeper}'s intervals are shortened so that all its background work happens within a minute.
      */
     public SimulatedKeeper(final long seed, final int chunks, final NanoClock clock) {
         this.clock = clock;
@@ -59,7 +59,7 @@ public final class SimulatedKeeper {
         settings.maxPrefetchedBytes = Long.MAX_VALUE;
     }
 
-    /** Returns the underlying table, without fault injection. */
+    /** Returns the underlying extent table, without fault injection. */
     public ExtentTable table() {
         return application.table;
     }
@@ -69,7 +69,11 @@ public final class SimulatedKeeper {
         return disks;
     }
 
-    /** Sets the keeper's options for the next {@link #start}. */
+    /**
+     * Sets the {@code ExtentKeeper}'s options for the next {@link #start}.
+     *
+     * @param balances whether it moves segments to even out the chunks' fill.
+     */
     public void configure(final boolean balances, final int maxPrefetchedExtents, final Consumer<Chunk> chunkListener) {
         application.settings.balances = balances;
         application.settings.maxPrefetchedExtents = maxPrefetchedExtents;
@@ -132,7 +136,10 @@ public final class SimulatedKeeper {
         return keeper().policyStatus();
     }
 
-    /** Returns whether a prefetched placement is available for either of the policy's extent kinds. */
+    /**
+     * Returns whether a placement reserved in advance matches the policy: the layout of either of its tiers, its
+     * preferred zone and, for replicas, the node where its volume is attached.
+     */
     public boolean hasStock(final ExtentPolicy policy) {
         return keeper().stocks().stream()
                 .anyMatch(stock -> stock.extents() > 0
@@ -159,8 +166,8 @@ public final class SimulatedKeeper {
     }
 
     /**
-     * Writes to an extent, and marks the segments that miss the write as stale. Does nothing if too few segments are
-     * writable.
+     * Writes to an extent, after marking the segments that miss the write as stale. Writes nothing if fewer segments
+     * are writable than a read needs, or if one cannot be marked.
      *
      * @param missedChunk a chunk that the write does not reach, or 0 for none.
      */
@@ -180,7 +187,8 @@ public final class SimulatedKeeper {
     }
 
     /**
-     * Erases a written segment from its disk, unless that could lose the extent's data. Returns whether it was erased.
+     * Erases the segment of extent {@code id} from a chunk's disk, if the extent was written, has more good segments
+     * than a read needs, and is not being copied. Returns whether a segment was erased.
      */
     public boolean wipe(final long id, final int chunk) {
         final Extent extent = application.extent(id);

@@ -175,7 +175,8 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     /**
-     * Kills the server, and restarts it with the same state after {@code downtimeMs}. The keeper keeps running meanwhile.
+     * Kills the server, and restarts it with the same state after {@code downtimeMs}. The extent manager keeps running
+     * meanwhile, and then reconnects.
      */
     public void restartServer(final long downtimeMs) {
         disconnect();
@@ -266,7 +267,12 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return queries().safety().spread().getFirst();
     }
 
-    /** Sends one stop request as an operator. With one disk per node, node IDs equal chunk IDs. */
+    /**
+     * Asks the server once, as an operator, whether the nodes can be stopped safely. With one disk per node, node IDs
+     * equal chunk IDs.
+     *
+     * @param owner identifies the requester, who owns any lock that {@code mode} takes.
+     */
     public StopResult checkStop(final long owner, final StopMode mode, final List<Integer> nodes) {
         return queries()
                 .safety()
@@ -512,7 +518,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return queries().slots().values().stream().allMatch(slots -> slots == 0);
     }
 
-    /** Returns the keeper's prefetched bytes in the row's chunk and tier. */
+    /** Returns the bytes that the extent manager has reserved in advance in the chunk and tier of {@code row}. */
     private long stockBytes(final SpaceRow row) {
         return IntStream.range(0, SpaceClass.COUNT)
                 .filter(spaceClass -> SpaceClass.tier(spaceClass) == row.tier())
@@ -539,7 +545,8 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     /**
-     * Returns the table's nominal bytes in the row's chunk and tier, for the space classes that the predicate accepts.
+     * Returns the full size of the extent table's segments in the chunk and tier of {@code row}, for the space classes
+     * that {@code classes} accepts.
      */
     public long bytes(final SpaceRow row, final Predicate<Integer> classes) {
         return table.extentsOn(row.chunk()).stream()

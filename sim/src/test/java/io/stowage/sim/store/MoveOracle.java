@@ -39,22 +39,29 @@ final class MoveOracle {
     }
 
     /**
-     * Returns whether all readable segments fit on the remaining disks, in some arrangement that leaves space for
-     * {@code spare} segments on each.
+     * Returns whether all segments that are on live disks would fit without the chunks in {@code leaving}, with at most
+     * one segment of an extent per node and space for {@code spare} more segments on each disk.
      */
     boolean fitsWithout(final Set<Integer> leaving, final int spare) {
         return unplaced(extent -> live(extent).size(), leaving, false, spare) == 0;
     }
 
-    /** Returns whether draining the given disks reduces the number of segments that can be rebuilt. */
+    /**
+     * Returns whether moving all data off the chunks in {@code leaving} would leave more segments without space,
+     * counting those that await a rebuild, than letting these chunks keep their data.
+     */
     boolean displacesRebuilds(final Set<Integer> leaving) {
         final ToIntFunction<Extent> width = extent -> extent.segments().size();
         return unplaced(width, leaving, false, 0) > unplaced(width, leaving, true, 0);
     }
 
     /**
-     * Returns how many segments cannot be placed, with at most one segment of an extent per node. Solves this
-     * maximum-flow problem by trying every cut.
+     * Returns how many segments cannot be placed on live disks, with at most one segment of an extent per node. Solves
+     * this maximum-flow problem by trying every cut.
+     *
+     * @param segments the number of segments to place for an extent.
+     * @param leaving the chunks being drained. They hold nothing, or as many segments as now if {@code keepTheirs}.
+     * @param spare the space, in segments, to leave free on every other disk.
      */
     private long unplaced(
             final ToIntFunction<Extent> segments,
@@ -83,8 +90,9 @@ final class MoveOracle {
     }
 
     /**
-     * Counts the segments of a disk that could move to one of the other disks without lowering the spread or passing
-     * the high-water mark.
+     * Counts the segments on {@code from} that could each move to a healthy disk in {@code others} that is below the
+     * high-water mark, without sharing a node with a sibling or worsening the spread over racks or zones. Ignores
+     * {@code pinnedExtents}.
      */
     long movable(final Site from, final List<Site> others, final Set<Long> pinnedExtents) {
         final List<Site> destinations = others.stream()

@@ -24,10 +24,16 @@ final class RandomCluster implements AutoCloseable {
     private static final long PERIOD_MS = 5_000;
     private static final int NOISE_POINTS = 2;
 
-    /** Longer than the time between two space reports. */
+    /**
+     * The number of balance periods without a copy after which a balanced cluster counts as settled. It exceeds the
+     * time between two space reports.
+     */
     private static final int QUIET_PERIODS = 16;
 
-    /** Longer than balance waits before it counts as blocked. */
+    /**
+     * The number of balance periods without a copy after which any cluster counts as settled. It exceeds the time after
+     * which balance counts as blocked.
+     */
     private static final int STALLED_PERIODS = 72;
 
     private static final int MAX_PERIODS = 1_500;
@@ -134,7 +140,10 @@ final class RandomCluster implements AutoCloseable {
                         >= dead.size());
     }
 
-    /** Runs until nothing is copied any more, and balance has either ended or given up. */
+    /**
+     * Advances time until no segment has been copied for {@code STALLED_PERIODS}, or just for {@code QUIET_PERIODS} if
+     * the pool is balanced and no failing disk holds data. Fails after {@code MAX_PERIODS}.
+     */
     void settle() {
         for (int period = 0, quiet = 0; quiet < STALLED_PERIODS; period++) {
             assertThat(period).as("periods until the moves end").isLessThan(MAX_PERIODS);
@@ -151,8 +160,8 @@ final class RandomCluster implements AutoCloseable {
     }
 
     /**
-     * Returns whether a copy is for balance: it neither leaves a dead or failing disk nor improves the spread. Those
-     * other copies may become possible at any time as the thin fill varies.
+     * Returns whether a copy only evens out the disks' fill: its source disk is neither dead nor failing, and it does
+     * not improve the spread over racks or zones. Other copies may become possible at any time as the thin fill varies.
      */
     boolean isForBalance(final Copy copy) {
         final Site from = sites.get(copy.extent().segments().get(copy.index()).chunk() - 1);

@@ -21,7 +21,10 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** Paced clients on every transport. Some write and read registers; the others compete for the space of three small chunks. */
+/**
+ * Runs rate-limited clients over HTTPS, TLS and Aeron. Some write and read cluster settings for the linearizability
+ * check; the others compete for the space of three small chunks.
+ */
 public final class Workload implements AutoCloseable {
     public static final int SEGMENTS_PER_CHUNK = 4;
     /**
@@ -89,7 +92,10 @@ public final class Workload implements AutoCloseable {
                 .toList();
     }
 
-    /** Asks the leader for a snapshot, and waits at most this long for it. */
+    /**
+     * Asks the leader for a snapshot, waits up to {@code timeoutMs} for the reply, and logs the outcome. A failure is
+     * only logged.
+     */
     public void snapshot(final int timeoutMs) {
         try (HttpsConnection connection = new HttpsConnection(cluster.clientFiles("operator"), timeoutMs, leader())) {
             timeline.log(
@@ -97,7 +103,7 @@ public final class Workload implements AutoCloseable {
         }
     }
 
-    /** Keeps the chunks healthy for another hour. */
+    /** Sends one keepalive for each chunk. With the workload's session timeout, that keeps it healthy for an hour. */
     public void keepChunksAlive() {
         for (int chunk = 1; chunk <= CHUNKS; chunk++) {
             require("""

@@ -25,8 +25,8 @@ public enum FaultKind {
     DNS;
 
     /**
-     * Returns whether this kind may be added to a round that begins with another fault. A round replaces at most one
-     * data directory, and needs a writable disk for that.
+     * Returns whether this kind may be injected in addition to the first fault of a round. False for kinds that replace
+     * a data directory, make a disk read-only, or must run alone.
      */
     boolean canBeAdded() {
         return this != WIPED && this != FOREIGN && this != READ_ONLY_DISK && !isStaged();

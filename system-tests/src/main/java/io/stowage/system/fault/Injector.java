@@ -98,8 +98,9 @@ public final class Injector implements Runnable {
     }
 
     /**
-     * Drops the leader's packets to the other members, so that requests queue up in it. The partition ends after their
-     * clients have given up and switched to the new leader.
+     * Drops the leader's packets to the other members, so that requests queue up in it and another member is elected.
+     * The returned action ends the partition; if no other fault runs, it first waits until the cluster acknowledges
+     * requests again.
      */
     private Repair deposeLeader(final Machine leader) {
         return expectAcknowledgements().and(oneWayPartition(leader, true));
@@ -128,8 +129,8 @@ public final class Injector implements Runnable {
     }
 
     /**
-     * Wipes a member and lets it reach only a member that lacks acknowledged commands. If the wiped member voted, those
-     * commands would be lost.
+     * Makes one follower miss acknowledged commands, then wipes another member and lets it reach only that follower. If
+     * the wiped member voted, those commands would be lost. Returns the action that ends the partitions.
      */
     private Repair wipeVoter(final Machine leader) {
         final Machine lagging = after(leader, random.nextInt(1, 3));
@@ -154,8 +155,9 @@ public final class Injector implements Runnable {
     }
 
     /**
-     * Boots the target from another cluster's data directory, and forces the other two members into an election while
-     * it is up.
+     * Boots the target from another cluster's data directory, and forces the other two members into an election
+     * meanwhile. The returned action restores the target's own directory; if no other fault runs, it first checks that
+     * the target has exited and all clients are served.
      */
     private Repair bootForeign(final Machine target) {
         final Repair check = expectExit(target).and(expectService());
@@ -195,7 +197,10 @@ public final class Injector implements Runnable {
         return expectService().and(dns).and(leader.supervisor().kill());
     }
 
-    /** Returns a check, to be run before the fault is lifted, that the cluster still acknowledges some requests. */
+    /**
+     * Returns an action that waits until the cluster has acknowledged 15 new requests, and records a violation on
+     * timeout. It does nothing if the round has other faults.
+     */
     private Repair expectAcknowledgements() {
         return () -> {
             final long sinceNs = timeline.nowNs();
@@ -205,7 +210,10 @@ public final class Injector implements Runnable {
         };
     }
 
-    /** Returns a check, to be run before the fault is lifted, that the cluster still serves every client. */
+    /**
+     * Returns an action that waits until every client has had a new request acknowledged, and records a violation on
+     * timeout. It does nothing if the round has other faults.
+     */
     private Repair expectService() {
         return () -> {
             final long sinceNs = timeline.nowNs();
@@ -240,7 +248,7 @@ public final class Injector implements Runnable {
                 .get((machine.id() + steps) % cluster.machines().size());
     }
 
-    /** Injects a fault into all targets concurrently, and returns the combined repair. */
+    /** Injects a fault into all targets concurrently, and returns one action that ends it on all of them. */
     private static <T> Repair onEach(final List<T> targets, final Function<T, Repair> fault) {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             final List<CompletableFuture<Repair>> repairs = targets.stream()

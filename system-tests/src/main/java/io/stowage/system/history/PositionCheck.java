@@ -3,7 +3,10 @@ package io.stowage.system.history;
 import java.util.Comparator;
 import java.util.List;
 
-/** Checks that the log position never goes back. This finds a lost command even if its register is overwritten before the next read. */
+/**
+ * Checks that no acknowledged request has a lower log position than one that finished before it started. This finds a
+ * lost write even if its value is overwritten before the next read.
+ */
 public final class PositionCheck {
     private PositionCheck() {}
 

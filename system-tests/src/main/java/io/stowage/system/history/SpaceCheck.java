@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that no space is granted twice, and that the accounting covers all grants. A client certainly holds a segment from the acknowledgement
- * of its reservation until it starts a release, whatever the outcome of that.
+ * Checks that no space is granted twice, and that the accounting covers all grants. A client counts as holding a
+ * segment from the acknowledgement of its reservation until it starts its next release, even if that release fails.
  */
 public final class SpaceCheck {
     private record Holding(int chunk, long fromNs, long untilNs) {}

@@ -70,7 +70,10 @@ public final class Cluster {
         start(files);
     }
 
-    /** Starts a cluster with the UUID, secrets and state of the retired one. */
+    /**
+     * Runs {@code stowage cluster restore} on the data that {@link #retire} saved from member 0, and starts the
+     * restored cluster, which keeps the UUID and state.
+     */
     public void startRestored() {
         final Path restored = SCRATCH.resolve("restored");
         Shell.run(

@@ -21,7 +21,10 @@ final class Disk {
         return fileSystem.root().resolve("data");
     }
 
-    /** Runs a script in the root directory, even if the disk is full, and makes everything on the disk durable. */
+    /**
+     * Runs a shell script in the disk's root directory with {@code argument} as {@code $1}, and then flushes the disk.
+     * A simulated full disk is lifted while the script runs.
+     */
     synchronized void change(final String script, final Path argument) {
         Shell.run("cd \"$2\"; rm -f filler; " + script + "; sync -f .", argument, fileSystem.root());
         resizeFiller();
@@ -48,13 +51,19 @@ final class Disk {
         fill(NOT_FILLED);
     }
 
-    /** Does what ext4 does after an I/O error: all writes fail, also to open files, until the next mount. */
+    /**
+     * Aborts the file system, as ext4 does after an I/O error: all writes fail, also to open files, until the next
+     * mount.
+     */
     synchronized void makeReadOnly() {
         Shell.run("mount -o remount,abort \"$1\" || ! touch \"$1\"", fileSystem.root());
         isReadOnly = true;
     }
 
-    /** Discards what was not flushed, and mounts the rest. No process may have files open. */
+    /**
+     * Simulates a power cut: discards unflushed writes and mounts the file system again, writable. No process may have
+     * files open.
+     */
     synchronized void powerCycle() {
         try {
             fileSystem.cutPower();

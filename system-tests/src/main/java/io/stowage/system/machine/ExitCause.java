@@ -21,7 +21,10 @@ public enum ExitCause {
         this.pattern = Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
     }
 
-    /** Whether a member's last line is an error message with a cause, which must be among the injected ones if there are any. */
+    /**
+     * Returns whether {@code lastLine}, the last output of a member that exited, is an error message that states a
+     * cause. Unless {@code injected} is empty, it must also match one of those causes.
+     */
     static boolean isNamed(final String lastLine, final Set<ExitCause> injected) {
         return ERROR_LINE.matcher(lastLine).matches()
                 && !UNEXPLAINED.matcher(lastLine).find()

@@ -95,7 +95,8 @@ public final class Machine {
     }
 
     /**
-     * Replaces the data directory with a copy of {@code files}. The member stays down until the returned repair runs.
+     * Kills the member and replaces its data directory with a copy of {@code files}. The member stays down until the
+     * returned action runs.
      */
     public synchronized Repair reinstall(final Path files) {
         lostWrites = true;
@@ -141,7 +142,10 @@ public final class Machine {
         lostWrites = true;
     }
 
-    /** Whether the member has lost unflushed writes, or must assume so, since the last call. */
+    /**
+     * Returns whether the member may have lost writes since the last call, through a power cut, a reinstall or deleted
+     * shared memory, and clears that flag.
+     */
     public synchronized boolean takeLostWrites() {
         final boolean result = lostWrites;
         lostWrites = false;
@@ -152,7 +156,7 @@ public final class Machine {
         disk.flush();
     }
 
-    /** Copies the data directory of a stopped member. */
+    /** Copies the data directory of this member, which must be stopped, to {@code member-ID} below {@code parent}. */
     void copyData(final Path parent) {
         Shell.run("mkdir -p \"$2\"; cp -a --sparse=always \"$1\" \"$2/member-$3\"", disk.dataDirectory(), parent, id);
     }

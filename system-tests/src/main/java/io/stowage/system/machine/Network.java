@@ -44,7 +44,7 @@ public final class Network {
         return "member" + member + ".stowage.test";
     }
 
-    /** The value of {@code cluster.members}. */
+    /** Returns the members as {@code id=host:port,...}, the format of the setting {@code cluster.members}. */
     public static String memberList() {
         return MEMBERS.stream()
                 .map(member -> member + "=" + hostName(member) + ":" + BASE_PORT)
@@ -55,7 +55,10 @@ public final class Network {
         return host == CLIENTS ? Path.of("/proc/self/ns/net") : directory.resolve("net-" + host);
     }
 
-    /** Drops the packets of one direction at the receiver, so that the sender sees no error. DNS still works. */
+    /**
+     * Drops all packets except DNS from host {@code from} to host {@code to}, until the returned action is run. They
+     * are dropped at the receiver, so the sender sees no error.
+     */
     public Repair drop(final int from, final int to) {
         final String table = "cut" + tables.incrementAndGet();
         filter(to, """

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 public final class Shell {
     private Shell() {}
 
-    /** Runs a script, in which the arguments are {@code $1}, {@code $2} and so on, and returns its output. */
+    /**
+     * Runs a shell script, in which the arguments are {@code $1}, {@code $2} and so on, and returns its output and
+     * error output. Throws if the script fails.
+     */
     public static String run(final String script, final Object... arguments) {
         final List<String> command = command(script, arguments);
         try {

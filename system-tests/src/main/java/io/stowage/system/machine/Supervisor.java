@@ -57,7 +57,10 @@ public final class Supervisor {
         return () -> signal(paused, "CONT");
     }
 
-    /** Accepts this cause in the member's exit message, until {@link #forgetCauses} is called. */
+    /**
+     * Adds {@code cause} to the expected reasons for the member to exit, until {@link #forgetCauses} is called. While
+     * any are expected, an exit message that names none of them is a violation.
+     */
     public synchronized void allow(final ExitCause cause) {
         injected.add(cause);
     }

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
-/** The clock of a run, its log of events, and the violations found so far. Thread-safe. */
+/** The clock, the event log and the violations of one run of the fault suite. Thread-safe. */
 public final class Timeline {
     private static final long POLL_INTERVAL_MS = 250;
 

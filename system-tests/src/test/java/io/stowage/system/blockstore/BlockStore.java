@@ -105,8 +105,11 @@ public final class BlockStore implements AutoCloseable {
     private long copyMs;
 
     /**
-     * Starts the daemons and the volume service. {@code serverDirectory} must have been created by
-     * {@code stowage init}.
+     * Starts the storage daemons and the volume service, with their files below {@code root}.
+     *
+     * @param serverDirectory a directory created by {@code stowage init}.
+     * @param channel the channel on which the volume service reaches Stowage.
+     * @param datagrams the channel on which the daemons reach Stowage.
      */
     public BlockStore(
             final Path root,
@@ -147,7 +150,7 @@ public final class BlockStore implements AutoCloseable {
                 List.of());
     }
 
-    /** The data IP of a node. */
+    /** Returns the loopback address that serves as the data IP of node {@code number}. */
     static String address(final int number) {
         return "127.0." + (1 + number / 200) + "." + (1 + number % 200);
     }
@@ -251,7 +254,9 @@ public final class BlockStore implements AutoCloseable {
 
     // Commands
 
-    /** Retries a {@code stowage} command until it succeeds, and returns its JSON output. */
+    /**
+     * Retries a {@code stowage} command until it succeeds, and returns its JSON output. Fails the test after a timeout.
+     */
     public JsonNode runCommand(final String... words) {
         final List<String> args = new ArrayList<>(List.of(words));
         args.addAll(List.of("--json", "--timeout", "30", "--dir", serverDirectory.toString()));
@@ -298,8 +303,8 @@ public final class BlockStore implements AutoCloseable {
     }
 
     /**
-     * Waits as {@link #awaitConsistent} does, and then until the allocated space is exactly that of the files plus the
-     * keeper's prefetched placements. No writes may be in progress.
+     * Waits as {@link #awaitConsistent} does, and then until the allocated space is exactly that of the files plus what
+     * the volume service has reserved for future extents. No writes may be in progress.
      */
     void awaitExactCounts() {
         awaitConsistent();

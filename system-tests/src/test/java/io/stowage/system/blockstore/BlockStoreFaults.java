@@ -64,7 +64,8 @@ public final class BlockStoreFaults {
     }
 
     /**
-     * Injects each of the required faults once, and then random faults until the run's time is up.
+     * Under I/O load, injects each of the required faults once in random order, and then random faults until
+     * {@code MIN_DURATION} has passed. Asserts that the store recovers from each.
      *
      * @param killServer kills and restarts the server or the leader.
      */
@@ -159,7 +160,10 @@ public final class BlockStoreFaults {
         }
     }
 
-    /** Kills a daemon, declares its chunk lost, and waits until its segments have been rebuilt on other disks. */
+    /**
+     * Kills a daemon, declares its chunk lost, and waits until its segments have been rebuilt on other disks.
+     * Meanwhile, it may also kill and restart the server or the volume service, at random.
+     */
     private void killAndDeclareLost(final Daemon daemon, final String chunk) {
         daemon.kill();
         store.daemons.remove(daemon);

@@ -30,8 +30,9 @@ final class Forecasts {
     }
 
     /**
-     * Records the estimate from a reply, just received, that says the operation is still running. A {@code latestInMs}
-     * of 0 means that there is no estimate.
+     * Notes that the operation was still running at {@code queriedAtMs}. From 10 % progress on, also keeps the just
+     * received estimate of the remaining time, for {@link #end} to check. A {@code latestInMs} of 0 means that there is
+     * no estimate.
      */
     void add(final long queriedAtMs, final long percent, final long soonestInMs, final long latestInMs) {
         lastRunningMs = queriedAtMs;
@@ -42,8 +43,9 @@ final class Forecasts {
     }
 
     /**
-     * Returns the estimates that were wrong, and prints one estimate for each 10 % of progress. Call it as soon as a
-     * reply shows completion: the operation finished between the previous query and now.
+     * Returns the estimated completion ranges that missed the actual end, and prints one for each 10 % of progress.
+     * Fails unless more than ten were recorded. Call it as soon as a reply shows completion: the operation finished
+     * between the previous query and now.
      */
     List<String> end() {
         final long endMs = nowMs();

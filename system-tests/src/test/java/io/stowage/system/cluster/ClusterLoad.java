@@ -26,7 +26,10 @@ public final class ClusterLoad implements AutoCloseable {
     private ReservationLoad load;
     private int acknowledgedBefore;
 
-    /** Connects extent managers and chunks, and opens the session. */
+    /**
+     * Waits for a leader, connects extent managers and chunks, and opens the session that will send the allocation
+     * requests.
+     */
     public ClusterLoad(final MemberFleet fleet, final FaultClients clients, final Random random) {
         this.fleet = fleet;
         this.clients = clients;
@@ -57,7 +60,9 @@ public final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** Runs the load for as long as the condition is true. */
+    /**
+     * Sends allocation requests in small batches for as long as the condition is true, checking it before each batch.
+     */
     public void runWhile(final BooleanSupplier condition) {
         while (condition.getAsBoolean()) {
             runRequests(BATCH_SIZE);
@@ -70,7 +75,10 @@ public final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** Runs the load until a restarted member has nearly caught up with the leader's log. Fails if the member exits. */
+    /**
+     * Keeps sending allocation requests until a restarted member has nearly caught up with the leader's log. Fails if
+     * the member exits.
+     */
     void runUntilCaughtUp(final int member) {
         runWhile(() -> fleet.process(member).isAlive() && !fleet.isCaughtUp(member));
         if (!fleet.process(member).isAlive()) {

@@ -42,7 +42,7 @@ public final class ManySessions {
     private int next;
 
     /**
-     * Prepares a single run.
+     * Prepares a failover test with {@code count} chunk sessions.
      *
      * @param heartbeatSeconds the timeout after which members and clients consider the leader dead. A machine that
      *     stalls processes for seconds needs more than the default.
@@ -114,7 +114,10 @@ public final class ManySessions {
         return new Counts(count, openedNs, firstNs, allNs, Math.toIntExact(survived));
     }
 
-    /** Opens more sessions, with a limit on concurrent handshakes. Returns true once all chunks are alive. */
+    /**
+     * Starts to open more chunk sessions, with a limit on concurrent handshakes. Returns true once all planned sessions
+     * are open and their chunks are registered.
+     */
     private boolean openMore(final FaultClients clients, final String channel) {
         final long opening = chunks.stream()
                 .filter(chunk -> chunk.client.state() != ChunkState.ALIVE)
@@ -192,8 +195,8 @@ public final class ManySessions {
         }
 
         /**
-         * Returns whether the chunk has received an acknowledgement from the new leader or in a new session. Late
-         * replies from the killed leader do not count.
+         * Returns whether, since the leader was killed, the chunk has had a keepalive acknowledged by the new leader or
+         * in a new session. Late replies from the killed leader do not count.
          */
         boolean hasRecovered() {
             return acksSince > 0 && (leaderChanges > 0 || isInterrupted);

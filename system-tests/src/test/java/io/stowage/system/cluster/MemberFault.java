@@ -22,15 +22,24 @@ public interface MemberFault {
         return false;
     }
 
-    /** Returns whether the fault has taken effect. The caller keeps running load until it has. */
+    /**
+     * Returns whether the fault has taken effect; by default, always true. The caller keeps sending requests until it
+     * has.
+     */
     default boolean hasTakenEffect(final MemberFleet members) {
         return true;
     }
 
-    /** Undoes the fault, so that all members run and can reach each other. */
+    /**
+     * Undoes the fault, so that all members run and can reach each other. {@code leader} is the member that led when
+     * the fault was injected.
+     */
     void repair(MemberFleet members, int leader);
 
-    /** Returns whether all members have recovered. The caller keeps running load until they have. */
+    /**
+     * Returns whether all members have recovered from the fault; by default, always true. The caller keeps sending
+     * requests until they have.
+     */
     default boolean isRepaired(final MemberFleet members) {
         return true;
     }
@@ -134,8 +143,8 @@ public interface MemberFault {
     }
 
     /**
-     * Returns a step of a rolling upgrade: each injection restarts one more member with the given program, followers
-     * first.
+     * Returns a fault that performs a rolling upgrade: each injection restarts one more member with the Stowage build
+     * {@code program}, followers first.
      */
     static MemberFault upgrade(final Program program) {
         return new MemberFault() {

@@ -31,7 +31,10 @@ public final class MembersPowerLoss {
     private long unanswered;
     private long applied;
 
-    /** Prepares a single run with the given number of power losses. */
+    /**
+     * Prepares a test that cuts the power of all members {@code losses} times. {@code disk} will hold all their data
+     * directories.
+     */
     public MembersPowerLoss(
             final LoopFileSystem disk, final int losses, final long seed, final Consumer<String> progress) {
         this.disk = disk;

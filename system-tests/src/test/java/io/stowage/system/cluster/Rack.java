@@ -31,7 +31,7 @@ final class Rack {
     private Rack() {}
 
     /**
-     * Runs one rack until it is killed.
+     * Runs the chunks of one rack until the process is killed, or for 15 minutes.
      *
      * @param args channel of the server, number of the rack, file with the secrets.
      */

@@ -56,11 +56,12 @@ final class RackLoss {
     }
 
     /**
-     * The results of a run.
+     * The results of rebuilding a lost rack.
      *
-     * @param elapsedNs the time from the first lost-chunk event to the end of the last copy.
-     * @param boundNs the time that the copies would take if no slot were ever idle.
-     * @param maxSlots the highest number of slots in use on one chunk, over all samples.
+     * @param rebuilt the number of rebuilt segments.
+     * @param elapsedNs the time from when all extent managers knew of a lost chunk to the end of the last copy.
+     * @param boundNs the shortest possible time, with every surviving chunk always at its limit of concurrent copies.
+     * @param maxSlots the most concurrent copies sampled on one chunk.
      */
     record Counts(long rebuilt, long elapsedNs, long boundNs, int maxSlots) {
         @Override
@@ -186,8 +187,8 @@ final class RackLoss {
     }
 
     /**
-     * Stops the load, and asserts that no copy or reservation is left and that each chunk's segment count matches the
-     * extent managers' tables.
+     * Stops the load, and asserts that no copy or reservation is left, that each chunk's segment count matches the
+     * extent managers' tables, and that the chunks in {@code rack} are empty.
      */
     private void settle(final Set<Integer> rack) {
         isUnderLoad = false;
@@ -246,8 +247,8 @@ final class RackLoss {
     }
 
     /**
-     * Samples the slots in use on all chunks until the run ends. Runs on its own thread, because a query blocks during
-     * a failover.
+     * Samples the concurrent copies on each chunk until the test ends, and keeps the maximum in {@code maxSlots}. Runs
+     * on its own thread, because a query blocks during a failover.
      */
     private void sampleSlots() {
         while (!isOver) {

@@ -90,7 +90,10 @@ final class RebuildingExtentManager implements ExtentListener, AutoCloseable {
         }
     }
 
-    /** Allocates one extent and frees the oldest, at most once per load interval. */
+    /**
+     * Requests one new extent, at most once per load interval and only while the client is ready. Then also frees the
+     * oldest extent, if the table is above its target size and that extent is not being rebuilt.
+     */
     void load() {
         if (!client.isReady() || System.nanoTime() - loadDueNs < 0) {
             return;
@@ -171,8 +174,8 @@ final class RebuildingExtentManager implements ExtentListener, AutoCloseable {
     }
 
     /**
-     * Queues the rebuild of one lost replica of an extent, if any. Replicas are rebuilt one at a time, so that the
-     * second is placed apart from the first.
+     * Queues the rebuild of one lost replica of an extent. Does nothing if none or all are lost, or if a rebuild of the
+     * extent is already pending: one at a time ensures that the second is placed apart from the first.
      */
     private void rebuild(final Extent extent) {
         int missing = -1;

@@ -76,7 +76,7 @@ final class Workload implements ExtentTable, Disks, AutoCloseable {
         }
     }
 
-    /** Closes the keeper. The chunks continue to send keepalives. */
+    /** Stops the simulated extent manager. The chunks continue to send keepalives. */
     synchronized void stopExtentManager() {
         keeper.close();
     }

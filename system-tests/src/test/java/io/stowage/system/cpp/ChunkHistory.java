@@ -161,7 +161,10 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
         }
     }
 
-    /** Handles and records a callback from the chunk client. */
+    /**
+     * Handles the chunk client's callback {@code name} with the arguments {@code numbers}, adds it to the transcript,
+     * and returns its result. A frame refused with back pressure is not added.
+     */
     @Override
     public long[] call(final String name, final long... numbers) {
         if (name.equals("offer")) {

@@ -54,7 +54,7 @@ record CppBuild(Path directory) {
         return program;
     }
 
-    /** Runs a command that must succeed. */
+    /** Runs a command in the build directory, asserts that it succeeds, and returns its output. */
     String run(final String... command) throws IOException {
         return Subprocess.of(command).in(directory).runChecked();
     }

@@ -64,7 +64,7 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
     private final Queue<byte[]> toClient = new ArrayDeque<>();
     private final List<byte[]> fragments = new ArrayList<>();
 
-    /** The latest fence of each chunk that sends keepalives, by chunk ID. */
+    /** For each chunk that sends keepalives, the log position in its latest acknowledgement, or -1 before the first. */
     private final Map<Integer, Long> fences = new TreeMap<>();
 
     private Puppet puppet = (name, _) -> {
@@ -106,7 +106,10 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
         }
     }
 
-    /** Runs the given number of random steps, lets all activity finish, and returns the transcript. */
+    /**
+     * Drives the client through {@code steps} random steps, lets all activity finish, and returns the transcript of its
+     * frames, calls and callbacks.
+     */
     List<String> run(final Puppet extentManager, final int steps) {
         puppet = extentManager;
         start();
@@ -270,7 +273,10 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
         return answer;
     }
 
-    /** Handles and records a callback from the extent manager client. */
+    /**
+     * Handles the extent manager client's callback {@code name} with the arguments {@code numbers}, and returns its
+     * result. Adds it to the transcript unless it is in {@code UNORDERED}.
+     */
     @Override
     public long[] call(final String name, final long... numbers) {
         if (name.equals("offer")) {
@@ -289,8 +295,8 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
     }
 
     /**
-     * Queues a frame for the server and records it, except for its correlation ID. Returns false to apply back
-     * pressure.
+     * Queues a frame for the server and adds it to the transcript. The rows of a space report are held back until its
+     * end, to be sorted. Returns false, without taking the frame, to simulate back pressure.
      */
     private boolean offer(final byte[] bytes) {
         if (frameBudget == 0) {

@@ -49,7 +49,10 @@ final class IndexFeed {
         }
     }
 
-    /** Updates the index for extents that are new, changed or deleted. */
+    /**
+     * Brings the client's extent index in line with {@code extents}, the complete table by extent ID. Now and then
+     * marks a random segment of a new or changed extent as stale.
+     */
     void update(final Map<Long, List<Segment>> extents) {
         for (final long id : List.copyOf(indexed.keySet())) {
             if (!extents.containsKey(id)) {

@@ -64,7 +64,10 @@ final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
                 ChunkHistory.STATES.indexOf(protocol.state()), protocol.chunk(), flag(protocol.isDiskGoneTold()));
     }
 
-    /** Creates the protocol in the same way as {@code ChunkClient}. */
+    /**
+     * Creates the chunk's protocol state machine as {@code ChunkClient} does. The arguments are node, port,
+     * incarnation, whether there is a data directory, and the stored chunk ID, node and port.
+     */
     private ChunkProtocol start(final Numbers arguments) {
         final int node = arguments.nextInt();
         final int port = arguments.nextInt();

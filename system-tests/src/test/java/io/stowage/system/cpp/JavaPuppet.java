@@ -247,8 +247,9 @@ final class JavaPuppet implements Puppet {
         }
 
         /**
-         * Releases segments: abandons them in the deferred reply with this request ID or, if {@code deferred} is 0,
-         * frees accepted ones.
+         * Releases the reserved segments listed in {@code arguments}. If {@code deferred} is 0, frees already accepted
+         * segments and returns the send result. Otherwise {@code deferred} is the ID of a request whose grant is still
+         * undecided: abandons the segments, and returns 1 on success or 0.
          */
         private long[] giveBack(final long deferred, final Numbers arguments) {
             final List<Segment> segments = new ArrayList<>();

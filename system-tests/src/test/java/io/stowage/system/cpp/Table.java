@@ -88,8 +88,8 @@ final class Table {
     }
 
     /**
-     * Preloads a restarted client. Extents, copies and commands survive the restart; space versions and the reposition
-     * queue do not.
+     * Loads the table's segments, running copies and running tiering commands into a newly started client. Space
+     * versions, queued copies and undecided grants do not survive the restart.
      */
     void onStart() {
         deferred.clear();

@@ -26,7 +26,7 @@ public final class AcknowledgedSpace {
     private final List<HeldGrant> held = new ArrayList<>();
     private int failovers;
 
-    /** A space version of an extent manager. */
+    /** An extent manager's ID and a value of its space version, the counter under which it makes reservations. */
     public record Version(int em, long number) implements Comparable<Version> {
         @Override
         public int compareTo(final Version other) {
@@ -79,7 +79,10 @@ public final class AcknowledgedSpace {
         apply(removeInFlight(correlationId));
     }
 
-    /** Records a failover: later requests go to another leader. */
+    /**
+     * Marks later requests as sent to a new leader, so that {@link #reconcile} allows each leader to have applied its
+     * own prefix of the unanswered requests.
+     */
     void onFailover() {
         failovers++;
     }
@@ -103,8 +106,9 @@ public final class AcknowledgedSpace {
     }
 
     /**
-     * Asserts that a recovered server holds a valid outcome, and updates this record with the in-flight requests that
-     * it applied. Returns the number of those requests.
+     * Asserts that the server's reservations for extent managers 1 to {@code ems} equal the acknowledged requests plus,
+     * for each leader, a prefix of the unanswered ones. Then adopts that state and forgets the unanswered requests.
+     * Returns how many of them were applied.
      */
     public int reconcile(final BlockingOperator operator, final int ems) {
         final Map<Version, Long> found = new TreeMap<>();
@@ -142,7 +146,10 @@ public final class AcknowledgedSpace {
         return outcomes.getFirst().size();
     }
 
-    /** Returns every list of requests that may have been applied: each combination of one prefix per leader. */
+    /**
+     * Returns every selection of the unanswered {@code requests} that may have been applied: each combination of one
+     * possibly empty prefix per leader that they were sent to.
+     */
     private static Stream<List<SentRequest>> possibleOutcomes(final List<SentRequest> requests) {
         if (requests.isEmpty()) {
             return Stream.of(List.of());
@@ -164,8 +171,11 @@ public final class AcknowledgedSpace {
     }
 
     /**
-     * Checks the reserved bytes of each chunk. The chunks of an unanswered reservation are unknown, so each chunk may
-     * hold anything from none to all of its bytes.
+     * Asserts that each chunk's reserved bytes on the server are within the possible range and add up to the expected
+     * total, and then adopts them. An unanswered reservation may be on any chunks.
+     *
+     * @param done the unanswered requests that were or may have been applied.
+     * @param uncertain those of them that may also not have been applied.
      */
     private void compareChunks(
             final BlockingOperator operator, final List<SentRequest> done, final List<SentRequest> uncertain) {

@@ -42,8 +42,8 @@ public final class FleetProcess implements AutoCloseable {
     }
 
     /**
-     * Compiles {@link FleetProgram} against a released SDK and that release's test fixtures. Returns the release's
-     * build with those classes on its class path.
+     * Compiles {@link FleetProgram} into the directory {@code classes}, against a released SDK and that release's test
+     * fixtures. Returns the release's build with that directory on its class path.
      */
     public static Program released(final ReleasedProgram release, final Path classes) {
         final Program released = release.build();
@@ -71,8 +71,8 @@ public final class FleetProcess implements AutoCloseable {
     }
 
     /**
-     * Returns the source path of a release's test fixtures. Releases up to 0.4 have them in another package, so they
-     * are copied with the package renamed.
+     * Returns the compiler source path for a release's test fixtures. Releases up to 0.4 have them in another package,
+     * so they are first copied into {@code copies} with the package renamed.
      */
     private static String sourcePath(final Program released, final Path copies) throws IOException {
         final Path tests = released.tools().resolve(TESTS);
@@ -95,7 +95,10 @@ public final class FleetProcess implements AutoCloseable {
         return copies + File.pathSeparator + tests;
     }
 
-    /** Starts the clients, and waits until the server has answered their first requests. */
+    /**
+     * Starts {@link FleetProgram} in a new process with the build {@code program}, and waits until the server has
+     * answered its first requests.
+     */
     public static FleetProcess start(final Program program, final String... args) {
         final ServerProcess process = ServerProcess.start(program, FleetProgram.class, args);
         process.await(FleetProgram.READY);

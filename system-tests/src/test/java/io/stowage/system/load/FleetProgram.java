@@ -31,7 +31,7 @@ public final class FleetProgram {
     private FleetProgram() {}
 
     /**
-     * Exits with 0 if all checks pass, and throws otherwise.
+     * Loads a server until standard input is closed, and then verifies its accounting. Throws if a check fails.
      *
      * @param args the server's channel, a seed, and optionally the secrets file.
      */

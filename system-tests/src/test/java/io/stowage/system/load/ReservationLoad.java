@@ -50,7 +50,10 @@ public final class ReservationLoad implements AutoCloseable {
     private long lastReplyNs;
     private long longestGapNs;
 
-    /** Starts to connect. All new reservations use the given space version. */
+    /**
+     * Starts to connect. Requests will be sent for extent managers 1 to {@code ems} and tracked in {@code space}. All
+     * new reservations use the space version {@code version}.
+     */
     public ReservationLoad(
             final SessionContext session,
             final Random random,
@@ -64,14 +67,17 @@ public final class ReservationLoad implements AutoCloseable {
         client = OperatorClient.asyncConnect(session, TIMEOUT_NS, new ReplyListener());
     }
 
-    /** Keeps requests in flight until the total number of replies reaches {@code wanted}. */
+    /**
+     * Sends random reserve and free requests until the total number of replies, including earlier ones, reaches
+     * {@code wanted}. Fails after a minute.
+     */
     public void run(final int wanted) {
         run(wanted, () -> false);
     }
 
     /**
-     * Keeps requests in flight until the total number of replies reaches {@code wanted}, or {@code isOver} returns
-     * true.
+     * Sends random reserve and free requests until the total number of replies, including earlier ones, reaches
+     * {@code wanted}, or {@code isOver} returns true. Fails after a minute.
      */
     public void run(final int wanted, final BooleanSupplier isOver) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
@@ -110,7 +116,10 @@ public final class ReservationLoad implements AutoCloseable {
         }
     }
 
-    /** Receives the replies that the server sent before it died. */
+    /**
+     * Receives the replies that the server sent before it died, by polling until {@code QUIET_POLLS} polls in a row
+     * bring none.
+     */
     public void drain() {
         int quiet = 0;
         while (quiet < QUIET_POLLS) {

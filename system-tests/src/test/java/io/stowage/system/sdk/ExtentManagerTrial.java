@@ -82,7 +82,10 @@ public final class ExtentManagerTrial implements AutoCloseable {
         return fleet.root().resolve("clients/extent-manager/secrets");
     }
 
-    /** Starts the extent manager and runs all steps. */
+    /**
+     * Starts {@code program} as the extent manager, and checks that it handles a lost chunk, a corrected rack layout, a
+     * drain and a failover.
+     */
     public void run(final Subprocess program) {
         start(program);
         loseChunk();
@@ -91,7 +94,10 @@ public final class ExtentManagerTrial implements AutoCloseable {
         killLeader();
     }
 
-    /** Starts the extent manager, after killing any earlier one, and waits for its extents. */
+    /**
+     * Starts {@code program} as the extent manager, after killing any earlier one, and waits until the server counts
+     * all its expected segments.
+     */
     public void start(final Subprocess program) {
         stopManager();
         try {
@@ -117,7 +123,10 @@ public final class ExtentManagerTrial implements AutoCloseable {
         await("every extent is in three racks", this::isSpread);
     }
 
-    /** Empties and removes a chunk, without loss of spread. Returns that chunk. */
+    /**
+     * Drains a chunk, waits until it is empty and every extent is in three racks, and removes it. Returns the chunk's
+     * ID.
+     */
     public int drain() {
         final int chunk = fullest(2);
         send(Role.OPERATOR, "{'command':'removeChunk','chunk':%d}".formatted(chunk));
@@ -128,7 +137,10 @@ public final class ExtentManagerTrial implements AutoCloseable {
         return chunk;
     }
 
-    /** Kills the leader, and then loses another chunk, which must be rebuilt through the new leader. Returns that chunk. */
+    /**
+     * Kills the leader, reports a chunk's disk as gone, and waits until its segments are rebuilt through the new
+     * leader. Returns the chunk's ID.
+     */
     public int killLeader() {
         final int chunk = fullest(0);
         // Only the leader serves requests, so it is the member that was queried last.
@@ -229,8 +241,8 @@ public final class ExtentManagerTrial implements AutoCloseable {
     }
 
     /**
-     * Returns the chunk with the most segments in the given rack of the corrected layout. Each step uses a different
-     * rack.
+     * Returns the ID of the chunk with the most segments among those that {@link #correctRacks} assigns to
+     * {@code rack}. Fails if they are all empty.
      */
     private int fullest(final int rack) {
         final int[] segments = segments();

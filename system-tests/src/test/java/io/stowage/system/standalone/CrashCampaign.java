@@ -63,8 +63,8 @@ public final class CrashCampaign {
     }
 
     /**
-     * Creates a campaign that chooses the build for each round. Round 0 is the initial clean run, and the last round
-     * has no fault.
+     * Prepares a series of server crashes. {@code sync} is the value of {@code journal.sync}, and {@code programs}
+     * chooses the Stowage build by round number. Round 0 and the last round have no crash.
      */
     public CrashCampaign(
             final Fault fault,
@@ -80,7 +80,10 @@ public final class CrashCampaign {
         this.traces = new FaultTraces(fault.directory(), BLOCK_BYTES);
     }
 
-    /** Relaxes the checks for power losses without syncing: only the log up to the newest snapshot has to survive. */
+    /**
+     * Relaxes the checks for power losses without syncing: only the log up to the newest snapshot has to survive, and
+     * reservations are not compared.
+     */
     CrashCampaign losingUnsyncedCommands() {
         mayLoseCommands = true;
         return this;
@@ -157,8 +160,11 @@ public final class CrashCampaign {
     }
 
     /**
-     * Asserts that the restarted server holds all acknowledged requests plus a prefix of the unanswered ones. Returns
-     * the length of that prefix.
+     * Reconnects the chunks, and asserts that the restarted server holds all acknowledged requests plus a prefix of the
+     * unanswered ones. Returns the length of that prefix. If commands may be lost, skips the comparison of reservations
+     * and returns 0.
+     *
+     * @param isFirst whether this is the first round, which also registers the extent managers.
      */
     private int check(final FaultClients clients, final boolean isFirst) {
         try (BlockingOperator operator =
@@ -195,8 +201,8 @@ public final class CrashCampaign {
     }
 
     /**
-     * Returns whether a snapshot is being written. Most calls skip the check and return false, because it costs more
-     * than an iteration of the load.
+     * On every 16th call, returns whether a snapshot is being written. Other calls return false, because the check
+     * costs more than an iteration of the load.
      */
     private boolean pollSnapshotInProgress() {
         polls++;

@@ -81,8 +81,8 @@ final class FaultTraces {
     }
 
     /**
-     * Returns whether the torn tail saved in this file, which began at {@code offset}, reaches a journal block
-     * boundary.
+     * Returns whether the partly written journal tail that recovery saved in {@code file} reaches or crosses a block
+     * boundary. {@code offset} is where it began in its journal file.
      */
     private boolean isAtBlock(final Path file, final long offset) {
         return offset / blockBytes != (offset + attributes(file).size()) / blockBytes;

@@ -43,7 +43,10 @@ final class Commands {
     private final List<String> connectOptions;
     private final Path scratch;
 
-    /** Prepares a run. {@code connectOptions} holds the connection options that are added to every command. */
+    /**
+     * Prepares a check of the command line of the build {@code program} against a running server of the build
+     * {@code server}. {@code connectOptions} are added to every command.
+     */
     Commands(final Program program, final Program server, final List<String> connectOptions, final Path scratch) {
         this.program = program;
         this.server = server;
@@ -93,8 +96,8 @@ final class Commands {
     }
 
     /**
-     * Asserts that a listing has the same number of rows in both builds, and that the current build prints every field
-     * of the released one, with the same JSON type.
+     * Runs the listing command {@code list} with both builds. Asserts that they print the same non-zero number of rows,
+     * and that the current build prints every field of the released one, with the same JSON type.
      */
     private void compare(final List<String> list) {
         final List<JsonNode> clientRows = rows(program, list);

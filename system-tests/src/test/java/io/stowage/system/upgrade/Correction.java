@@ -53,7 +53,7 @@ enum Correction {
     /** The figures of a drain preview that are derived from the corrected {@link #TARGETS}. */
     DRAIN_BY_TARGETS("0.3", UpgradeLevelMode.AUTO, "drain", "busiestBytes", "fullestAfterPpm"),
 
-    /** The ranking of lease owners ignored their running sinks. */
+    /** The ranking of chunks that could serve an extent's I/O ignored their running moves to the capacity tier. */
     ORDER_OF_LEASE_OWNERS("0.3", UpgradeLevelMode.AUTO, "leaseOwner", "ranked");
 
     private final String lastAffectedVersion;
@@ -74,7 +74,10 @@ enum Correction {
         this.fields = Set.of(fields);
     }
 
-    /** Returns the corrections that apply when a recording is opened with the given {@code upgrade.level}. */
+    /**
+     * Returns the query fields that may differ from a release's recorded replies, because later versions corrected
+     * them, when its data is opened with {@code mode} as {@code upgrade.level}.
+     */
     static Set<Correction> of(final Recording recording, final UpgradeLevelMode mode) {
         final Version version = Version.parse(recording.version().getFileName().toString());
         return Stream.of(values())

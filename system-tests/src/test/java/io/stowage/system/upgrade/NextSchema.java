@@ -29,7 +29,10 @@ final class NextSchema {
 
     private NextSchema() {}
 
-    /** Builds the next version, and returns its class directory, which must come first on the class path. */
+    /**
+     * Compiles Stowage with a simulated next schema version below {@code scratch}. Returns the class directory, which
+     * must come first on the class path.
+     */
     static Path build(final Path scratch) {
         try {
             final Path classes = Files.createDirectories(scratch.resolve("classes"));

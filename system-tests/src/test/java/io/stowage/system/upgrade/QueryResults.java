@@ -47,10 +47,9 @@ record QueryResults(List<String> queries, List<JsonNode> replies) {
     }
 
     /**
-     * Returns the fields that are missing or different in later replies to the same queries. New fields, new settings
-     * and the given corrections are allowed.
-     *
-     * @return a line for each difference; empty if there is none.
+     * Returns a line for each field that is missing or different in {@code later}, the replies to the same queries.
+     * Ignores new fields and settings, fields that depend on time or environment, the fields in {@code corrections},
+     * and a safety version that rose by one.
      */
     List<String> differencesIn(final QueryResults later, final Set<Correction> corrections) {
         final List<String> changes = new ArrayList<>();
@@ -88,8 +87,8 @@ record QueryResults(List<String> queries, List<JsonNode> replies) {
     }
 
     /**
-     * Returns whether the difference is a safety version that rose by one. That is expected: an unpacked recording is a
-     * copy, and starting from a copy invalidates all spread reports once.
+     * Returns whether the field path {@code where} names {@code safetyVersion} and its value rose by exactly one. That
+     * is expected, because a server raises it once when it starts from a copied data directory.
      */
     private static boolean isRaisedByRestore(final String where, final JsonNode then, final JsonNode now) {
         return where.endsWith(" safetyVersion") && now.isNumber() && now.longValue() == then.longValue() + 1;

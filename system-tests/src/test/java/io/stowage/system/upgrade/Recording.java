@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 record Recording(Path version, String name) {
     private static final Path ALL = Path.of("..", "tools", "src", "test", "resources", "released");
 
-    /** Returns the recording with this name from each released version that has one. */
+    /** Returns the saved test data set called {@code name} of each released version that has one. */
     static List<Recording> ofAllVersions(final String name) {
         try (Stream<Path> versions = Files.list(ALL)) {
             return versions.filter(version -> Files.exists(version.resolve(name).resolve("data.zip")))

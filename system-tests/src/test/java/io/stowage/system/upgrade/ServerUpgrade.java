@@ -23,8 +23,9 @@ public final class ServerUpgrade {
     }
 
     /**
-     * Runs the given number of kills. After each restart the server must hold every acknowledged reservation, and at
-     * the end the released version must refuse the data directory.
+     * Kills a server {@code kills} times, switching between the released and the current build. After each restart it
+     * must hold every acknowledged reservation. At the end the feature level has risen, and the released build must
+     * refuse the data directory.
      */
     public static FaultCounts run(
             final Fault fault,

@@ -26,8 +26,8 @@ final class Servers implements AutoCloseable {
     private final String address;
 
     /**
-     * Starts the servers. Members get free ports instead of the recorded ones, which works because neither the log nor
-     * snapshots contain them.
+     * Starts the server or members whose data is below {@code root}, and with {@code AUTO} waits for the newest feature
+     * level. Members get free ports instead of the recorded ones, which neither the log nor snapshots contain.
      */
     Servers(final Path root, final UpgradeLevelMode mode) {
         directories = directories(root);
@@ -59,7 +59,7 @@ final class Servers implements AutoCloseable {
         return Files.exists(members.getFirst()) ? members : List.of(root);
     }
 
-    /** Runs a scenario of queries. */
+    /** Sends the queries, one JSON object per line, and returns them with their replies. */
     QueryResults query(final String queries) {
         return QueryResults.of(queries, run(queries));
     }
@@ -88,7 +88,7 @@ final class Servers implements AutoCloseable {
         throw new AssertionError("the " + field + " has not reached " + minimum);
     }
 
-    /** Runs a scenario; returns when all its commands are acknowledged. */
+    /** Runs a scenario of one JSON command per line, asserts that it succeeds, and returns the replies. */
     String run(final String scenario) {
         return Cli.runWithInput(
                         scenario,

@@ -184,7 +184,10 @@ public final class ChunkAgent implements AutoCloseable {
         return open.poll();
     }
 
-    /** Periodically checks for the chunk's disk, and connects once it is present. */
+    /**
+     * Checks for the chunk's disk if a check is due, and starts connecting to the server if the disk is present.
+     * Returns 1 if it started, otherwise 0.
+     */
     private int connectIfDiskPresent() {
         if (System.nanoTime() - nextCheckNs < 0) {
             return 0;
@@ -201,7 +204,10 @@ public final class ChunkAgent implements AutoCloseable {
         return 1;
     }
 
-    /** Checks which disk is at the chunk's directory, and logs a problem if it is not the chunk's own. */
+    /**
+     * Checks and records which disk is at the chunk's directory. Logs a problem if the chunk's own disk is absent or
+     * unresponsive, unless the chunk was removed.
+     */
     private void checkDisk() {
         final long nowNs = System.nanoTime();
         nextCheckNs = nowNs + DISK_CHECK_INTERVAL_NS;
@@ -227,7 +233,8 @@ public final class ChunkAgent implements AutoCloseable {
     }
 
     /**
-     * Returns whether the chunk's disk is absent or has been unresponsive for too long, so that no keepalives are sent.
+     * Returns whether the chunk's disk is missing, replaced or unresponsive, so that no keepalives are sent. While the
+     * chunk has a client, an unresponsive disk counts only after {@code DISK_TIMEOUT_NS}.
      */
     boolean isGone() {
         return switch (presence) {
@@ -270,7 +277,10 @@ public final class ChunkAgent implements AutoCloseable {
         return client != null && client.state() == ChunkState.STOPPED;
     }
 
-    /** Returns whether the server has acknowledged a keepalive from this chunk. */
+    /**
+     * Returns whether the server has acknowledged a keepalive from this chunk. Losing the disk resets this; losing the
+     * connection does not.
+     */
     boolean isAcknowledged() {
         return ackCount > 0;
     }
@@ -340,7 +350,10 @@ public final class ChunkAgent implements AutoCloseable {
                 .warning(true);
     }
 
-    /** Writes the chunk's identity file to its disk once the chunk has an ID, unless the file is up to date. */
+    /**
+     * Writes the chunk's identity file to its disk once the chunk has an ID, unless the file is up to date. A failure
+     * is logged, and retried a minute later.
+     */
     private void writeIdentity() {
         final ChunkClient open = client;
         if (open == null || open.chunk() == 0 || System.nanoTime() - nextIdentityWriteNs < 0) {

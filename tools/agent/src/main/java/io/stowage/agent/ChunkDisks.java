@@ -77,7 +77,10 @@ final class ChunkDisks {
                 .identity();
     }
 
-    /** Returns whether the chunk's directory is empty apart from its identity file; false if it cannot be read. */
+    /**
+     * Returns whether the chunk's directory is empty apart from its identity file and lost+found; false if it cannot be
+     * read.
+     */
     boolean isWithoutData(final ChunkSite site) {
         return probe.ask("data of " + site.directory(), () -> {
                     try {

@@ -67,8 +67,9 @@ final class DiskActivity {
     }
 
     /**
-     * Returns the previously reported rate if the new one is within 25 % of it, and 0 for a rate up to {@code idleThreshold}.
-     * Rates are kept stable because every changed keepalive is written to the server's log.
+     * Returns the I/O rate to report: 0 if {@code rate} is at most {@code idleThreshold}; else the previously
+     * {@code reported} rate if {@code rate} is within 25 % of it; else {@code rate}. Rates are kept stable because
+     * every changed keepalive is written to the server's log.
      */
     static long withHysteresis(final long reported, final long rate, final long idleThreshold) {
         if (rate <= idleThreshold) {

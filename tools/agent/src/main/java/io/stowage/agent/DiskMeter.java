@@ -78,7 +78,12 @@ final class DiskMeter {
         thread.start();
     }
 
-    /** Adds the latest results to a keepalive's measurement, and uses {@code probeFile} for future reads. */
+    /**
+     * Adds the disk's latest health results to a keepalive's measurement.
+     *
+     * @param probeFile the file whose reads are timed from now on.
+     * @param sharers the number of chunks on the disk.
+     */
     void addTo(final ChunkMeasurement measurement, final Path probeFile, final int sharers) {
         file = probeFile;
         lastUsedNs = System.nanoTime();
@@ -92,8 +97,8 @@ final class DiskMeter {
     }
 
     /**
-     * Returns NVMe-style warning bits. An ATA disk has none, so its failed SMART status is mapped to degraded
-     * reliability.
+     * Returns a disk's NVMe critical warning bits. Adds the degraded-reliability bit if the disk is failing and no bit
+     * other than temperature is set, as for ATA disks, which have no such bits.
      */
     static int warnings(final DiskHealthReport smart) {
         final int bits = smart.criticalWarning().orElse(0);

@@ -9,7 +9,10 @@ final class LinkSpeed {
     private long fastest;
     private boolean isSlow;
 
-    /** Records a speed in bits per second (0 if unknown), and returns whether {@link #isSlow} changed. */
+    /**
+     * Records the link's speed in bits per second (0 if unknown). Returns whether the link has just become slow, or
+     * stopped being slow; slow means a known speed below half of the highest seen.
+     */
     boolean update(final long speed) {
         final boolean wasSlow = isSlow;
         current = speed;

@@ -26,8 +26,9 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
     }
 
     /**
-     * Returns a chunk configuration for each directory. Refuses to change a registered chunk's tier, because its
-     * segments would not be found in the other tier.
+     * Returns a chunk configuration for each configured directory. Throws {@link AgentException} if a registered chunk
+     * would change tier, because its segments would not be found there, or if only PERFORMANCE directories are
+     * configured although a CAPACITY chunk exists.
      */
     List<ChunkSite> sites(final SitePlanner planner, final AgentState before, final int firstPort) {
         for (final ChunkSite site : before.sites()) {

@@ -105,8 +105,8 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     /**
-     * Returns how long to sleep after an idle poll. It is longer once all chunks are connected, because keepalives and
-     * probes are not urgent.
+     * Returns how long to sleep after an idle poll: briefly while any chunk is connecting or reconnecting, and
+     * otherwise a tenth of the keepalive interval, clamped to between 5 and 100 ms.
      */
     public long pauseNs() {
         return isSettled() && !isDisconnected

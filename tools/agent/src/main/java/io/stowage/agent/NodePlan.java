@@ -20,7 +20,11 @@ final class NodePlan {
         this.state = state;
     }
 
-    /** Determines this node's address and chunk directories, and saves them in the data directory. */
+    /**
+     * Determines this node's address and chunk directories, and saves them in the data directory.
+     *
+     * @param isServerHere whether the server runs on this machine, so that a detected loopback address is acceptable.
+     */
     static NodePlan make(
             final AgentSettings settings,
             final Path dataDirectory,
@@ -68,8 +72,9 @@ final class NodePlan {
     }
 
     /**
-     * Refuses an address change while a chunk has no identity file, as before version 0.3. Such a chunk is identified
-     * only by its address, so it would register as new and its data would be orphaned.
+     * Refuses a change of the node's address if a registered chunk has neither a saved ID nor an identity file, as
+     * before version 0.3. Such a chunk is identified only by its address, so it would register as new and its data
+     * would be orphaned.
      */
     private static void requireIds(final List<ChunkSite> sites, final String formerIp, final ChunkDisks disks) {
         for (final ChunkSite site : sites) {

@@ -65,9 +65,9 @@ final class PathWatch implements AutoCloseable {
     }
 
     /**
-     * Starts probing, and answers probes at the data IP on the given ports. These include the ports of former chunks,
-     * which peers probe until they refresh their lists. Returns null if binding fails; the agent then runs without
-     * network probing.
+     * Starts network probing, and answers probes at the data IP on the given ports. These include the ports of former
+     * chunks, which peers probe until they refresh their lists. Returns null if the address or all ports cannot be
+     * bound; the agent then runs without probing.
      */
     static @Nullable PathWatch start(final String dataIp, final Collection<Integer> ports) {
         try {
@@ -164,7 +164,10 @@ final class PathWatch implements AutoCloseable {
         measurement.link(link.current() / 1_000_000, link.fastest() / 1_000_000);
     }
 
-    /** Returns whether the link that carries the data IP has become slow. It is measured at most every ten seconds. */
+    /**
+     * Returns whether the link that carries the data IP runs at less than half of the highest speed seen. It is
+     * measured at most every ten seconds.
+     */
     private boolean isLinkSlow() {
         final long nowNs = System.nanoTime();
         if (nowNs - linkAtNs >= 0) {

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Measures the capacity that a chunk can offer. Chunks on one file system each get an equal share of its free space
- * plus their own usage, so that together they never offer more than exists.
+ * Measures the capacity that a chunk can offer. Chunks on one file system share equally the sum of its free space and
+ * their combined usage, less a reserve, so that together they never offer more than exists.
  *
  * <p>The capacity is rounded down, and left unchanged while it is still available and close to the measured value,
  * because the free space of a shared disk changes constantly.
@@ -87,8 +87,9 @@ final class SiteMeter {
     }
 
     /**
-     * Returns the capacity in bytes for one of the chunks that share a file system. Keeps {@code formerBytes} if it
-     * still fits and is close to the new value.
+     * Returns the capacity of each of the {@code sharers} chunks on a file system: an equal share of its free space
+     * plus {@code ownBytes}, their combined usage, less a reserve. Keeps the previous capacity, {@code formerBytes}, if
+     * it still fits and is close to that.
      */
     static long offeredCapacity(
             final long availableBytes, final long ownBytes, final int sharers, final long formerBytes) {

@@ -79,8 +79,8 @@ final class SmartHistory {
     }
 
     /**
-     * Records a reading of all disks, and returns the worst disk if any was ever read. An empty list means that the
-     * disks could not be found.
+     * Records the disks' SMART readings, and returns the values of the least healthy disk; empty if none has been read.
+     * An empty {@code disks} means that the lookup failed, and keeps the earlier readings.
      */
     Optional<Smart> worst(final List<DiskHealth> disks, final long nowNs) {
         if (!disks.isEmpty()) {

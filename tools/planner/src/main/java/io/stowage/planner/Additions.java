@@ -80,7 +80,7 @@ final class Additions {
                 .collect(Collectors.toSet());
     }
 
-    /** Applies an addition and returns a sentence that describes it. */
+    /** Adds racks, nodes or disks to the simulated cluster, and returns a sentence that describes them. */
     String add(final Addition addition) {
         final List<TopologyResolver.Part> named =
                 addition.place().isEmpty() ? List.of() : topology.find(addition.place());
@@ -112,8 +112,8 @@ final class Additions {
     }
 
     /**
-     * Returns the disks to add, modelled on the pool's disks in the given nodes, or on all of the pool's disks if these
-     * nodes have none.
+     * Returns the disks of one new node, or the single new disk. They are modelled on the pool's disks in the nodes
+     * {@code within}, or on all of the pool's disks if these nodes have none.
      */
     private List<DiskModel> models(final Addition addition, final Set<NodeRow> within) {
         final String pool = addition.pool().isEmpty() ? "" : topology.pool(addition.pool());
@@ -144,7 +144,10 @@ final class Additions {
                         : "each of " + words.nodes(nodes.size()));
     }
 
-    /** Adds each node to the eligible rack with the fewest nodes, and returns a description. */
+    /**
+     * Adds {@code count} simulated nodes with the given disks, and returns a description. Each goes to the rack with
+     * the fewest nodes, among the racks of {@code within} that are neither drained nor lost.
+     */
     private String addNodes(final int count, final List<DiskModel> disks, final Set<NodeRow> within) {
         final Set<Rack> named = within.stream().map(Rack::of).collect(Collectors.toSet());
         final List<Rack> racks =
@@ -170,7 +173,10 @@ final class Additions {
                         : "");
     }
 
-    /** Adds each rack to the eligible zone with the fewest nodes, and returns a description. */
+    /**
+     * Adds simulated racks whose nodes each have the given disks, and returns a description. Each rack goes to the zone
+     * with the fewest nodes, among the zones of {@code within}.
+     */
     private String addRacks(final Addition addition, final List<DiskModel> disks, final Set<NodeRow> within) {
         final int nodeCount = addition.nodesPerRack() > 0
                 ? addition.nodesPerRack()

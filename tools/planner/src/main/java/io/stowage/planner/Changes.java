@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Applies the what-if options to a sandbox simultaneously, so that no data moves between the changes. */
+/**
+ * Applies a capacity plan's hardware losses, drains and additions to a simulated cluster all at once, so that no data
+ * moves between the changes.
+ */
 final class Changes {
     private Changes() {}
 
@@ -70,7 +73,8 @@ final class Changes {
     }
 
     /**
-     * Makes a chunk LOST. Suspends its node's maintenance, during which the engine would wait for the disk to return.
+     * Makes a simulated chunk LOST. If its node is in maintenance, turns that off and on again around the change,
+     * because the engine would otherwise wait for the disk to return.
      */
     private static void lose(final FleetBuilder builder, final ChunkRow chunk, final NodeRow node) {
         if (node.maintenance()) {

@@ -45,7 +45,7 @@ final class FleetBuilder {
     private final Sender operator;
     private final Map<Long, List<UsageRow>> usageByWidths = new TreeMap<>();
 
-    /** A chunk that was registered. */
+    /** The ID, node and address of a chunk in the simulated cluster. */
     record Chunk(int id, int node, IpAddresses.Words ip, int port) {
         static Chunk of(final ChunkRow row) {
             return new Chunk(row.chunk(), row.node(), IpAddresses.parse(row.ip()), row.port());

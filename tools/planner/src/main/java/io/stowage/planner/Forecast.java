@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Forecast(
         List<String> changes, long bytesPerSecond, @Nullable Growth growth, LocalDate today, List<PoolOutcome> pools) {
-    /** Computes the forecast on a copy of the sandbox, which is left unchanged. */
+    /**
+     * Predicts the effect of the what-if options on each pool, using a copy of the simulated cluster. {@code before}
+     * has the figures without the changes.
+     */
     static Forecast of(final Sandbox sandbox, final PlanPage before, final WhatIf whatIf, final LocalDate today) {
         final InventorySummary summary = before.summary();
         final long speed = whatIf.bytesPerSecond();

@@ -73,8 +73,8 @@ public final class InventoryLoader {
     }
 
     /**
-     * Models each missing copy as an extra node that is lost and draining, so that the engine finds space for it as for
-     * any rebuild.
+     * Adds a lost, draining node to the simulated cluster for each replica or shard that a pool's data lacks, so that
+     * the engine finds space for it as for any rebuild.
      */
     static void addMissingCopies(final Sandbox sandbox, final List<Undersized> pools) {
         final FleetBuilder fleet = new FleetBuilder(sandbox);

@@ -127,7 +127,8 @@ public record InventorySummary(
     }
 
     /**
-     * Returns the suffix for a heading above results that depend on estimated disk sizes or usage, or an empty string.
+     * Returns the heading suffix ", from estimates" if the size or usage of any disk that is not {@code OUT} is
+     * estimated; otherwise an empty string.
      */
     String caveat() {
         return disks.stream().anyMatch(disk -> disk.isEstimated() && disk.state() != Disk.State.OUT)
@@ -143,7 +144,7 @@ public record InventorySummary(
                 .orElse(null);
     }
 
-    /** Returns the fraction of a pool's used space that is data rather than metadata. */
+    /** Returns the fraction of a pool's used space that is data rather than metadata; 1 if no metadata is known. */
     double dataShare(final String pool) {
         long data = 0;
         long metadata = 0;

@@ -51,9 +51,10 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
     private static final double TOLERANCE = 1.05;
 
     /**
-     * Estimates the data loss in one tier of a pool.
+     * Estimates the data loss that lost disks cause in one tier of a pool.
      *
-     * @param widths the extent widths in use, as a bit set.
+     * @param rows the role and load of each chunk in the tier.
+     * @param widths a bit set in which bit w means that some extents have w segments; 0 if unknown.
      * @param nodesApart whether no two segments of an extent share a node.
      * @return null if no lost disk holds data.
      */
@@ -127,8 +128,8 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
     }
 
     /**
-     * Returns the most segments that one extent can lose, assuming that its segments are spread over the failure
-     * domains as evenly as the domains' host counts allow.
+     * Returns the most segments that an extent of {@code width} segments can lose when the hosts in {@code hit} fail.
+     * Assumes that its segments are spread as evenly as possible over the failure domains of {@code all} hosts.
      */
     private static long maxLostSegments(
             final List<NodeRow> hit, final List<NodeRow> all, final int width, final Function<NodeRow, Object> domain) {

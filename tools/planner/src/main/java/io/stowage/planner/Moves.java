@@ -71,7 +71,10 @@ record Moves(
         return all;
     }
 
-    /** Returns whether all data ends up with full redundancy, as far as totals can show. */
+    /**
+     * Returns whether the data of lost and drained disks fits on the remaining ones according to the totals, and data
+     * loss is not certain. A merely possible loss still counts as feasible.
+     */
     boolean isFeasible() {
         return fits() && (risk == null || risk.verdict() != LossRisk.Verdict.CERTAIN);
     }
@@ -135,8 +138,8 @@ record Moves(
     }
 
     /**
-     * Returns the fraction of the gap to their targets that underfilled chunks close: 1 with rebalancing, otherwise
-     * only what they receive from lost and drained chunks.
+     * Returns how far underfilled chunks get towards their balanced load, from 0 to 1. It is 1 if the engine would
+     * rebalance; otherwise they receive only the data of lost and drained chunks.
      */
     private double progressToTargets() {
         final long leaving = load(BalanceRole.LOST) + load(BalanceRole.LEAVES);

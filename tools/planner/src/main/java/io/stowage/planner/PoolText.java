@@ -201,8 +201,8 @@ final class PoolText {
     }
 
     /**
-     * Returns a remark for a pool with exactly as many nodes as copies, where free space on other nodes cannot be used
-     * for a rebuild; otherwise an empty string.
+     * Returns a remark that free space on other nodes cannot be used for a rebuild, if each copy needs its own node and
+     * the pool has exactly as many nodes as copies; otherwise an empty string.
      */
     private static String spareNodeRemark(final PoolFigures pool, final Vocabulary words) {
         return pool.areNodesApart() && pool.hostCount() == pool.worst().widest()

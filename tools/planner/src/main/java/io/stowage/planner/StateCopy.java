@@ -217,8 +217,8 @@ public final class StateCopy {
     }
 
     /**
-     * Returns the number of segments that corresponds proportionally to {@code bytes}. The result is at least 1,
-     * because space that is only reserved has no segments yet.
+     * Estimates how many of a chunk's segments hold {@code bytes} of its allocated space, in proportion. The result is
+     * at least 1, because space that is only reserved has no segments yet.
      */
     private static long segments(final SpaceRow space, final long bytes) {
         return Math.max(1, Math.round((double) space.segments() * bytes / Math.max(1, space.allocated())));

@@ -142,8 +142,9 @@ final class TopologyResolver {
     }
 
     /**
-     * Resolves a list of names separated by commas or spaces. A name may be preceded by its kind, such as {@code rack},
-     * and may contain the wildcard {@code *}.
+     * Resolves names of disks, nodes, racks or zones, separated by commas or spaces. A name may follow its kind, such
+     * as {@code rack}, and may contain the wildcard {@code *}. A kind alone selects the one with the most data. Throws
+     * {@link ToolException} for an unknown or ambiguous name.
      */
     List<Part> find(final String typed) {
         final List<Part> found = new ArrayList<>();
@@ -266,7 +267,10 @@ final class TopologyResolver {
                 of(shown).map(Part::name).toList());
     }
 
-    /** Resolves a typed pool name, ignoring case, to the engine's spelling. Only pools with disks match. */
+    /**
+     * Resolves a typed pool name, ignoring case, to the engine's spelling. Throws {@link ToolException} unless a pool
+     * with disks matches.
+     */
     String pool(final String typed) {
         final List<String> names = fleet.chunks().stream()
                 .map(chunk -> fleet.poolName(chunk.pool()))

@@ -63,7 +63,10 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         return String.join("\n", lines);
     }
 
-    /** Returns the opening paragraph, with the most serious result first. */
+    /**
+     * Returns the plan's opening paragraph, most serious result first: data loss, lack of space, the amount and
+     * duration of moves, then warnings.
+     */
     private String verdict() {
         final OutcomeText words = new OutcomeText(today.summary(), forecast);
         final List<String> sentences = new ArrayList<>();

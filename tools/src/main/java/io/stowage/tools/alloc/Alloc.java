@@ -226,9 +226,10 @@ public final class Alloc extends ClientCommand {
     }
 
     /**
-     * Cleans up after an incomplete allocation and returns the exception to throw. Extents already granted are kept
-     * with {@code --partial}, and released otherwise.
+     * Cleans up after an incomplete allocation and returns the exception to throw. Extents already granted are kept and
+     * printed with {@code --partial}, and released otherwise.
      *
+     * @param item the server's refusal, or null if the whole request failed.
      * @param unknown the number of extents in a request that got no reply, and so may have been reserved.
      */
     private ToolException refused(

@@ -77,8 +77,9 @@ record MissingChunks(
     }
 
     /**
-     * Describes how many nodes or chunks have enough free space. The server's reply counts only chunks, so the number
-     * of nodes is known only if all usable chunks have the space.
+     * Describes how many nodes or chunks have enough free space for a refused allocation. The server's reply counts
+     * only chunks, so nodes are counted only if each segment needs its own node, nothing is excluded, and all usable
+     * chunks have the space.
      */
     private String describeAvailable() {
         if (funnel.space() == 0 || (!nodesApart && funnel.space() < segments)) {

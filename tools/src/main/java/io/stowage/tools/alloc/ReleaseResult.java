@@ -20,7 +20,12 @@ record ReleaseResult(int segments, long position, String failure) {
 
     private static final int SEGMENTS_PER_REQUEST = 16_384;
 
-    /** Releases the segments in batches, stopping at the first failure. */
+    /**
+     * Releases the reserved segments in batches. Stops at the first failure, which is returned in the result instead of
+     * thrown.
+     *
+     * @param incarnation the current restart number of the extent manager that owns them.
+     */
     static ReleaseResult release(final BlockingOperator operator, final long incarnation, final Locations locations) {
         final int[] chunks =
                 locations.chunks().stream().mapToInt(Integer::intValue).toArray();

@@ -73,7 +73,12 @@ record Reserved(
         return segmentBytes * extents.stream().mapToLong(List::size).sum();
     }
 
-    /** Returns the JSON output, which {@code free --from} can read. */
+    /**
+     * Returns the JSON output of {@code alloc}, which {@code free --from} can read.
+     *
+     * @param requested the number of extents requested.
+     * @param funnel for a refusal, how many chunks passed each placement filter; otherwise null.
+     */
     Map<String, @Nullable Object> asJson(final ResultCode result, final int requested, final @Nullable Funnel funnel) {
         final Map<String, @Nullable Object> json = Json.object(
                 "result", result,

@@ -50,7 +50,10 @@ public final class OldCertificates {
                 .toList();
     }
 
-    /** Returns the TLS files that a directory's configuration names but that do not exist. */
+    /**
+     * Returns the TLS files that a directory's configuration names but that do not exist; empty if it has no TLS
+     * listener.
+     */
     public static List<Path> missingIn(final Path directory) {
         final Settings own = Settings.ofFile(directory.resolve(Settings.FILE));
         return own.string(Key.TLS_ENDPOINT).isBlank()

@@ -155,8 +155,10 @@ public final class TlsSetup {
     }
 
     /**
-     * Returns the paths that the setup may create directly in {@code root}, so that the caller can first check that
+     * Returns the paths that the TLS setup may create directly in {@code root}, so that the caller can first check that
      * none exists.
+     *
+     * @param isOfServer whether {@code root} is also a server's directory, and so gets its certificates and key.
      */
     public static List<Path> targets(final Path root, final boolean isOfServer) {
         final List<Path> targets =

@@ -57,6 +57,7 @@ final class ChunkActions {
          * Starts moving all data off the chunk and, unless the options say not to wait, unregisters it once empty. A
          * dry run only prints a preview. Returns the exit code.
          *
+         * @param verb the first word of the confirmation prompt.
          * @param next supplies advice to append to the success message.
          */
         final int drain(
@@ -178,8 +179,8 @@ final class ChunkActions {
         }
 
         /**
-         * Returns advice about the replacement disk. The server does not track replacements, so the node's newest chunk
-         * is named as a candidate.
+         * Returns advice about replacing the disk of chunk {@code old}. The server does not track replacements, so the
+         * newest running chunk that joined the same node and pool later, if any, is named as a candidate.
          */
         private static String successor(final Fleet fleet, final ChunkRow old) {
             final String running = fleet.chunks().stream()

@@ -25,7 +25,10 @@ public final class ChunkLoads {
         pools = Usage.by(all.stream().filter(ChunkLoads::countsTowardsMean).toList(), ChunkRow::pool);
     }
 
-    /** Returns whether a chunk counts towards its pool's mean. Lost and draining chunks would distort it. */
+    /**
+     * Returns whether a chunk counts towards its pool's mean fill: it offers the CAPACITY tier, and is neither lost nor
+     * being removed.
+     */
     private static boolean countsTowardsMean(final ChunkRow chunk) {
         return chunk.capacityBytes() > 0 && chunk.health() != Health.LOST && chunk.adminState() == AdminState.IN_USE;
     }

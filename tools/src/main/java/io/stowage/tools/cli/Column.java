@@ -63,7 +63,10 @@ public record Column<T>(
                 row -> Text.percent(part.applyAsLong(row), whole.applyAsLong(row)));
     }
 
-    /** Creates a column that shows a difference in ppm as a signed percentage. Rows without a value sort first. */
+    /**
+     * Creates a column that shows a difference in parts per million as a signed percentage. Rows without a value show a
+     * dash and sort lowest.
+     */
     public static <T> Column<T> difference(final String title, final Function<T, OptionalLong> ppm) {
         return amount(title, Quantity.SHARE, row -> ppm.apply(row).orElse(Long.MIN_VALUE), row -> {
             final OptionalLong value = ppm.apply(row);

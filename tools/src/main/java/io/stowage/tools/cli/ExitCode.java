@@ -1,6 +1,6 @@
 package io.stowage.tools.cli;
 
-/** The program's exit codes. */
+/** The exit codes of the {@code stowage} command. */
 public final class ExitCode {
     /** The command succeeded. */
     public static final int OK = 0;

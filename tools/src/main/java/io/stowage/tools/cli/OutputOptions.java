@@ -56,7 +56,7 @@ public final class OutputOptions {
         } while (watchSeconds > 0 && pause(between));
     }
 
-    /** Prints one page. With {@code --watch}, it first clears the screen. */
+    /** Prints one page as text or JSON. With {@code --watch} on a terminal, it first clears the screen. */
     public void showOnce(final Page page) {
         final Terminal terminal = Invocation.of(spec).terminal();
         final OutputStyle style =

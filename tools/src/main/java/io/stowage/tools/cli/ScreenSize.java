@@ -43,7 +43,10 @@ public record ScreenSize(int width, int height) {
         }
     }
 
-    /** Parses the output of {@code stty size}, which is {@code 0 0} for a terminal without a size. */
+    /**
+     * Parses the output of {@code stty size}. Uses 80 by 24 for invalid text or values of 0, and raises small values to
+     * 40 columns and 10 lines.
+     */
     static ScreenSize read(final String rowsAndColumns) {
         final Matcher size = ROWS_AND_COLUMNS.matcher(rowsAndColumns);
         if (!size.matches()) {

@@ -70,8 +70,8 @@ public final class Terminal {
     }
 
     /**
-     * Returns the terminal of this process. Colours and redrawing are enabled only if standard output is a terminal,
-     * and {@code NO_COLOR} disables colours.
+     * Returns the terminal of this process. Colours and redrawing are enabled if standard output is a terminal and
+     * {@code TERM} is not {@code dumb}. A non-empty {@code NO_COLOR} disables colours.
      */
     public static Terminal ofProcess() {
         final boolean isScreen = isTerminal(1) && !"dumb".equals(System.getenv("TERM"));
@@ -149,7 +149,10 @@ public final class Terminal {
         err.flush();
     }
 
-    /** Returns the line width from the {@code COLUMNS} environment variable, or a default. */
+    /**
+     * Returns the line width from the {@code COLUMNS} environment variable, but at least 60; 100 if the variable is
+     * unset or invalid.
+     */
     public int width() {
         final String columns = System.getenv("COLUMNS");
         try {

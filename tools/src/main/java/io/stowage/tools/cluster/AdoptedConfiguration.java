@@ -76,7 +76,10 @@ record AdoptedConfiguration(
                                 .toList());
     }
 
-    /** Returns the names of the old settings that at least one of the new directories lacks. */
+    /**
+     * Returns the names of the old server's explicit settings that at least one of the new directories lacks. The
+     * cluster ID, membership and secrets file are not listed, because they are never copied.
+     */
     List<String> notCopiedTo(final List<Path> directories) {
         final List<Settings> written = directories.stream()
                 .map(directory -> Settings.ofFile(directory.resolve(Settings.FILE)))

@@ -95,7 +95,7 @@ final class Adoption {
     private final OldCertificates certificates;
 
     /**
-     * The result of an adoption or restore.
+     * The result of creating new data directories from an existing state or a backup.
      *
      * @param clusterId the cluster's UUID, which is unchanged.
      * @param position the log position of the state.
@@ -302,9 +302,9 @@ final class Adoption {
     }
 
     /**
-     * Copies a server's journal, snapshots and limits, but not the file that marks its directory as the original. A
-     * server started on the result therefore detects that it is a copy, and skips far ahead when it assigns new chunk
-     * IDs.
+     * Copies the source server's journal, snapshots and limits into {@code copied}, and returns that directory. The
+     * file that marks the original is omitted, so a server started there detects that it is a copy, and skips far ahead
+     * when it assigns new chunk IDs.
      */
     private Path copyOfServer(final Path copied) throws IOException {
         OwnerOnly.createDirectory(copied);
@@ -317,8 +317,8 @@ final class Adoption {
     }
 
     /**
-     * Converts a snapshot-only backup to a server directory. A temporary member loads the snapshot and writes the
-     * journal that a server needs with it.
+     * Builds a standalone server's data directory at {@code loaded} from a snapshot-only backup, and returns it. A
+     * temporary member loads the snapshot and writes the journal that a server needs with it.
      */
     private Path serverOfSnapshot(final Path loaded) throws IOException {
         final Limits limits = limits(from);
@@ -330,8 +330,9 @@ final class Adoption {
     }
 
     /**
-     * Converts a member's log to a server directory. A temporary single member replays the log, and its journal has the
-     * same format as a server's.
+     * Builds a standalone server's data directory at {@code merged} from a copy of the source member's log, and returns
+     * it. A temporary single member replays the log and writes the journal. Warns if the log is incomplete, and throws
+     * if it is unusable.
      */
     private Path serverOf(final Path merged, final Consumer<String> warnings) throws IOException {
         final String clusterId = settings.string(Key.SERVER_CLUSTER_ID);

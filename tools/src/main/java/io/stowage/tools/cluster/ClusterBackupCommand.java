@@ -127,8 +127,9 @@ final class ClusterBackupCommand implements Runnable {
     }
 
     /**
-     * Returns whether to download a snapshot over TLS instead of copying the log. With a member's configuration the
-     * default is to copy the log, regardless of its {@code client.connect}.
+     * Returns whether to download a snapshot over TLS instead of copying the log. True with a TLS option or
+     * {@code --connect}, which conflict with {@code --from}. Otherwise true if {@code client.connect} is a TLS address
+     * and neither {@code --from} nor the settings list members.
      */
     private boolean isOverTls(final Settings settings) {
         final boolean isRequested = tls.isRequested() || connect != null;

@@ -67,8 +67,9 @@ final class ClusterTransferLeader extends ClientCommand {
     }
 
     /**
-     * Requests that the leader step down. Returns true if it confirms, and false if the reply is lost, as when the
-     * leader closes its connections first.
+     * Asks the leader, member {@code from}, to step down. Returns true if it confirms, and false if the reply is lost,
+     * as when the leader closes its connections first. Throws if it refuses, or still leads and the request could not
+     * be sent.
      */
     private static boolean requestStepDown(final BlockingOperator operator, final int from) {
         final MutableLong correlationId = new MutableLong();

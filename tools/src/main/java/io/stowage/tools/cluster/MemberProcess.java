@@ -76,8 +76,8 @@ final class MemberProcess implements AutoCloseable {
     }
 
     /**
-     * Returns whether the restart delay has passed. It is one second, and doubles with each consecutive early exit up
-     * to 32 seconds.
+     * Returns whether the process has exited and its restart delay has passed. The delay is one second, and doubles up
+     * to 32 seconds while the process keeps exiting within a minute of its start.
      */
     boolean isRestartDue() {
         final long delayNs = RESTART_DELAY_NS << (exitedEarly() ? Math.min(earlyExits, MAX_DOUBLINGS) : 0);

@@ -115,7 +115,10 @@ abstract class MembersCommand implements Runnable {
         }
     }
 
-    /** Returns the {@code cluster:} channel from the command line or the configuration. */
+    /**
+     * Returns the members' addresses as a {@code cluster:} channel, from the command line or else the configuration.
+     * Throws if neither gives one.
+     */
     private String channel(final List<Path> localDirectories) {
         final String connectOption = connect.connectOption();
         if (connectOption != null && !ServerChannel.isCluster(connectOption)) {

@@ -183,8 +183,8 @@ record MembersView(int leader, boolean isFromLeader, List<Row> rows) {
     }
 
     /**
-     * Returns whether a member's media driver has a recent heartbeat. This is still true just after a kill, and not yet
-     * true during startup.
+     * Returns whether the directory has a cluster mark file and its member's media driver has a recent heartbeat. This
+     * is still true just after a kill, and not yet true during startup.
      */
     static boolean isRunning(final Path directory) {
         final File driver = new File(MemberFiles.aeronDirectory(directory));

@@ -33,10 +33,10 @@ final class SettingWarnings {
     private SettingWarnings() {}
 
     /**
-     * Checks a value that was just set.
+     * Returns a warning for each sign that a cluster setting's new value is a mistake.
      *
+     * @param text the value as the user typed it.
      * @param operator used to query related settings and the cluster's state.
-     * @return one clause for each warning; empty if there are none.
      */
     static List<String> of(final ConfigKey key, final String text, final long value, final BlockingOperator operator) {
         final List<String> warnings = new ArrayList<>();

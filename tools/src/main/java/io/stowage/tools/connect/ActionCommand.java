@@ -44,7 +44,10 @@ public abstract class ActionCommand extends ClientCommand {
         return json;
     }
 
-    /** Sends one command for each element in turn, and returns the first refusal or else the last outcome. */
+    /**
+     * Sends one command for each element in turn, stopping at the first refusal. Returns the last outcome, or OK for an
+     * empty list. {@code send} sends an element's command and returns its correlation ID.
+     */
     protected static <T> Outcome sendEach(
             final BlockingOperator operator, final List<T> all, final ToLongFunction<T> send) {
         Outcome outcome =

@@ -23,9 +23,11 @@ final class ConnectionDiagnosis {
     private ConnectionDiagnosis() {}
 
     /**
-     * Returns the diagnosis. It waits for the members' replies to a probe, which can take seconds.
+     * Diagnoses why a command could not reach the server. It waits for the members' replies to a probe, which can take
+     * seconds.
      *
-     * @param connection null if the connection could not be opened either.
+     * @param connection the transport; null if it could not be opened, in which case nothing is probed.
+     * @param why the error message of the failed attempt.
      */
     static Diagnosis diagnose(
             final ConnectOptions options, final @Nullable ServerConnection connection, final String why) {

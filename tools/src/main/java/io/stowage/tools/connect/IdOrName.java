@@ -39,7 +39,7 @@ public record IdOrName(String text, OptionalInt id) {
         }
     }
 
-    /** Resolves the argument to a chunk ID. */
+    /** Returns the chunk ID. A number is returned unchecked; a name is looked up on the server. */
     public int chunk(final BlockingOperator operator) {
         return id.orElseGet(() -> FleetSearch.chunk(Fleet.of(operator), text).chunk());
     }
@@ -56,7 +56,7 @@ public record IdOrName(String text, OptionalInt id) {
                 .toList();
     }
 
-    /** Resolves the argument to a node ID. */
+    /** Returns the node ID. A number is returned unchecked; a name is looked up on the server. */
     public int node(final BlockingOperator operator) {
         return id.orElseGet(() -> FleetSearch.node(new Fleet(List.of(), operator.nodes(), List.of()), text)
                 .node());

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 record LocalServerAddress(String endpoint, @Nullable UUID clusterId) {
     /**
-     * Reads the address and cluster ID, and throws if the directory's server is known to be stopped. It does not test
-     * the directory lock, because that could prevent the server from starting.
+     * Returns the localhost address and cluster ID of a data directory's server. Throws if the server is known to be
+     * stopped, or has no configured port. It does not test the directory lock, because that could prevent the server
+     * from starting.
      */
     static LocalServerAddress of(final Path directory, final String aeronDirectory, final Settings settings) {
         final boolean hasState = HostDirectory.hasServerState(directory);

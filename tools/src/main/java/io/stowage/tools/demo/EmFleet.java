@@ -102,8 +102,8 @@ final class EmFleet implements AutoCloseable {
     }
 
     /**
-     * Waits until all requests, reports and measurements are complete. Returns the first mismatch with the actual usage
-     * that remains at the timeout, or an empty string.
+     * Makes all simulated extent managers finish their requests and report, then waits until the server's accounting
+     * equals the actual usage. Returns an empty string once it does, or the first mismatch after a timeout.
      */
     String settle() {
         await("not every request was answered", () -> ems.stream().allMatch(SimulatedEm::isQuiet));

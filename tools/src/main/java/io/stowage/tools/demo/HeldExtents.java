@@ -25,7 +25,14 @@ final class HeldExtents {
         return count;
     }
 
-    /** Adds an extent to the table, and its segments to the chunks' actual usage. */
+    /**
+     * Adds an extent to the table, and its segments to the simulated chunks' usage.
+     *
+     * @param version the space version with which its reservation was tagged.
+     * @param replicas the chunk ID of each segment.
+     * @param nominal each segment's full size in bytes.
+     * @param written the bytes written to each segment, if it is thin.
+     */
     void add(final int spaceClass, final long version, final int[] replicas, final long nominal, final long written) {
         if (count == versions.length) {
             grow();
@@ -39,7 +46,8 @@ final class HeldExtents {
     }
 
     /**
-     * Subtracts an extent's segments from the chunks' actual usage. The extent stays in the table until {@link #drop}.
+     * Subtracts an extent's segments, each with a full size of {@code nominal} bytes, from the simulated chunks' usage.
+     * The extent stays in the table until {@link #drop}.
      */
     void removeUsage(final int index, final long nominal) {
         for (int i = index * REPLICAS; i < (index + 1) * REPLICAS; i++) {
@@ -52,7 +60,10 @@ final class HeldExtents {
         }
     }
 
-    /** Adds an extent's segments to the chunks' actual usage. Also used to undo a removal that could not be sent. */
+    /**
+     * Adds an extent's segments, each with a full size of {@code nominal} bytes, to the simulated chunks' usage. Also
+     * used to undo a removal that could not be sent.
+     */
     void addUsage(final int index, final long nominal) {
         for (int i = index * REPLICAS; i < (index + 1) * REPLICAS; i++) {
             final TierTruth tier = truth.of(chunks[i], SpaceClass.tier(classes[index]));

@@ -33,7 +33,10 @@ final class Oracle {
                 .value();
     }
 
-    /** Checks each tier of each chunk for overcommitment and undercounting. */
+    /**
+     * Records, for the demo's final report, each chunk tier on which the server has promised more than its space limit,
+     * or counts less than the actual usage.
+     */
     void check() {
         checks++;
         final List<SpaceRow> rows = operator.space();
@@ -53,9 +56,10 @@ final class Oracle {
     }
 
     /**
-     * Returns a lower bound on the bytes promised on a chunk's tier: the actual usage, or all thick-provisioned space
-     * if that is more. The server's allocated bytes cannot be used, because they count a new thin segment twice until a
-     * measurement is known to include it. They may therefore exceed the limit; promised space must not.
+     * Returns a lower bound on the bytes promised on a chunk's tier: the actual usage, {@code leastBytes}, or all
+     * stored and reserved thick space if that is more. The server's allocated bytes cannot be used, because they count
+     * a new thin segment twice until a measurement is known to include it. They may therefore exceed the limit;
+     * promised space must not.
      */
     private static long promised(final SpaceRow row, final long leastBytes) {
         return Math.max(leastBytes, row.thick() + row.thickPending() + row.thickRx());

@@ -66,8 +66,9 @@ final class SimulatedEm implements AutoCloseable {
     }
 
     /**
-     * Performs operations until the window of in-flight requests is full, and returns their number. Each is an
-     * allocation with probability {@code allocationShare}, and otherwise a removal.
+     * Allocates or removes extents until {@code WINDOW} requests are in flight or one cannot be sent, and returns the
+     * number of operations. Each is an allocation with probability {@code allocationShare}, except that a few removals
+     * follow a refusal, and an empty extent table forces an allocation.
      */
     int act(final double allocationShare) {
         int sent = 0;
@@ -83,8 +84,8 @@ final class SimulatedEm implements AutoCloseable {
     }
 
     /**
-     * Returns whether no request or report is in flight. After {@link #report}, this means that everything has been
-     * reported.
+     * Returns whether the client is ready and has no request or report in flight. After {@link #report}, this means
+     * that everything has been reported.
      */
     boolean isSettled() {
         return client.isReady()

@@ -83,7 +83,7 @@ public final class Drain {
 
     /**
      * Prints the drain's feasibility and cost, and what a running drain is waiting for, without changing anything.
-     * Returns the exit code.
+     * Returns {@link ExitCode#OK} if the drain is known to be feasible, otherwise {@link ExitCode#NO}.
      */
     public int preview(final ActionCommand command) {
         final Lines lines = new Lines();
@@ -118,7 +118,8 @@ public final class Drain {
     }
 
     /**
-     * Checks feasibility, prompts for confirmation, starts the drain, and waits unless {@code --no-wait} is given.
+     * Prompts for confirmation, declares unresponsive chunks lost, starts moving all data off the chunks, and waits
+     * unless {@code --no-wait} is given. Refuses to start an infeasible drain without {@code --force}.
      *
      * @param question the confirmation prompt.
      * @param printsEstimate whether to print the full estimate first; otherwise a summary is appended to the prompt.
@@ -193,7 +194,10 @@ public final class Drain {
                 + "; run the same command again to resume";
     }
 
-    /** Returns the drain's status as alternating names and values for JSON output. */
+    /**
+     * Returns the drain's status as alternating names and values for JSON output, starting with the pair
+     * {@code subject} and {@code id}.
+     */
     public Object[] json(final String subject, final Object id) {
         return new Object[] {
             subject,
@@ -328,8 +332,8 @@ public final class Drain {
     }
 
     /**
-     * Tries to unregister each remaining chunk, which the server refuses until the chunk is empty. Returns the last
-     * refusal, or an empty string.
+     * Tries to unregister each remaining chunk. Returns the server's last refusal for a chunk that is not empty yet, or
+     * an empty string if all are gone. Throws on any other refusal.
      */
     private String unregisterEmpty() {
         String refusal = "";

@@ -45,8 +45,8 @@ public record StopSet(int domain, List<NodeRow> nodes) {
     }
 
     /**
-     * Returns whether the lock appears to be keeping exactly these nodes in maintenance. The server reports only a
-     * lock's node count, so this checks that the count matches and that all these nodes are in maintenance.
+     * Returns whether the cluster-wide lock for stopping nodes appears to cover exactly these nodes. The server reports
+     * only the lock's node count, so this checks that the count matches and that all these nodes are in maintenance.
      */
     public boolean isHeldBy(final StopLock lock) {
         return lock.nodes() == nodes.size() && nodes.stream().allMatch(NodeRow::maintenance);

@@ -32,8 +32,8 @@ final class LateSecrets {
     record Written(List<Path> ofServers, List<Path> added) {}
 
     /**
-     * Writes the secrets files of the servers and clients. If the servers already have secrets, it writes only the
-     * missing per-role files.
+     * Generates and writes the secrets files for existing servers and their clients. If the servers already have
+     * secrets, it writes only the missing per-role files, and throws if none is missing.
      */
     static Written write(final DataDirectory directory, final Map<String, String> overrides) {
         final Path path = directory.path();

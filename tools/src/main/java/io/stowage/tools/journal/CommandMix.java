@@ -58,7 +58,10 @@ final class CommandMix implements JournalEntryHandler {
     /** A histogram bucket: the number of batches with {@code least} to {@code most} entries. */
     record BatchSize(long least, long most, long batches) {}
 
-    /** Reads the journal up to position {@code end}. The bound is needed because a running server keeps appending. */
+    /**
+     * Counts the journal's commands by type and its batches by size, up to position {@code end}, because a running
+     * server keeps appending. Damage ends the scan early, and is recorded in the result.
+     */
     static CommandMix of(final Path directory, final long end, final Progress progress) {
         final CommandMix mix = new CommandMix(progress);
         try (JournalReader reader = JournalReader.openOldest(directory)) {

@@ -25,7 +25,10 @@ final class StatPage implements Page {
     private final @Nullable CommandMix mix;
     private final List<SnapshotFile> snapshots;
 
-    /** Creates the page. If {@code mix} is null, it shows only the figures from the batch headers. */
+    /**
+     * Creates the output of {@code journal stat}. {@code mix} has the counts by command type and batch size; if it is
+     * null, those are omitted.
+     */
     StatPage(final JournalStat stat, final @Nullable CommandMix mix, final List<SnapshotFile> snapshots) {
         this.stat = stat;
         this.mix = mix;

@@ -106,8 +106,7 @@ public final class LoadCommand extends TableCommand {
     }
 
     /**
-     * Creates a column for one load figure. An unknown load has no numeric value, so it sorts first and matches no
-     * filter.
+     * Creates a column for one I/O load figure. An unknown load is shown as a dash, sorts lowest and matches no filter.
      */
     private static Column<Row> figure(
             final String title,

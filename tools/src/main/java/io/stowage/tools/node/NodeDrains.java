@@ -158,9 +158,9 @@ final class NodeDrains {
         }
 
         /**
-         * Returns the chunks of the machine being replaced. Healthy chunks in use are included only with
-         * {@code --up-to}, because they could belong to the new machine if the command is run twice. Chunk IDs are
-         * never reused, so repeating a finished command is harmless.
+         * Returns the old machine's chunks, from a node's chunks in ID order: those up to {@code --up-to}, or else the
+         * leading ones that are down or being removed. Working chunks need that option, because they could belong to
+         * the new machine. Throws if the node has chunks but none qualifies, or the choice is ambiguous.
          */
         private List<ChunkRow> ofOldMachine(final List<ChunkRow> chunks, final String name) {
             if (chunks.isEmpty()) {

@@ -29,7 +29,9 @@ record BoundDomain(String domain, long targetPpm, long poolPpm) {
     private static final long TOLERANCE_PPM = 500;
 
     /**
-     * Returns the largest failure domains whose chunks are all constrained to the same fill, different from the pool's.
+     * Returns the zones, racks or nodes that balancing cannot bring to the pool's mean fill, because an extent's
+     * segments must stay apart. A domain qualifies if all its chunks are held at the same fill; domains inside it are
+     * not listed again.
      */
     static List<BoundDomain> of(final Fleet fleet, final List<TargetRow> targets) {
         final List<TargetRow> sharing = targets.stream()

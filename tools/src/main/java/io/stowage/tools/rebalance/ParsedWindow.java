@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A balance window parsed from the command line: hours, days and a time zone, in any order.
+ * The time window in which rebalancing may run, parsed from the command line: hours, days and a time zone, in any
+ * order.
  *
  * @param window the hours and days, without the UTC offset, which depends on the date.
  * @param zone the time zone, or null if none was given.

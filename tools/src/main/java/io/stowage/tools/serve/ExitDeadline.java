@@ -24,7 +24,10 @@ final class ExitDeadline implements ErrorHandler, AutoCloseable {
 
     private ExitDeadline() {}
 
-    /** Starts the watchdog thread. {@code kind} is "server" or "member", for the error message. */
+    /**
+     * Starts a watchdog thread that halts the process if shutdown takes over 15 seconds after a fatal server error.
+     * {@code kind} is "server" or "member", for the error message.
+     */
     static ExitDeadline start(final String kind, final Terminal terminal) {
         return start(TIMEOUT_MS, cause -> {
             try {

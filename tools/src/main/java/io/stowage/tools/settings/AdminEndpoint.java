@@ -54,8 +54,9 @@ public final class AdminEndpoint {
     }
 
     /**
-     * Returns the bind address for a listener that moves to {@code host}. Wildcard and loopback addresses keep their
-     * meaning.
+     * Returns the new bind address for a listener that was bound to {@code bound} and moves to {@code host}. A wildcard
+     * address is kept. A loopback address becomes localhost, unless {@code host} is itself loopback. In all other cases
+     * the result is {@code host}.
      */
     public static String movedHost(final String bound, final String host) {
         if (bound.matches("0\\.0\\.0\\.0|[0:]*:[0:]*")) {
@@ -65,8 +66,8 @@ public final class AdminEndpoint {
     }
 
     /**
-     * Returns an endpoint's port, or 0 (any free port) if the endpoint is invalid. The server reports that error
-     * itself.
+     * Returns an endpoint's port: the default server port if it is empty, or 0 (any free port) if it is invalid. The
+     * server reports that error itself.
      */
     private static int portOf(final String endpoint) {
         final String own = endpoint.isEmpty() ? Key.SERVER_ENDPOINT.defaultText() : endpoint;

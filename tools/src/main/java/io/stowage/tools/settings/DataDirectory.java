@@ -140,8 +140,9 @@ public final class DataDirectory {
     }
 
     /**
-     * Finds a file that the configuration names. The Debian package links {@code stowage.conf} to {@code /etc/stowage}, so a file that is not in the data
-     * directory may be beside the link's target.
+     * Resolves a configured file name in the data directory. If the file is not there, but is beside the target of a
+     * symlinked {@code stowage.conf}, returns that path instead; the Debian package links to {@code /etc/stowage}. The
+     * result need not exist.
      */
     public static Path file(final Path directory, final String name) {
         final Path own = directory.resolve(name);

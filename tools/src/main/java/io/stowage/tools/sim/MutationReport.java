@@ -39,7 +39,12 @@ final class MutationReport {
         this.steps = steps;
     }
 
-    /** Checks the faults in parallel, prints the results in the order of the fault list, and returns the exit code. */
+    /**
+     * Injects each fault into the engine in parallel simulations, and prints whether it was detected. Returns exit code
+     * 0 only if all were.
+     *
+     * @param shrinks whether to also reduce the first fault's failure to a minimal reproduction.
+     */
     int run(final List<Fault> faults, final int threads, final boolean shrinks) {
         final Progress progress = new Progress(terminal);
         try (ExecutorService executor = Executors.newFixedThreadPool(Math.min(threads, faults.size()))) {

@@ -39,7 +39,13 @@ final class SeedRuns {
         this.shouldContinue = shouldContinue;
     }
 
-    /** Runs simulations until the seeds are exhausted or a stop is requested. */
+    /**
+     * Runs simulations on worker threads until the seeds are exhausted, a stop is requested, or one throws, which is
+     * then reported as a {@link ToolException}.
+     *
+     * @param observer receives each result on the calling thread.
+     * @param between called there frequently, for progress output.
+     */
     void run(final int threads, final Consumer<SimulationResult> observer, final Runnable between) {
         working.set(threads);
         for (int i = 1; i <= threads; i++) {

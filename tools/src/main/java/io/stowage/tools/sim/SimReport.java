@@ -49,8 +49,8 @@ final class SimReport {
     }
 
     /**
-     * Runs one seed and returns the exit code. A randomly chosen seed is printed first, so that it is known even after
-     * a crash.
+     * Simulates one seed, prints the result and returns the exit code. If {@code isFresh}, the seed was chosen
+     * randomly, and text output prints it first so that it is known even after a crash.
      */
     int runOne(final long seed, final boolean isFresh) {
         if (isFresh && !json) {
@@ -77,8 +77,10 @@ final class SimReport {
     }
 
     /**
-     * Runs seeds in parallel until they are exhausted or the run is stopped, prints the totals, and returns the exit
-     * code.
+     * Simulates seeds in parallel until they are exhausted or {@code running} signals a stop, prints the totals, and
+     * returns the exit code.
+     *
+     * @param expected the number of seeds, for the progress bar, or {@link #TIME_LIMITED}.
      */
     int runMany(final Supplier<OptionalLong> seeds, final Running running, final int threads, final long expected) {
         final SimTotals totals = new SimTotals();

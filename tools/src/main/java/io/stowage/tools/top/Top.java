@@ -73,7 +73,10 @@ public final class Top extends ClientCommand {
         return Page.of(page.json(), style -> page.text(style, height));
     }
 
-    /** Takes a first status sample and waits one second, because rates need two samples. */
+    /**
+     * Returns a status sample taken before a one-second wait, so that the caller can compute rates from a second
+     * sample.
+     */
     private static ClusterStatus firstSample(final BlockingOperator operator) {
         final ClusterStatus status = operator.status();
         final long startNs = System.nanoTime();

@@ -200,8 +200,8 @@ public final class Import implements Runnable {
     }
 
     /**
-     * Throws if two lines register a chunk at the same address. The engine would treat that as a replaced disk, but in
-     * an import it is a mistake.
+     * Throws if line {@code number} registers a chunk at an address that is already in {@code registered}, and
+     * otherwise adds it there. The engine would treat a duplicate as a replaced disk, but in an import it is a mistake.
      */
     private void requireUnique(
             final int number, final JsonNode line, final JsonNode reply, final Map<String, String> registered) {

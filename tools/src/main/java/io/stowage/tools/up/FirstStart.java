@@ -30,8 +30,8 @@ final class FirstStart {
     }
 
     /**
-     * Sets {@code MIN_SPREAD} to {@code CHUNK} on a new cluster, because a single node could not otherwise hold a
-     * second replica.
+     * Lets the replicas of an extent share a node ({@code MIN_SPREAD = CHUNK}), so that a single machine can hold them
+     * all. Does nothing unless the cluster is new.
      */
     void allowOneNode() {
         if (fresh) {

@@ -9,9 +9,11 @@ final class Expectations {
     private Expectations() {}
 
     /**
-     * Removes the corrected fields from an {@code expect} line, in place.
+     * Removes from a scenario's {@code expect} line, in place, the fields whose released values have since been
+     * corrected.
      *
      * @param corrections the corrections, which name a field like {@code expected space segments}.
+     * @param command the preceding command, whose reply the line checks.
      * @return the line, or a comment line if no expectation remains.
      */
     static JsonNode without(final Corrections corrections, final String command, final JsonNode line) {

@@ -15,7 +15,7 @@ final class FactFileCheck implements CompatibilityCheck {
     private final Source current;
     private @Nullable InterfaceFacts facts;
 
-    /** Computes the facts of the current code. */
+    /** Describes one public interface of the current code, for comparison with a release. */
     @FunctionalInterface
     interface Source {
         InterfaceFacts facts() throws IOException;

@@ -21,7 +21,10 @@ final class InterfaceFacts {
 
     private final SortedMap<String, Set<String>> propertiesByName = new TreeMap<>();
 
-    /** Adds a name with the given properties, or adds the properties to an existing name. */
+    /**
+     * Adds an element of the public interface, such as an option, with the given properties. If {@code name} is already
+     * present, adds to its properties.
+     */
     void add(final String name, final String... properties) {
         propertiesByName.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(List.of(properties));
     }
@@ -56,7 +59,11 @@ final class InterfaceFacts {
         return lines;
     }
 
-    /** Returns a breaking change for each name that {@code current} lacks, or that has lost a property there. */
+    /**
+     * Returns a breaking change for each element of this interface description that {@code current} lacks, or that has
+     * lost a property there. Wider ranges and fewer required arguments are no loss. The parts of a missing element are
+     * not listed separately.
+     */
     List<BreakingChange> missingIn(final InterfaceFacts current) {
         final List<BreakingChange> missing = new ArrayList<>();
         propertiesByName.forEach((name, properties) -> {

@@ -12,7 +12,8 @@ final class JsonShape {
     private JsonShape() {}
 
     /**
-     * Adds a line for each field, with its path, as in {@code stowage status --json, field headroom[].pool: whole number}.
+     * Adds to {@code facts} the path and type of {@code value} and of each nested field, prefixed with {@code name}, as
+     * in {@code stowage status --json, field headroom[].pool: whole number}.
      */
     static void add(final InterfaceFacts facts, final String name, final JsonNode value) {
         add(facts, name, ", field ", value);

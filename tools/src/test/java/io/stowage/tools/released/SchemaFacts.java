@@ -95,8 +95,9 @@ record SchemaFacts(MessageSchema schema, InterfaceFacts facts) {
     }
 
     /**
-     * Returns a breaking change for each field added since the release without a newer {@code sinceVersion}. A decoder
-     * would read such a field beyond the end of an old message.
+     * Returns a breaking change for each field that was added to a message of {@code released} without a
+     * {@code sinceVersion} above that schema's version. A decoder would read such a field beyond the end of an old
+     * message.
      */
     List<BreakingChange> unversionedAdditionsSince(final MessageSchema released) {
         final List<BreakingChange> unversioned = new ArrayList<>();

@@ -9,7 +9,10 @@ final class Clusters {
 
     private Clusters() {}
 
-    /** Returns two zones with the same rack names, and chunks of 1, 2 and 4 TiB. A chunk's rank is its index. */
+    /**
+     * Returns a cluster of two zones that use the same rack names. Each chunk has its own node, and the chunk sizes
+     * cycle through 1, 2 and 4 TiB.
+     */
     static Cluster mixed(final int racksPerZone, final int chunksPerRack) {
         final List<Chunk> chunks = new ArrayList<>();
         for (int zone = 0; zone < 2; zone++) {

@@ -46,7 +46,7 @@ public final class ChartStyle {
 
     private ChartStyle() {}
 
-    /** Returns a policy's colour. */
+    /** Returns the chart colour of a placement policy, or grey for an unknown one. */
     public static Color color(final String policy) {
         return COLORS.getOrDefault(policy, OTHERS);
     }

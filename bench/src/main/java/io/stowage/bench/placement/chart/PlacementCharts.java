@@ -16,7 +16,10 @@ public final class PlacementCharts {
 
     private PlacementCharts() {}
 
-    /** Writes both charts to a directory. A policy that filled the cluster several times is shown with its best result. */
+    /**
+     * Writes SVG charts of garbage per decision and of fill evenness, each for the largest cluster measured. A chart
+     * without data is skipped. A policy that filled the cluster several times is shown with its best result.
+     */
     public static void write(final List<Timing> timings, final List<Filling> fillings, final Path directory) {
         final int timed = timings.stream().mapToInt(Timing::chunks).max().orElse(0);
         final Map<String, Double> garbage = new LinkedHashMap<>();

@@ -66,7 +66,7 @@ public final class CrushMap {
         }
     }
 
-    /** Returns the weight per TiB, halved until the root's weight fits. */
+    /** Returns the CRUSH weight per TiB: 1, halved until the cluster's total weight is at most {@link #MAX_WEIGHT}. */
     private static double scale(final Cluster cluster) {
         final double total = (double) cluster.totalBytes() / FleetShape.UNIT_BYTES;
         double scale = 1;

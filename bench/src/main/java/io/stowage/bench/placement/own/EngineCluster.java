@@ -74,7 +74,10 @@ final class EngineCluster implements AutoCloseable {
         return max;
     }
 
-    /** Sets each chunk's used bytes, in addition to reservations. */
+    /**
+     * Reports existing data of {@code bytes[i]} on the chunk with index i, replacing the previous call's. The
+     * benchmark's reservations count on top of it.
+     */
     void fill(final long[] bytes) {
         report(FILLER, ++fillVersion, bytes, count);
     }
@@ -107,7 +110,7 @@ final class EngineCluster implements AutoCloseable {
         fleet.configure(key, value);
     }
 
-    /** Excludes a chunk from placement, or includes it again. */
+    /** Excludes the chunk at {@code index} from placement if {@code on}, and otherwise includes it again. */
     void isolate(final int index, final boolean on) {
         local.require(local.isolate(fleet.as(0), ids[index], on));
     }
@@ -146,8 +149,10 @@ final class EngineCluster implements AutoCloseable {
     }
 
     /**
-     * Requests a rebuild destination for the segment on chunk index {@code lost}. Returns a chunk id, or 0 if there is
+     * Reserves a rebuild destination for a segment on chunk index {@code lost}. Returns a chunk id, or 0 if there is
      * none.
+     *
+     * @param others the chunk indexes of the extent's surviving segments.
      */
     int rebuild(final RequestShape shape, final int lost, final int[] others) {
         final ReserveForRepositionWriter request = local.reposition(fleet.as(WRITER), version, RepositionKind.RECOVER);

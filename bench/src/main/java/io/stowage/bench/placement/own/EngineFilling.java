@@ -135,7 +135,14 @@ public final class EngineFilling {
         }
     }
 
-    /** Relocates one replica, taking into account where the extent's other replicas are. */
+    /**
+     * Moves one replica off a removed chunk, taking the extent's surviving replicas into account. A refusal is counted
+     * as a failure.
+     *
+     * @param slot the replica's index among all replicas.
+     * @param existing a scratch array.
+     * @param isRemoved the removed chunks, by index.
+     */
     private void replace(final int slot, final int[] existing, final boolean[] isRemoved) {
         final int start = slot - slot % REPLICAS;
         int count = 0;
@@ -172,8 +179,10 @@ public final class EngineFilling {
     }
 
     /**
-     * Writes 1 % of the capacity. Returns the new chunks' share of those writes, divided by their share of the
-     * capacity.
+     * Reserves another 1% of the capacity. Returns the newly added chunks' share of those segments, divided by their
+     * share of the capacity.
+     *
+     * @param oldEnd the index of the first newly added chunk.
      */
     private double writeOn(final int oldEnd) {
         final int slotsBefore = sums.slots();

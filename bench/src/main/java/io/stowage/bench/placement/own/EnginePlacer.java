@@ -22,9 +22,9 @@ public final class EnginePlacer implements Placer {
     private int lost;
 
     /**
-     * Registers the site's nodes.
+     * Starts an engine with the nodes of the test cluster {@code site}.
      *
-     * @param keepsHeadroom whether to use the default headroom instead of none.
+     * @param keepsHeadroom whether new data must leave the default amount of free space, instead of none.
      */
     public EnginePlacer(final Site site, final boolean keepsHeadroom) {
         shape = site.parity() == 0

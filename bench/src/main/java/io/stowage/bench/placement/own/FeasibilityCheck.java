@@ -37,7 +37,10 @@ public final class FeasibilityCheck {
         indexOfId = new int[own.maxId() + 1];
     }
 
-    /** Checks several clusters, generated from consecutive seeds starting at {@code seed}. */
+    /**
+     * Sends random requests to {@code clusters} randomly filled clusters, and counts wrong refusals and invalid
+     * placements. The clusters are generated from consecutive seeds, starting at {@code seed}.
+     */
     public static Feasibility run(final int chunks, final int clusters, final long seed) {
         long requests = 0;
         long refused = 0;
@@ -75,7 +78,10 @@ public final class FeasibilityCheck {
         }
     }
 
-    /** Fills some chunks, and makes some unusable: isolated or being removed. */
+    /**
+     * Fills a random subset of the chunks completely and the others partly, then isolates or starts removing another
+     * random subset.
+     */
     private void disturb() {
         final int fullPercent = random.nextInt(100);
         final double unusableShare = random.nextDouble() * random.nextDouble();
@@ -116,8 +122,8 @@ public final class FeasibilityCheck {
     }
 
     /**
-     * Accounts for a grant, and counts rule violations. Each node has one chunk, so a repeated chunk is a repeated
-     * node.
+     * Subtracts the last reply's segments from the tracked free space, and counts each as a violation if its chunk is
+     * unusable, overfull or repeated. Each node has one chunk, so a repeated chunk is a repeated node.
      */
     private void take(final RequestShape shape) {
         for (int segment = 0; segment < locations.count(); segment++) {

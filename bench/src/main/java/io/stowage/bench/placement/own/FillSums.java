@@ -57,7 +57,9 @@ final class FillSums {
         zones += distinct(zoneOf, first, second, third);
     }
 
-    /** Records that the replica in {@code slot} moved to another chunk. */
+    /**
+     * Moves replica number {@code slot} to the chunk with index {@code to}, and updates both chunks' segment counts.
+     */
     void moved(final int slot, final int to) {
         segments[extents[slot]]--;
         segments[to]++;
@@ -78,7 +80,7 @@ final class FillSums {
         return used;
     }
 
-    /** Returns the chunk index of a replica. */
+    /** Returns the index of the chunk that holds replica number {@code slot}. */
     int chunkAt(final int slot) {
         return extents[slot];
     }
@@ -109,12 +111,12 @@ final class FillSums {
         return found;
     }
 
-    /** Returns the mean number of distinct zones per extent. */
+    /** Returns the mean number of distinct zones per extent as first placed, or 0 if there are no extents. */
     double zoneSpread() {
         return used == 0 ? 0 : (double) zones * REPLICAS / used;
     }
 
-    /** Returns the evenness of the remaining chunks with an index below {@code end}. */
+    /** Returns utilisation statistics of the chunks that have an index below {@code end} and have not been removed. */
     Evenness evenness(final int end) {
         final double[] utilisations = new double[end];
         int there = 0;

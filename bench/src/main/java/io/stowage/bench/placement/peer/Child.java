@@ -18,9 +18,9 @@ final class Child {
     private Child() {}
 
     /**
-     * Runs a program.
+     * Runs {@code command}, and returns its standard output.
      *
-     * @throws BenchException if it cannot be started, fails or takes too long.
+     * @throws BenchException if it cannot be started, exits with a nonzero status, or takes more than {@code seconds}.
      */
     static String run(final long seconds, final List<String> command) {
         return run(seconds, command, Path.of("."));
@@ -70,7 +70,9 @@ final class Child {
         return Path.of(command.getFirst()).getFileName().toString();
     }
 
-    /** Returns the last line of the output, truncated. It usually gives the cause of a failure. */
+    /**
+     * Returns the last line of the concatenated files, cut to 300 characters. It usually gives the cause of a failure.
+     */
     static String last(final Path... files) {
         final String printed =
                 Stream.of(files).map(Child::text).collect(Collectors.joining()).strip();

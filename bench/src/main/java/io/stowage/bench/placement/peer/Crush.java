@@ -45,7 +45,7 @@ public final class Crush implements TimedPolicy {
         this.tool = tool;
     }
 
-    /** Returns the policy, or null if {@code crushtool} is not on the PATH. */
+    /** Returns the CRUSH placement policy, or null if {@code crushtool} is not on the PATH. */
     public static @Nullable Crush find() {
         for (final String directory : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
             final Path tool = Path.of(directory, TOOL);
@@ -95,16 +95,17 @@ public final class Crush implements TimedPolicy {
                 Arrays.stream(ns).boxed().toList());
     }
 
-    /** Compiles the map, as a cluster would do once. */
+    /** Compiles the cluster's CRUSH map source into a binary file with {@code crushtool}. */
     void compile(final ClusterFiles files) {
         Child.run(SECONDS, List.of(tool.toString(), "-c", files.crushMap().toString(), "-o", compiled(files)));
     }
 
     /**
-     * Maps objects to devices, and returns the tool's output and run time.
+     * Maps objects to devices with {@code crushtool}, and returns its output and run time.
      *
-     * @param fullPercent the percentage of chunks that are full.
+     * @param fullPercent the percentage of chunks that are full, and so get weight 0.
      * @param objects the number of objects.
+     * @param show the {@code --show-...} option that selects the output.
      */
     Run run(final ClusterFiles files, final int fullPercent, final int objects, final String show) {
         final StringBuilder line = new StringBuilder("ulimit -s 65536 2>/dev/null\n")

@@ -19,7 +19,12 @@ public final class CrushFilling {
 
     private CrushFilling() {}
 
-    /** Maps enough objects to fill the given fraction of the capacity, and returns the evenness. */
+    /**
+     * Maps enough objects to fill the fraction {@code share} of the capacity, and returns how evenly the chunks are
+     * used.
+     *
+     * @param segmentsPerUnit the number of segments that fit in 1 TiB.
+     */
     public static Filling run(
             final Crush crush, final ClusterFiles files, final double share, final int segmentsPerUnit) {
         final Cluster cluster = files.cluster();

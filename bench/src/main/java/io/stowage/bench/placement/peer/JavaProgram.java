@@ -32,7 +32,10 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
         main = List.copyOf(main);
     }
 
-    /** Returns the named policy, timed by running this program with {@code more} arguments. */
+    /**
+     * Returns the placement policy {@code name}. Timing it launches this record's main class in a child JVM, with
+     * {@code more} before the standard arguments.
+     */
     public TimedPolicy policy(final String name, final String... more) {
         return new TimedPolicy() {
             @Override
@@ -54,7 +57,7 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
     }
 
     /**
-     * Starts the program for line-by-line requests.
+     * Launches the main class in a child JVM that answers requests line by line.
      *
      * @param errors the file for its standard error.
      */
@@ -62,7 +65,7 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
         return new PeerProcess(command(arguments), errors);
     }
 
-    /** Runs the program to completion, and parses its JSON output. */
+    /** Runs the main class to completion in a child JVM, and parses its JSON output as {@code type}. */
     <T> T run(final Class<T> type, final List<String> arguments) {
         return figures(Child.run(SECONDS, command(arguments)), type);
     }

@@ -18,7 +18,8 @@ public final class PeerBuild {
     private PeerBuild() {}
 
     /**
-     * Builds the module if it is out of date, and returns its class path.
+     * Returns the class path of {@code bench/peers}. Builds it first if it is out of date, unless {@code STOWAGE_BUILD}
+     * is {@code off}.
      *
      * @throws BenchException if the module is missing or its build fails.
      */

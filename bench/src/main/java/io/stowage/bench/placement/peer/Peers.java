@@ -19,9 +19,9 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     }
 
     /**
-     * Asks the program which policies it has.
+     * Runs {@code bench/peers} in a child JVM to list the HDFS and Ozone placement policies that it offers.
      *
-     * @throws BenchException if it does not run.
+     * @throws BenchException if that fails.
      */
     public static Peers of(final String classPath, final long seed) {
         final PeerList list =
@@ -42,8 +42,10 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     }
 
     /**
-     * Fills an empty cluster with one policy.
+     * Fills an empty cluster to the fraction {@code share} with the placement policy {@code peer}, in a child JVM, and
+     * returns how evenly the chunks are used.
      *
+     * @param segmentsPerUnit the number of segments that fit in 1 TiB.
      * @param refreshEvery the decisions between usage reports to the policy.
      * @throws BenchException if the measurement fails.
      */

@@ -85,7 +85,7 @@ public final class ModelPlacer implements Placer {
         used = usedBefore;
     }
 
-    /** Returns whether a node can accept a segment of the current extent. */
+    /** Returns whether a node is not lost, is not full, and has no segment of the extent being placed. */
     boolean accepts(final int node) {
         return !isExcluded[node] && node != lost && !isFull(node);
     }

@@ -9,7 +9,7 @@ public interface Placer extends AutoCloseable {
     void lose(int node);
 
     /**
-     * Finds a destination for a segment of the lost node.
+     * Reserves space on another node for an extent's segment on the lost node.
      *
      * @param extent the nodes of all the extent's segments, including the lost one.
      * @return false if there is no destination.

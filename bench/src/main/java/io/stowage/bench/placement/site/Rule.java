@@ -76,7 +76,7 @@ public enum Rule {
         return isStoppedByOne;
     }
 
-    /** Describes the rule's rebuild headroom. */
+    /** Returns a report label for how this rule keeps space free for rebuilds, such as "each stops when 95 % full". */
     public String headroom() {
         return (isStoppedByOne ? "all stop once one is " : "each stops when ") + FULL_PERCENT + " % full";
     }

@@ -26,7 +26,10 @@ public record Site(List<Integer> capacities, int zones, int data, int parity) {
         capacities = List.copyOf(capacities);
     }
 
-    /** Returns a random site with at least one more node than an extent needs, so that a lost node can be rebuilt. */
+    /**
+     * Returns a small random cluster with at least one more node than an extent needs, so that a lost node can be
+     * rebuilt.
+     */
     public static Site random(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int[] kind = KINDS[random.nextInt(KINDS.length)];
@@ -41,7 +44,7 @@ public record Site(List<Integer> capacities, int zones, int data, int parity) {
                 kind[1]);
     }
 
-    /** Returns a site of equal nodes for three replicas. */
+    /** Returns a one-zone cluster of equally large nodes, for extents with three replicas. */
     public static Site equal(final int nodes) {
         return new Site(Collections.nCopies(nodes, MAX_CAPACITY), 1, 3, 0);
     }

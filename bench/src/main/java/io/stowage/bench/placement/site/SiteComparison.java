@@ -23,13 +23,13 @@ public final class SiteComparison {
     private long lost;
     private long withoutPlace;
 
-    /** Starts a policy on an empty site. */
+    /** A factory that applies a placement policy to an empty test cluster. */
     @FunctionalInterface
     public interface Opener {
         /**
-         * Creates a placer for an empty site.
+         * Creates a placer for the empty test cluster {@code site}.
          *
-         * @param keepsHeadroom whether new data leaves rebuild headroom.
+         * @param keepsHeadroom whether new data must leave free space for rebuilds.
          */
         Placer open(Site site, boolean keepsHeadroom);
     }
@@ -39,9 +39,12 @@ public final class SiteComparison {
     }
 
     /**
-     * Measures one policy.
+     * Measures how much a placement policy fits on each test cluster in {@code sites}, and how much it can rebuild
+     * after each node's loss.
      *
-     * @param headroom a description of its rebuild headroom.
+     * @param policy the policy's name.
+     * @param headroom a label for how it keeps space free for rebuilds.
+     * @param opener creates its placers.
      */
     public static UnequalSites run(
             final String policy, final String headroom, final List<Site> sites, final Opener opener) {

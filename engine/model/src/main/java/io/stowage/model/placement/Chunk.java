@@ -45,14 +45,17 @@ public record Chunk(
     }
 
     /**
-     * Scales a capacity by the health score, for random sampling and load comparison. The hard rules use the unscaled
-     * capacity.
+     * Returns {@code capacityBytes} scaled down by the chunk's health score, so that placement picks a degraded disk
+     * less often. Space limits use the unscaled capacity.
      */
     public long weightedCapacity(final long capacityBytes) {
         return isDegraded() ? capacityBytes / FULL_SCORE * score : capacityBytes;
     }
 
-    /** Returns whether the chunk's state allows new segments. */
+    /**
+     * Returns whether the chunk is in use, healthy and not isolated, and so may receive new segments. Ignores free
+     * space.
+     */
     public boolean isReady() {
         return adminState == AdminState.IN_USE && health == Health.HEALTHY && isolation == Isolation.NONE;
     }

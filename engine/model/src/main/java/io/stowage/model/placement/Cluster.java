@@ -26,8 +26,8 @@ public record Cluster(Settings settings, SequencedMap<Integer, Chunk> chunks) {
     }
 
     /**
-     * Counts the segments that lie in a failure domain, given the chunk ID of each segment. Unregistered chunks are
-     * ignored.
+     * Counts the segments in the failure domain whose ID is {@code domain}. {@code placed} holds the chunk ID of each
+     * segment; unregistered chunks are ignored.
      */
     long segmentsIn(final List<Integer> placed, final Level level, final int domain) {
         long segments = 0;

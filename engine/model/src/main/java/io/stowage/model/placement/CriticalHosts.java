@@ -21,7 +21,10 @@ public final class CriticalHosts {
     private final Set<Integer> critical = new TreeSet<>();
     private final boolean isAnyCriticalHostAcceptable;
 
-    /** Finds the critical hosts from the cluster's state before the extent's first segment is placed. */
+    /**
+     * Finds the hosts that hold so much of the free space that the extent must use them, or space would be stranded.
+     * {@code cluster} is the state before the request's first segment is placed.
+     */
     public CriticalHosts(final Cluster cluster, final Request request) {
         this.cluster = cluster;
         this.request = request;
@@ -39,8 +42,8 @@ public final class CriticalHosts {
     }
 
     /**
-     * Returns whether the critical-host rule applies. It does not for an extent of one segment, or if strict spread has
-     * so few hosts that segments must share them.
+     * Returns whether the extent is steered to hosts whose free space would otherwise be stranded. False for an extent
+     * of one segment, and for a strict-spread request with fewer hosts than segments.
      */
     private boolean applies() {
         final long hosts = cluster.inPool(request.pool()).stream()
@@ -63,12 +66,13 @@ public final class CriticalHosts {
     }
 
     /**
-     * Narrows the feasible chunks to those on critical hosts that have no segment of the extent yet. A preferred chunk
-     * may take the first segment if one segment remains for each critical host.
+     * Narrows {@code feasible} to the chunks on critical hosts (those whose free space would otherwise be stranded)
+     * that hold none of the {@code placed} segments. Returns it unchanged if there are no such chunks, or if the first
+     * segment has a preferred chunk and enough segments remain for all critical hosts.
      *
      * <p>If there are enough critical hosts for all segments, any of them is acceptable. Otherwise the extent uses them
-     * one by one in an unspecified order, so the result is limited to the host of {@code chosen}, the chunk that the
-     * engine picked.
+     * one by one in an unspecified order, so if {@code chosen}, the engine's pick, is on one, the result is limited to
+     * that host.
      */
     public List<Chunk> among(final List<Chunk> feasible, final List<Integer> placed, final Chunk chosen) {
         final List<Chunk> needed = feasible.stream()

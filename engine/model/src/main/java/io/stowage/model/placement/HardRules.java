@@ -11,8 +11,9 @@ import java.util.stream.Stream;
  */
 public record HardRules(Cluster cluster, Request request) {
     /**
-     * Returns the chunks that satisfy all constraints. The chunk that lost a segment, whose disk may have been
-     * replaced, is returned for its rebuild only if no other chunk is feasible.
+     * Returns the chunks that may take the extent's next segment, given the chunk IDs of the segments already
+     * {@code placed}. For a rebuild, the chunk that lost the segment (its disk may have been replaced) is included only
+     * if no other chunk qualifies.
      */
     public List<Chunk> feasible(final List<Integer> placed) {
         final List<Chunk> feasible = cluster.chunks().values().stream()
@@ -29,13 +30,17 @@ public record HardRules(Cluster cluster, Request request) {
         return request.freeBytes(cluster, chunk) >= request.segmentBytes();
     }
 
-    /** Returns whether a chunk satisfies all rules except the space limits. */
+    /**
+     * Returns whether the chunk may take the extent's next segment, ignoring free space. {@code placed} holds the chunk
+     * IDs of the extent's segments so far.
+     */
     public boolean allows(final Chunk chunk, final List<Integer> placed) {
         return firstViolation(chunk, placed).isEmpty();
     }
 
     /**
-     * Describes the first rule that a chunk violates, ignoring space limits. Returns an empty string if there is none.
+     * Describes the first placement rule, other than a space limit, that bars the chunk from taking the next segment;
+     * empty if none does. {@code placed} holds the chunk IDs of the extent's segments so far.
      */
     public String firstViolation(final Chunk chunk, final List<Integer> placed) {
         if (!chunk.isReady()) {
@@ -74,9 +79,9 @@ public record HardRules(Cluster cluster, Request request) {
     }
 
     /**
-     * Returns the level at which strict spread requires an unused domain: zone while the pool has an unused one, then
-     * rack, then brick. All registered chunks of the pool count, regardless of state, space and tiers. Zones may be
-     * shared if a zone is preferred.
+     * Returns the largest of zone, rack and brick at which the pool has a domain without any {@code placed} segment;
+     * strict spread requires such a domain. Empty if there is none or the request is not strict. All registered chunks
+     * of the pool count, regardless of state, space and tiers. The zone level is skipped if a zone is preferred.
      */
     private Optional<Level> strictLevel(final List<Integer> placed) {
         if (!request.isStrict()) {
@@ -94,8 +99,8 @@ public record HardRules(Cluster cluster, Request request) {
     }
 
     /**
-     * Returns the chunk IDs of a largest set of further segments that can be placed. The request must be granted if the
-     * set is large enough.
+     * Returns the IDs of a largest set of chunks that can each take one more segment of the extent, beyond those
+     * already {@code placed}. The engine must grant the request if the set is large enough.
      */
     public List<Integer> mostSegments(final List<Integer> placed) {
         return mostSegments(

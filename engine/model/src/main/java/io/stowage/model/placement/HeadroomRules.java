@@ -31,7 +31,11 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
     /** The result of {@link #remainingBytes} when rebuild headroom is disabled. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
-    /** Returns the bytes that new data may still use; negative if the limit is exceeded. */
+    /**
+     * Returns the bytes that new data may still use without taking the space kept for rebuilds: negative if it already
+     * does, {@link #UNLIMITED} if none is kept. Of {@code widths}, the numbers of segments per extent in use, the most
+     * permissive applies.
+     */
     public long remainingBytes(final Set<Integer> widths) {
         final int kept = (int) cluster.settings().value(ConfigKey.REBUILD_HEADROOM);
         if (kept == 0) {
@@ -63,8 +67,8 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
     }
 
     /**
-     * Returns the bytes that fit on the hosts of one domain plus the {@code width - 1} largest other hosts. Without the
-     * domain, those hosts could hold no extent.
+     * Returns the segment bytes that fit on the hosts in {@code lost} plus the {@code width - 1} largest other hosts in
+     * {@code left}, which are too few to rebuild on. Both maps give capacity by host.
      */
     private static long beyondRebuild(final Map<Integer, Long> lost, final Map<Integer, Long> left, final int width) {
         final List<Long> hosts = new ArrayList<>(lost.values());
@@ -92,8 +96,8 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
     }
 
     /**
-     * Returns the allocated bytes that count against the limit. A copy in progress counts only at its source, and a
-     * chunk that has shrunk counts at most its capacity.
+     * Returns the allocated bytes of this pool and tier. A copy in progress counts only at its source, and a chunk that
+     * has shrunk counts at most its capacity.
      */
     public long allocatedBytes() {
         return cluster.inPool(pool).stream()
@@ -103,8 +107,8 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
     }
 
     /**
-     * Returns the largest share of capacity that may be kept free as headroom. Unless configured, it is 10 % for the
-     * loss of a chunk and 100 % for larger domains.
+     * Returns the largest share of capacity, in parts per million, that may be kept free for rebuilds. Unless
+     * configured, it is 10 % to cover the loss of a chunk and 100 % for larger domains.
      */
     public long maxHeadroomPpm() {
         final long configured = cluster.settings().value(ConfigKey.REBUILD_HEADROOM_MAX_PPM);

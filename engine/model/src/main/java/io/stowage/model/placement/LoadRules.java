@@ -27,8 +27,8 @@ public record LoadRules(Cluster cluster, Request request) {
     }
 
     /**
-     * Returns the chunk's running commands for a rebuild or temporary replica, which should be written soon; 0 for
-     * other requests.
+     * Returns the number of commands running on the chunk if the request is for a rebuild or temporary replica, which
+     * should avoid busy chunks; otherwise 0.
      */
     private int running(final Chunk chunk) {
         return request.protects() ? chunk.running() : 0;
@@ -52,8 +52,9 @@ public record LoadRules(Cluster cluster, Request request) {
     }
 
     /**
-     * Returns the larger of the fill ratio and the used share of the oversubscription limit. When space is scarce, this
-     * keeps sparse thin segments, which may grow, from accumulating on one chunk.
+     * Returns the larger of the chunk's fill ratio and the used share of its oversubscription limit, both including the
+     * new segment. When space is scarce, this keeps sparse thin segments, which may grow, from accumulating on one
+     * chunk.
      */
     private double promisedShare(final Chunk chunk) {
         final Space space = request.space(chunk);

@@ -14,8 +14,9 @@ import java.util.List;
  */
 public record LocalityRules(Cluster cluster, Request request, Chunk source, int node) {
     /**
-     * Returns the node's emptiest chunks that are not degraded and would stay at or below {@code LOCALITY_LOAD_PPM};
-     * none if the node already has a replica.
+     * Returns the best destinations for the replica on the node where its volume is attached: the emptiest of the
+     * permitted, non-degraded chunks that would stay at or below {@code LOCALITY_LOAD_PPM}. Empty if the node already
+     * has a replica.
      */
     public List<Chunk> localChunks() {
         if (isLocal() || hasLocalSibling()) {
@@ -42,9 +43,9 @@ public record LocalityRules(Cluster cluster, Request request, Chunk source, int 
     }
 
     /**
-     * Returns whether balance must leave the replica in place: it is the only one on the node where its volume is
-     * attached, its chunk is not degraded, and the move would take that chunk's fill ratio below
-     * {@code LOCALITY_LOAD_PPM + BALANCE_START_PPM}.
+     * Returns whether balancing must leave the replica in place. True only if all of these hold: it is the only replica
+     * on the node where its volume is attached; its chunk is not degraded; the move would take that chunk's fill ratio
+     * below {@code LOCALITY_LOAD_PPM + BALANCE_START_PPM}.
      */
     public boolean isKept() {
         final Settings settings = cluster.settings();

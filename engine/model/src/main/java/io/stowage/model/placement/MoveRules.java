@@ -38,9 +38,11 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
     }
 
     /**
-     * Returns the chunks that an evacuation must prefer to a destination that lowers the spread, from feature level 4.
-     * They are not degraded, preserve the spread, and stay below the high-water mark if that destination does. They are
-     * ready now, or are {@link Chunk#isTemporarilyUnavailable temporarily unavailable} while the source {@link #mayWait may wait}.
+     * Returns the chunks that an evacuation must prefer, from feature level 4, to {@code lowering}, a destination that
+     * worsens the spread over failure domains. Each can take the segment, is not degraded, preserves the spread, and
+     * stays below the high-water mark if {@code lowering} does. A
+     * {@link Chunk#isTemporarilyUnavailable temporarily unavailable} chunk qualifies only if the source
+     * {@link #mayWait may wait}.
      */
     public List<Chunk> preferredOver(final Chunk lowering) {
         final HardRules rules = new HardRules(cluster, request);

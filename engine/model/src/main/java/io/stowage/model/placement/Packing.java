@@ -7,9 +7,9 @@ final class Packing {
     private Packing() {}
 
     /**
-     * Returns the largest n for which the sizes, each capped at n, add up to at least {@code width * n}. The cap
-     * applies because a host holds at most one segment of each extent. The result has the unit of the sizes: segments
-     * or bytes.
+     * Returns how many extents of {@code width} segments fit on hosts of the given sizes, with at most one segment of
+     * an extent per host. This is the largest n for which the sizes, each capped at n, add up to at least
+     * {@code width * n}. The result has the unit of the sizes: segments or bytes.
      */
     static long extents(final Collection<Long> sizes, final int width) {
         long least = 0;

@@ -36,8 +36,8 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /**
-     * Returns whether a rebuilt segment skips all steps and goes to its preferred chunk. It does so however full that
-     * chunk is, if it is feasible and no other is better by zone or spread.
+     * Returns whether the request is a rebuild that goes straight to its preferred chunk. It does, however full that
+     * chunk is, if the chunk is in {@code feasible} and no other is better by zone or spread.
      */
     public boolean isRebuiltOnPreferredChunk(final List<Chunk> feasible) {
         return request.isReposition()
@@ -50,7 +50,10 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
         return spread(inPreferredZone(inBestFreeSpaceClass(feasible)));
     }
 
-    /** Step 1: keeps the chunks in the best free space class. */
+    /**
+     * Step 1: keeps the chunks where a whole extent fits within the high-water mark; if there are none, those where it
+     * fits at all; otherwise all chunks.
+     */
     public List<Chunk> inBestFreeSpaceClass(final List<Chunk> chunks) {
         return least(chunks, chunk -> freeSpaceClass(chunk).ordinal());
     }
@@ -67,8 +70,8 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
 
     /**
      * Step 2: keeps the chunks in the preferred zone until it has a majority of the segments (or one of two), and then
-     * those in other zones. If the preferred chunk is outside that zone, the first segment is placed outside too, so
-     * that the chunk can take it.
+     * those in other zones. If the preferred chunk is outside that zone and a segment is still due outside, that
+     * segment is placed first. Keeps all chunks if no zone is preferred or none would remain.
      */
     private List<Chunk> inPreferredZone(final List<Chunk> chunks) {
         final int zone = request.preferredZone();
@@ -92,8 +95,9 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /**
-     * Step 3: keeps the chunks in unused domains, at the largest level that has a domain without a segment of the
-     * extent. Of these, keeps those whose parent domain has the fewest segments.
+     * Step 3: keeps the chunks in failure domains without a segment of the extent, at the largest level where there are
+     * such chunks. Of these, keeps those whose parent domain has the fewest segments. Keeps all if every chunk has a
+     * segment.
      */
     List<Chunk> spread(final List<Chunk> chunks) {
         for (final Level level : List.of(Level.ZONE, Level.RACK, Level.BRICK, Level.NODE, Level.CHUNK)) {
@@ -110,8 +114,8 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /**
-     * Step 4: returns whether the preferred chunk gets the first segment. It must still be among the best, not
-     * degraded, and not too full.
+     * Step 4: returns whether the preferred chunk gets the next segment. That must be the request's first segment, and
+     * the chunk must be in {@code best}, not be degraded, and stay at or below {@code LOCALITY_LOAD_PPM}.
      */
     public boolean mustTakePreferred(final List<Chunk> best) {
         return request.isFirst(placed)

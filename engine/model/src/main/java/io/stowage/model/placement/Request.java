@@ -48,7 +48,9 @@ public record Request(
         return new LimitRules(cluster.settings(), kind, protects, isReposition).freeBytes(space(chunk));
     }
 
-    /** Returns whether the next segment is the first that this request places. */
+    /**
+     * Returns whether the request has placed no segment yet: {@code placed} holds only the extent's existing segments.
+     */
     public boolean isFirst(final List<Integer> placed) {
         return placed.size() == existing.size();
     }

@@ -55,8 +55,8 @@ public record Amount(long segments, long bytes, long rxSegments, long rxBytes, l
     }
 
     /**
-     * Returns whether this is a valid row: nothing is negative, and each segment count is zero exactly if its bytes
-     * are.
+     * Returns whether, for stored segments and for incoming copies, count and bytes are either both zero or both
+     * positive.
      */
     public boolean isValid() {
         return !isNegative() && (segments == 0) == (bytes == 0) && (rxSegments == 0) == (rxBytes == 0);

@@ -36,8 +36,8 @@ final class Ledger {
     }
 
     /**
-     * Records a connection. If the extent manager has restarted, its earlier reservations move to the lowest possible
-     * space versions, so that its next report replaces them regardless of that report's version.
+     * Handles a connection of the extent manager. If {@code newIncarnation} is higher than before, it has restarted,
+     * and its reservations are renumbered so that its next space report replaces them all. Otherwise does nothing.
      */
     void connected(final long newIncarnation) {
         if (newIncarnation > incarnation) {
@@ -49,8 +49,8 @@ final class Ledger {
     }
 
     /**
-     * Removes all reservations made under a lower space version (the extent manager's report counter), and returns
-     * their sums.
+     * Removes the reservations made while the extent manager's report counter was below {@code version}, and returns
+     * their sums by chunk and space class.
      */
     Map<RowKey, Amount> dropBelow(final long version) {
         final NavigableMap<Long, Map<RowKey, Amount>> below = pending.headMap(version, false);

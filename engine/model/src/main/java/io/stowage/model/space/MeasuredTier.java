@@ -39,8 +39,8 @@ final class MeasuredTier {
     }
 
     /**
-     * Handles a keepalive that omits this tier. No measurement will follow, so the thin bytes are capped at what the
-     * extent managers report.
+     * Handles a keepalive that omits this tier. No measurement will follow, so the priority's thin-provisioned usage is
+     * capped at {@code reportedBytes}, the total that the extent managers report.
      */
     void onOmitted(final Priority priority, final long reportedBytes) {
         final int at = priority.value();

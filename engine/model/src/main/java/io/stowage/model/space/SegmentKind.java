@@ -10,7 +10,10 @@ public record SegmentKind(Tier tier, Provision provision, Priority priority) {
         return provision == Provision.THIN;
     }
 
-    /** Returns whether the limit on prioritized data applies, which it does only on the PERFORMANCE tier. */
+    /**
+     * Returns whether the segment counts against the limit on prioritized data: it is both PRIORITIZED and on the
+     * PERFORMANCE tier.
+     */
     public boolean hasPrioritizedLimit() {
         return tier == Tier.PERFORMANCE && priority == Priority.PRIORITIZED;
     }

@@ -45,7 +45,7 @@ public final class SpaceModel {
         return new Settings(settings);
     }
 
-    /** Applies a chunk's keepalive. */
+    /** Updates a chunk's offered tiers, capacities and measured thin usage from its keepalive. */
     public void keepAlive(final KeepAlive keepAlive) {
         for (final Tier tier : TIERS) {
             final MeasuredTier measuredTier = measuredTier(keepAlive.chunk(), tier);
@@ -67,19 +67,25 @@ public final class SpaceModel {
                 total, Math.min(reading.failed(), total), reading.thinUsedNormal(), reading.thinUsedPrioritized());
     }
 
-    /** Records that an extent manager connected. */
+    /**
+     * Handles a connection of extent manager {@code em}. A higher {@code incarnation} means that it restarted, so its
+     * next space report will replace all its earlier reservations.
+     */
     public void connected(final int em, final long incarnation) {
         ledger(em).connected(incarnation);
     }
 
-    /** Records a granted reservation. */
+    /**
+     * Counts {@code amount} as reserved by extent manager {@code em} until it is released, or replaced by a space
+     * report numbered higher than {@code version}.
+     */
     public void reserve(final int em, final long version, final RowKey key, final Amount amount) {
         add(ledger(em).pending(version), key, amount);
         add(pending, key, amount);
     }
 
     /**
-     * Releases reserved space.
+     * Releases space that extent manager {@code em} reserved while its report counter was {@code version}.
      *
      * @param amount the positive amount to release.
      * @throws IllegalStateException if less was reserved.
@@ -95,7 +101,10 @@ public final class SpaceModel {
         add(pending, key, Amount.NONE.minus(amount));
     }
 
-    /** Applies a space report, and returns the IDs of the chunks whose figures may have changed. */
+    /**
+     * Replaces the reported usage of extent manager {@code em} with {@code rows}, and drops its reservations made under
+     * a report number below {@code version}. Returns the IDs of the chunks whose figures may have changed.
+     */
     public Set<Integer> report(final int em, final long version, final Map<RowKey, Amount> rows) {
         final Ledger ledger = ledger(em);
         final Map<RowKey, Amount> old = new HashMap<>(ledger.reported());
@@ -165,7 +174,7 @@ public final class SpaceModel {
     }
 
     /**
-     * Checks the running sums by recomputing them from the rows.
+     * Checks the running totals by recomputing them from each extent manager's report and reservations.
      *
      * @throws IllegalStateException if they differ.
      */
@@ -181,12 +190,15 @@ public final class SpaceModel {
         }
     }
 
-    /** Returns the rows of an extent manager's last report, with later deltas applied. */
+    /** Returns a read-only view of an extent manager's last reported usage, with later corrections applied. */
     public Map<RowKey, Amount> reported(final int em) {
         return Collections.unmodifiableMap(ledger(em).reported());
     }
 
-    /** Returns an extent manager's reservations that no report covers yet, by space version. */
+    /**
+     * Returns a read-only view of an extent manager's reservations that no space report covers yet, keyed by the value
+     * of its report counter when they were made.
+     */
     public Map<Long, Map<RowKey, Amount>> pending(final int em) {
         return Collections.unmodifiableMap(ledger(em).pending());
     }
@@ -246,9 +258,12 @@ public final class SpaceModel {
     }
 
     /**
-     * Returns the bytes of segments that may have come into use with a report. These are the covered reservations and
-     * prefetched placements that are not held as prefetched now, finished incoming copies, and thick segments that may
-     * have become thin; or the growth in reported bytes, if that is larger.
+     * Returns an upper bound on the bytes that came into use between the space reports {@code old} and {@code now}. It
+     * is the larger of the growth in reported bytes and the sum of: reserved or prefetched bytes that are no longer so,
+     * finished incoming copies, and {@code madeThin}.
+     *
+     * @param dropped the reservations that the new report replaces.
+     * @param madeThin the bytes of thick segments that may have become thin.
      */
     private static long liveAfterReport(final Amount old, final Amount dropped, final Amount now, final long madeThin) {
         final long rxEnded = Math.max(0, old.rxBytes() + dropped.rxBytes() - now.rxBytes());

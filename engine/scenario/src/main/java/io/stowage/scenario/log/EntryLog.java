@@ -28,9 +28,10 @@ public final class EntryLog {
     }
 
     /**
-     * Appends an entry, copying its frame.
+     * Appends an entry with a copy of the frame, and returns it. Beyond the size limit, the position still advances but
+     * all entries are discarded.
      *
-     * @param sessionId the sender's session; 0 for the host.
+     * @param sessionId the sender's session; 0 for the server itself.
      * @param length the frame's length in bytes, from offset 0.
      */
     public LogEntry append(final long timestampMs, final long sessionId, final DirectBuffer frame, final int length) {

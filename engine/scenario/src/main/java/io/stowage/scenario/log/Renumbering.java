@@ -15,8 +15,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Closes the gaps in the positions of a log from which entries were removed. A keepalive's fence is a position too, and
- * becomes the new position of the last remaining entry at or before it.
+ * Closes the gaps in the positions of a log from which entries were removed. The log position that a keepalive echoes
+ * (its fence) becomes the new position of the last remaining entry at or before it.
  */
 public final class Renumbering {
     private static final int FENCE_OFFSET =
@@ -45,8 +45,8 @@ public final class Renumbering {
     }
 
     /**
-     * Returns the keepalive frame with its fence (the log position that it echoes) mapped to the new positions. A fence
-     * outside the log so far is left unchanged.
+     * Returns the keepalive frame with the log position that it echoes (its fence) translated by {@code moved}, a map
+     * from old to new positions. A fence outside the map's range is left unchanged. Does not modify {@code frame}.
      */
     private static DirectBuffer withRemappedFence(final DirectBuffer frame, final NavigableMap<Long, Long> moved) {
         final long fence = new KeepAliveDecoder()

@@ -143,8 +143,8 @@ public final class Settings {
     }
 
     /**
-     * Returns a copy with all network listeners disabled and a private media driver, for a server that is embedded in a
-     * command and has no other clients.
+     * Returns a copy that disables all network listeners and uses a private media driver, for a server that is embedded
+     * in a command and has no other clients.
      */
     public Settings withoutListeners() {
         final Map<Key, @Nullable String> closed = new EnumMap<>(Key.class);

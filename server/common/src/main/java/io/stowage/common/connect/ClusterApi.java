@@ -78,10 +78,10 @@ public final class ClusterApi {
     }
 
     /**
-     * Queries all listed servers for the members that they can reach. Returns the first result that has a leader, or
+     * Asks all listed servers in parallel which members they can reach. Returns the first result that has a leader, or
      * else the one with the most running members.
      *
-     * @throws NoAnswerException if no server responds.
+     * @throws NoAnswerException if no server provides a result.
      */
     MemberCensus census() {
         final List<CompletableFuture<MemberCensus>> pending = endpoints.stream()
@@ -172,8 +172,8 @@ public final class ClusterApi {
     }
 
     /**
-     * Sends a request to the leader, trying the listed servers in turn. Redirects are not followed, so credentials go
-     * only to configured endpoints.
+     * Sends a request to the leader. The listed servers are tried in turn until one succeeds; later calls use only that
+     * one. Redirects are not followed, so credentials go only to configured endpoints.
      */
     private Response sendToLeader(final String method, final String route, final @Nullable String query) {
         final List<String> failures = new ArrayList<>();

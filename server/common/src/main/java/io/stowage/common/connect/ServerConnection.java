@@ -117,8 +117,8 @@ public final class ServerConnection implements AutoCloseable {
     }
 
     /**
-     * Determines which members are running, which takes seconds if one is not. Over TLS, a member does this for the
-     * client.
+     * Determines which cluster members are running, which takes seconds if one is not. Over TLS, a member does this for
+     * the client. The result is empty for a standalone server.
      *
      * @param hosts the current hosts of members that have moved, by member ID; used only over Aeron.
      * @throws NoAnswerException over TLS, if no member responds.

@@ -150,8 +150,8 @@ public final class ChoiceExplanation {
     }
 
     /**
-     * Orders candidates as the engine does: by running commands (only for rebuilds and temporary replicas), then share
-     * of prioritized data, then load.
+     * Orders candidate chunks as the engine does, lowest first: by running commands if {@code protects} is true (for
+     * rebuilds and temporary replicas), then by share of prioritized data, then by load.
      */
     private static Comparator<Candidate> order(final boolean protects) {
         return Comparator.<Candidate>comparingInt(each -> protects ? each.running() : 0)

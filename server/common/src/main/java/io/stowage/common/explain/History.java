@@ -50,7 +50,10 @@ public final class History {
         }
     }
 
-    /** Replays the journal up to the reservation at a position. Throws {@link ToolException} if there is none there. */
+    /**
+     * Returns the space reservation request at a log position, with an engine replayed to just before it. Throws
+     * {@link ToolException} if there is no such request.
+     */
     public Moment at(final long position) {
         final long oldest = JournalDirectory.oldestState(directory);
         if (position <= oldest) {

@@ -53,7 +53,8 @@ public final class LastRefusals {
     }
 
     /**
-     * Searches a data directory's journal. It only reads, so the server may be running.
+     * Finds the most recently refused space reservations in a data directory's journal. It only reads, so the server
+     * may be running.
      *
      * @throws ToolException if there is no journal, or the replay takes too long.
      */
@@ -153,7 +154,7 @@ public final class LastRefusals {
         }
     }
 
-    /** Reads the first refusal out of a reply. */
+    /** Records the result and index of the first refused item in a reservation reply, ignoring NO_SLOT. */
     private static final class Outcome implements ReplySink {
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
         private final ReserveForAllocationReplyDecoder allocation = new ReserveForAllocationReplyDecoder();

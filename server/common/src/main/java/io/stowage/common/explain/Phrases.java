@@ -139,7 +139,7 @@ public final class Phrases {
     }
 
     /**
-     * Describes how much data could be rebuilt after losing the largest failure domain, as in
+     * Describes how much of the largest failure domain's data could be rebuilt if it were lost, as in
      * {@code ; if chunk 7 is lost, all of it can be rebuilt}. Empty if nothing is stored.
      */
     public static String loss(final Headroom headroom) {

@@ -288,8 +288,8 @@ public final class Remedies {
     }
 
     /**
-     * Suggests adding a chunk to an existing zone, and returns whether that helps. A zone without an eligible chunk
-     * needs a chunk, and not a new zone.
+     * Suggests adding one chunk of {@code bytes} to an existing zone other than that of {@code reference}, if the
+     * request would then be granted. Returns whether it found such a zone.
      */
     private boolean moreInAZone(final @Nullable Place reference, final long bytes) {
         for (final String each : explanation.zones()) {
@@ -322,7 +322,10 @@ public final class Remedies {
                 : item.extents().getLast().lowestLevel();
     }
 
-    /** Returns the smallest count up to {@code MAX_CHUNKS} that satisfies the predicate, or 0 if none does. */
+    /**
+     * Returns the smallest count from 1 to {@code MAX_CHUNKS} that satisfies the monotonic predicate, or 0 if none
+     * does.
+     */
     private static int fewest(final IntPredicate helps) {
         int high = 1;
         while (!helps.test(high)) {

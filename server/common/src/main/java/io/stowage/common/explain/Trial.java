@@ -40,7 +40,10 @@ public final class Trial implements AutoCloseable {
     private final JournalEntry entry;
     private boolean isUnchanged;
 
-    /** Copies the state of an engine that has applied everything before the entry. */
+    /**
+     * Creates a what-if trial of the refused request {@code entry}. It copies the state of {@code before}, which has
+     * applied all earlier entries.
+     */
     public Trial(final Engine before, final Limits limits, final JournalEntry entry) {
         this.entry = entry;
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -53,7 +56,10 @@ public final class Trial implements AutoCloseable {
         copy = new LocalEngine(new Engine(limits), entry.timestampMs());
     }
 
-    /** Returns whether an item is granted in full after {@code change} has been applied to the cluster. */
+    /**
+     * Returns whether the request's item at index {@code item} is granted in full after {@code change} has been applied
+     * to a fresh copy of the cluster state.
+     */
     boolean grantsAfter(final Consumer<Trial> change, final Explanation refused, final int item) {
         restore();
         isUnchanged = false;
@@ -61,7 +67,10 @@ public final class Trial implements AutoCloseable {
         return isGranted(entry.frame(), item);
     }
 
-    /** Returns whether an item is granted in full if it is replaced by {@code instead}. */
+    /**
+     * Reruns the refused request on a copy of the state, with {@code instead} as its item at index {@code item}, and
+     * returns whether that item is granted in full.
+     */
     boolean grants(final Asked instead, final Explanation refused, final int item) {
         restore();
         final List<Asked> items = new ArrayList<>();

@@ -53,7 +53,11 @@ public final class UnusableChunks {
         };
     }
 
-    /** Summarises the causes, as in {@code no chunk is usable: 2 are lost, 1 is in maintenance}. */
+    /**
+     * Summarises why no chunk of the pool accepts new data, as in
+     * {@code no chunk is usable: 2 are lost, 1 is in maintenance}. {@code registered} is the number of chunks in the
+     * whole cluster.
+     */
     public String why(final long registered) {
         if (registered == 0) {
             return "no chunk is usable: none is registered";
@@ -71,7 +75,10 @@ public final class UnusableChunks {
                         .collect(Collectors.joining(", "));
     }
 
-    /** Returns advice on how to make a chunk usable. */
+    /**
+     * Returns advice on how to get a chunk that accepts new data. {@code registered} is the number of chunks in the
+     * whole cluster.
+     */
     public String remedy(final long registered) {
         if (registered == 0) {
             return "start 'stowage agent' on the storage nodes";

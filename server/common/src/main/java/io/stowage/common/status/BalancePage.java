@@ -60,7 +60,10 @@ public final class BalancePage {
                 + (status.paused() ? "; balance is paused" : "");
     }
 
-    /** Describes the progress of a balance run, with the estimated time left if it is running. */
+    /**
+     * Describes the bytes that rebalancing has moved and has yet to move, with the estimated time left if it is
+     * running.
+     */
     static String progress(final BalanceRow row) {
         return MoveText.progress(row.movedBytes(), row.toMoveBytes() + row.underWayBytes())
                 + (row.state() == BalanceState.RUNNING

@@ -108,8 +108,8 @@ public final class DrainAssessment {
     }
 
     /**
-     * Returns the lower estimate of the time left, or 0 if it is unknown. Pools drain in parallel, so the slowest
-     * determines it.
+     * Returns the lower estimate of the drain's remaining time, or 0 if it is unknown or the drain is infeasible. Pools
+     * drain in parallel, so the slowest determines it.
      */
     public long soonestMs() {
         return latestMs() == 0
@@ -117,7 +117,7 @@ public final class DrainAssessment {
                 : rows.stream().mapToLong(DrainRow::soonestMs).max().orElse(0);
     }
 
-    /** Returns the upper estimate of the time left, or 0 if it is unknown. */
+    /** Returns the upper estimate of the drain's remaining time, or 0 if it is unknown or the drain is infeasible. */
     public long latestMs() {
         return shortfall.isPresent() || rows.stream().anyMatch(row -> row.leftBytes() > 0 && row.latestMs() == 0)
                 ? 0

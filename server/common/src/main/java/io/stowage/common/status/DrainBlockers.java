@@ -72,8 +72,8 @@ public final class DrainBlockers {
     }
 
     /**
-     * Returns a remedy for each blocker that will not clear by itself. A line's text stays the same while its cause
-     * lasts.
+     * Returns a line of advice for each extent manager that blocks the drain for a reason that will not clear by
+     * itself. A line's text stays the same while its cause lasts.
      */
     public List<String> remedies() {
         return blockers()

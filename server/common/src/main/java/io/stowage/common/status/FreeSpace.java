@@ -47,8 +47,8 @@ public record FreeSpace(String amount, String redundancy) {
     }
 
     /**
-     * Formats a size rounded down to the printed precision: a tenth of the unit, or a whole unit from 100 units
-     * upwards.
+     * Formats a size, rounded down to one decimal of its binary unit (as in 34.5 GiB), or to a whole number if that is
+     * 100 or more.
      */
     static String roundedDown(final long bytes) {
         final long unit = 1L << ((63 - Long.numberOfLeadingZeros(bytes | 1)) / 10 * 10);

@@ -70,8 +70,8 @@ public final class HeadroomText {
     }
 
     /**
-     * Lists how many failure domains of each level the free space could rebuild, largest level first, such as
-     * {@code 1 rack} and {@code 7 nodes}.
+     * Lists how many lost failure domains of each level the free space could rebuild, largest level first, such as
+     * {@code 1 rack} and {@code 7 nodes}. Levels with a count of 0 are omitted.
      */
     static List<String> losableDomains(final HeadroomRow row) {
         final List<String> domains = new ArrayList<>();
@@ -105,7 +105,10 @@ public final class HeadroomText {
                         + " too few are left for the widest extent, or too little free space";
     }
 
-    /** Returns a suffix which clarifies that a count above 1 means successive failures, not simultaneous ones. */
+    /**
+     * Returns ", each rebuilt before the next fails" if the free space can rebuild more than one lost chunk; otherwise
+     * an empty string.
+     */
     static String oneAtATimeSuffix(final int losableChunks) {
         return losableChunks > 1 ? ", each rebuilt before the next fails" : "";
     }

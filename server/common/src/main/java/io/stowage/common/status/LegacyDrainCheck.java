@@ -62,7 +62,10 @@ final class LegacyDrainCheck {
                         + Text.bytes(heldBytes - limitBytes));
     }
 
-    /** Returns the fill limit for destination chunks, which is higher for rebuilds than for moves. */
+    /**
+     * Returns how full a drain may fill its destination chunks, in parts per million. The higher limit for rebuilds
+     * applies if all drained chunks in {@code rows} are disconnected or lost.
+     */
     private long limitPpm(final List<SpaceRow> rows) {
         final List<SpaceRow> moved = rows.stream()
                 .filter(row ->

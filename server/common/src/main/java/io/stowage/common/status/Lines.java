@@ -41,7 +41,7 @@ public final class Lines {
         return this;
     }
 
-    /** Adds a blank line, unless the text is still empty. */
+    /** Adds a blank line, unless no line has been added yet. */
     public Lines gap() {
         return lines.isEmpty() ? this : verbatim("");
     }

@@ -103,8 +103,8 @@ public final class PoolAfterRemoval {
     }
 
     /**
-     * Returns the bytes that new data could fill if the remaining chunks were empty; 0 if there are too few nodes for
-     * an extent.
+     * Returns the raw bytes that new data could fill if the remaining chunks were empty; 0 if an extent of
+     * {@code widest} segments cannot be placed on them.
      */
     private long fillable(final Tier tier, final int widest) {
         final HeadroomRow headroom = headroom(tier, widest, Map.of());

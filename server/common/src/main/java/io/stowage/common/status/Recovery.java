@@ -82,7 +82,7 @@ public record Recovery(
 
     /**
      * Returns the lower estimate of the rebuild time left, assuming that every healthy chunk always runs its maximum
-     * number of copies; 0 if unknown.
+     * number of copies; 0 if unknown or nothing is missing.
      */
     long leastMs() {
         return slots == 0 || missing() == 0
@@ -91,8 +91,9 @@ public record Recovery(
     }
 
     /**
-     * Returns the upper estimate of the time left; 0 if unknown. It adds the time of one copy, because the last copies
-     * may start only when the others end.
+     * Returns the upper estimate of the rebuild time left; 0 if unknown or nothing is missing. It is the lower estimate
+     * times {@code WORST_CASE_FACTOR}, plus the time of one segment copy, because the last copies may start only when
+     * the others end.
      */
     long mostMs() {
         return leastMs() == 0 ? 0 : Math.round(WORST_CASE_FACTOR * leastMs()) + steering.repositionMs();

@@ -145,7 +145,10 @@ public final class Rows {
                 "capabilities", c.capabilities());
     }
 
-    /** Converts a chunk. For an unresponsive one, adds when it will become LOST and why that is delayed, if it is. */
+    /**
+     * Converts a chunk to JSON. For an unresponsive one, adds when it will become LOST and why that is delayed, if it
+     * is.
+     */
     public static Map<String, @Nullable Object> chunk(final ChunkRow c, final @Nullable SilentChunk unresponsive) {
         final Map<String, @Nullable Object> row = chunk(c);
         if (unresponsive != null) {

@@ -188,8 +188,8 @@ public final class StatusPage {
     }
 
     /**
-     * Adds lines on each tier's fill and data movement, and on how many extents have a replica on the node that uses
-     * them. Adds none for a cluster without a PERFORMANCE tier or attached volumes.
+     * Adds a line on fill and data movement for each tier of the pools that have a PERFORMANCE tier. Then, for each
+     * tier with attached volumes, adds a line on how many extents have a replica on the node that uses them.
      */
     private static void addTiers(final List<String> lines, final List<TierState> tiers) {
         for (final TierState tier : tiers) {
@@ -212,12 +212,18 @@ public final class StatusPage {
                         + SurvivalText.statement(pool)));
     }
 
-    /** Returns a prefix that names the pool and tier, or an empty string if the cluster has only one. */
+    /**
+     * Returns a prefix that names the pool and tier, or an empty string if {@code count}, the number of pool tiers
+     * listed, is at most 1.
+     */
     public static String label(final String pool, final Tier tier, final int count) {
         return count > 1 ? "pool " + pool + ", " + tier + ": " : "";
     }
 
-    /** Summarises the chunk counts by state, omitting abnormal states that no chunk is in. */
+    /**
+     * Summarises the chunk counts by state, omitting abnormal states that no chunk is in. {@code maintained} is the
+     * number of chunks on nodes in maintenance.
+     */
     private static String chunks(final ClusterStatus s, final int maintained) {
         return Text.count(s.chunks()) + ": " + Text.count(s.healthy()) + " healthy, " + Text.count(s.eligible())
                 + " in service" + countIfAny(s.disconnected(), "disconnected") + countIfAny(s.lost(), "lost")

@@ -79,8 +79,8 @@ public record Usage(
     }
 
     /**
-     * Summarises the group's abnormal states, as in {@code 2 LOST, 1 REMOVING}, or returns {@code HEALTHY} if there are
-     * none.
+     * Summarises the chunks' abnormal states, as in {@code 2 LOST, 1 REMOVING}. Returns {@code HEALTHY} if there are
+     * none, and a dash if there are no chunks.
      */
     public String state() {
         final String abnormal = states.entrySet().stream()

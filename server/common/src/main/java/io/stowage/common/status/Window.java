@@ -35,7 +35,10 @@ public record Window(int startMinute, int endMinute, int days, int offsetMinutes
         return startMinute == endMinute && days == 0;
     }
 
-    /** Returns a copy with the UTC offset that the time zone has at the given instant. */
+    /**
+     * Returns a window with the same clock times and days, and the UTC offset that the time zone has at {@code now}. A
+     * window that is always open stays in UTC.
+     */
     public Window in(final ZoneId zone, final Instant now) {
         return isAlways()
                 ? ALWAYS

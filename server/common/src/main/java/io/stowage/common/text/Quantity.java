@@ -118,7 +118,9 @@ public enum Quantity {
 
     /**
      * Parses a number in which a comma or point may be a decimal or a thousands separator. An ambiguous comma, as in
-     * "1,500 GiB", is refused.
+     * "1,500 GiB", is refused if the unit is larger than the default one.
+     *
+     * @param size the size of the number's unit; the result is not multiplied by it.
      */
     private BigDecimal number(final String written, final long size) {
         final boolean isCounted = size <= sizeOf(defaultUnit);

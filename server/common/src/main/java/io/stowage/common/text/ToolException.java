@@ -4,8 +4,8 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that a command failed, and makes the program exit with status 1. The message is one line with the problem and
- * a remedy.
+ * Signals that a command failed, and makes the {@code stowage} process exit with status 1. The message is one line with
+ * the problem and a remedy.
  */
 public class ToolException extends RuntimeException {
     @Serial

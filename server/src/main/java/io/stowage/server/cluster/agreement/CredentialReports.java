@@ -62,8 +62,9 @@ public final class CredentialReports {
     }
 
     /**
-     * Publishes the status of this member's certificates and secrets if it has changed or a warning is due again. Sends
-     * nothing below feature level 4, where the leader may not know the message.
+     * Sends the status of this member's certificates and secrets to the replicated log if it has changed, and every 30
+     * seconds while there is a problem. Sends nothing in a one-member cluster, or below feature level 4, where the
+     * leader may not know the message.
      */
     public void work(final long nowNs) {
         if (nowNs - nextCheckNs < 0) {
@@ -109,7 +110,10 @@ public final class CredentialReports {
         replies.accept(session, correlationId, engine.position());
     }
 
-    /** Adds this member's own authentication faults, and those that the others have recently reported. */
+    /**
+     * Adds to {@code faults} this member's own authentication problems, and the certificate and secret problems that
+     * other members have reported in the last 90 seconds.
+     */
     public void addTo(final Troubles faults) {
         monitor.addFaults(faults, senderOf(ownIndex));
         for (int i = 0; i < reported.length; i++) {
@@ -123,7 +127,10 @@ public final class CredentialReports {
         return Secrets.senderOf(ctx.members().members().get(index).id());
     }
 
-    /** Returns the age of a member's report as an absolute value, because log time may go back with a new leader. */
+    /**
+     * Returns the age of the last credential report of the member at {@code index}. It is an absolute value, because
+     * log time may go back with a new leader.
+     */
     private long ageMs(final int index) {
         return Math.abs(engine.timestampMs() - reportedAtMs[index]);
     }

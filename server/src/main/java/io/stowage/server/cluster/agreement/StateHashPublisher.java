@@ -62,8 +62,9 @@ public final class StateHashPublisher implements AutoCloseable {
     }
 
     /**
-     * Starts the publisher. It sends nothing if secrets are configured but none for the MEMBER role. A single member
-     * has no states to compare, but still needs it to raise the feature level, unless the level is held.
+     * Starts the publisher of this member's state hashes. It stays inactive if secrets are configured but none for the
+     * MEMBER role. A one-member cluster needs it only to raise the feature level, so there it is also inactive under
+     * the HOLD upgrade policy.
      *
      * @param ctx the member's settings; its media driver must be running.
      * @return the publisher, to be closed before the media driver.
@@ -105,7 +106,10 @@ public final class StateHashPublisher implements AutoCloseable {
         }
     }
 
-    /** Returns whether the current run of this member sent a message. The log also contains those of earlier runs. */
+    /**
+     * Returns whether the correlation ID belongs to a message that this member has sent since its last start. The log
+     * also contains its messages from before that.
+     */
     boolean isFromThisRun(final long correlationId) {
         return correlationId >>> Integer.SIZE == start;
     }

@@ -92,9 +92,11 @@ final class StateHashVotes {
     }
 
     /**
-     * Creates an empty tally.
+     * Creates an empty tally of state hashes.
      *
+     * @param members the number of members.
      * @param self this member's index.
+     * @param ownSettingsHash this member's hash of the settings that must match on all members.
      */
     StateHashVotes(final int members, final int self, final long ownSettingsHash) {
         this.members = members;
@@ -105,7 +107,10 @@ final class StateHashVotes {
         }
     }
 
-    /** Discards the reported settings hashes, at the start of a leadership term. */
+    /**
+     * Discards the hashes that members have reported of their settings, when a leadership term begins, because a
+     * restart may have changed them. Reported state hashes are kept.
+     */
     void beginTerm() {
         for (final Ballot ballot : ballots) {
             Arrays.fill(ballot.hasReportedSettings, false);
@@ -122,10 +127,11 @@ final class StateHashVotes {
     }
 
     /**
-     * Counts a member's vote. Its first state hash for a position is final; its settings hash may be reported once per
-     * term.
+     * Counts the state hash and settings hash that a member reports for a log position, and returns the result of
+     * comparing them with the others. A repeated report is ignored within a leadership term; in a later term, it
+     * replaces only the settings hash.
      *
-     * @param member the member's index, or -1 for an unknown member.
+     * @param member the member's index, or -1 for an unknown member, which is ignored.
      */
     Outcome vote(final int member, final long position, final long hash, final long settingsHash) {
         final Ballot ballot = ballotAt(position);
@@ -172,12 +178,12 @@ final class StateHashVotes {
         return false;
     }
 
-    /** Returns the majority's hash at the position of the last vote that agreed or differed. */
+    /** Returns the majority's state hash from the most recent comparison that had a majority. */
     long majorityHash() {
         return majorityHash;
     }
 
-    /** Returns this member's hash at the position of the last vote. */
+    /** Returns this member's state hash at the log position of the most recently counted vote. */
     long ownHash() {
         return ownHash;
     }

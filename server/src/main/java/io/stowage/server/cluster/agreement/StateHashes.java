@@ -95,7 +95,10 @@ public final class StateHashes {
         }
     }
 
-    /** Schedules the announcement, at the next entry, that this member has loaded its state and joined. */
+    /**
+     * Makes this member announce, at the next log entry, that it has loaded its state and joined. The announcement
+     * makes all members compare their state hashes.
+     */
     public void join() {
         isJoining = true;
         compareAt(JOINED);
@@ -113,8 +116,9 @@ public final class StateHashes {
     }
 
     /**
-     * Starts or advances the incremental hash at a position of the replicated log, and publishes it when complete. The
-     * engine's own position is part of the hash. On the hot path.
+     * Starts to hash the state if a comparison is due at this position of the replicated log, or hashes the next slice
+     * if one is in progress. Publishes the hash when it is complete. The engine's own position is part of the hash. On
+     * the hot path.
      */
     public void onPosition(final long position) {
         if (position >= nextPosition ? onDue(position) : state.advance()) {
@@ -147,8 +151,9 @@ public final class StateHashes {
     }
 
     /**
-     * Counts a member's reported state hash, and throws if this member has diverged from the majority. The leader also
-     * replies, and raises the feature level once all members accept a higher one.
+     * Counts a member's reported state hash; the leader also replies, and raises the feature level once all members
+     * accept a higher one. Truncated and wrongly authenticated reports do not count. Throws if this member's state or
+     * settings differ from the majority's, or if all have reported and no state has a majority.
      */
     public void onVote(final ClusterSession session, final DirectBuffer buffer, final int offset) {
         header.wrap(buffer, offset);
@@ -211,12 +216,15 @@ public final class StateHashes {
                 || (session.sender() == 0 && engine.level() < FeatureLevel.V0_2);
     }
 
-    /** Returns the number of hashes compared with this member's. */
+    /** Returns the number of reported state hashes that have been counted, including this member's own reports. */
     public long votes() {
         return voteCount;
     }
 
-    /** Returns the number of positions at which a majority had this member's hash. */
+    /**
+     * Returns the number of log positions at which a majority of the members, which may include this one, reported this
+     * member's state hash.
+     */
     public long agreements() {
         return agreementCount;
     }

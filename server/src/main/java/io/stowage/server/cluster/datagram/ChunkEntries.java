@@ -31,7 +31,10 @@ public final class ChunkEntries implements ChunkFrames.Handler, SessionIdentity 
         this.log = log;
     }
 
-    /** Applies the frames of a {@code ChunkFrames} message. Returns false, and applies none, if it is malformed. */
+    /**
+     * Journals and applies the chunk commands packed into a {@code ChunkFrames} message, skipping any that fail
+     * validation. Returns false, and applies none, if the message itself is malformed.
+     */
     public boolean take(final long entryTimestamp, final DirectBuffer buffer, final int offset, final int length) {
         timestamp = entryTimestamp;
         return ChunkFrames.forEach(buffer, offset, length, this);

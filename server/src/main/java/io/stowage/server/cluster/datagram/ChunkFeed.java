@@ -136,7 +136,10 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return workCount;
     }
 
-    /** Adds the set of chunks that sent a keepalive, if any, to the batch. Returns false if it does not fit now. */
+    /**
+     * Adds the set of chunks whose keepalives were answered without being logged to the next batch for the log, and
+     * clears the set. Returns false if it does not fit now, and true if it was added or is empty.
+     */
     private boolean tryAddLiveChunks() {
         if (keepAlives.wordCount() > 0) {
             final int length = hostFrames.chunksHeard(keepAlives.liveChunks(), keepAlives.wordCount());
@@ -150,8 +153,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
     }
 
     /**
-     * Returns the number of datagram sessions being served. It is 0 on a former leader, whose sessions only wait to
-     * expire.
+     * Returns the number of chunks' datagram sessions, or 0 while this member is not serving them, as on a follower.
      */
     public int sessionCount() {
         return isServing ? listener.link().sessionCount() : 0;
@@ -166,7 +168,10 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return session != null && session.state() == MemberSession.State.OPEN;
     }
 
-    /** Keeps the member's client session open, and sends the pending batch to the log. */
+    /**
+     * Opens or maintains the member's client session to its own cluster, and tries to send the pending batch of chunk
+     * commands through it. Returns 1 if a batch was sent, otherwise 0.
+     */
     private int sendBatch(final long nowNs) {
         final MemberSession open = session;
         if (open == null) {

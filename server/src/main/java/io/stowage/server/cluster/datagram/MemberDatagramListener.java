@@ -105,8 +105,8 @@ public final class MemberDatagramListener implements DatagramHost, AutoCloseable
     }
 
     /**
-     * Starts or continues to serve chunks. Session IDs are derived from {@code newest}, the newest Aeron Cluster
-     * session ID, which is higher than any that an earlier leader knew. Called on the service thread.
+     * Starts or continues to accept chunks' datagram sessions. Their IDs are derived from {@code newest}, the newest
+     * Aeron Cluster session ID, so that they exceed those issued by earlier leaders. Called on the service thread.
      */
     void serve(final long newest) {
         if (!isServing) {
@@ -128,7 +128,10 @@ public final class MemberDatagramListener implements DatagramHost, AutoCloseable
         return member;
     }
 
-    /** Returns whether a chunk has ever tried to connect while this listener was not serving. */
+    /**
+     * Returns whether a chunk has ever tried to connect while this listener was not serving. Until then, the leader
+     * does not open the session that forwards chunk commands to the log.
+     */
     boolean hasDemand() {
         return hasDemand;
     }

@@ -27,7 +27,10 @@ public record ClusterIdentity(UUID cluster, int restore, int origin) {
     private static final String FILE = "identity";
     private static final Pattern FORMAT = Pattern.compile("restore (\\p{XDigit}{8})\\s+origin (\\p{XDigit}{8})");
 
-    /** Returns a new identity, for members that start from a copy of a cluster's state. */
+    /**
+     * Returns an identity with the same UUID and a new random restore number, which distinguishes members restored from
+     * a copy of the state from the original cluster.
+     */
     public static ClusterIdentity restored(final UUID cluster) {
         return new ClusterIdentity(cluster, new SecureRandom().nextInt() | 1, 0);
     }
@@ -54,8 +57,8 @@ public record ClusterIdentity(UUID cluster, int restore, int origin) {
     }
 
     /**
-     * Returns the identity condensed into the 64-bit reserved value of an Aeron frame. It is never 0, which earlier
-     * releases send.
+     * Returns the identity condensed into 64 bits, for the reserved value of an Aeron frame. It is never 0, because 0
+     * marks the untagged frames of earlier releases.
      */
     long tag() {
         final CRC32C hash = new CRC32C();

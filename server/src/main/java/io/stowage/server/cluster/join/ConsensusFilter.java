@@ -64,8 +64,8 @@ final class ConsensusFilter implements DatagramFilter {
     }
 
     /**
-     * Sets whether consensus messages without a cluster identity tag are dropped. They are from feature level 5, at
-     * which every legitimate member sends the tag.
+     * Makes the filter drop consensus messages without a cluster identity tag if {@code level} is 5 or higher, where
+     * every legitimate member sends the tag.
      */
     void onFeatureLevel(final int level) {
         requiresTag = level >= FeatureLevel.V0_5;
@@ -141,8 +141,9 @@ final class ConsensusFilter implements DatagramFilter {
     }
 
     /**
-     * Records a query, and returns the address of another live process with the sender's member ID, or an empty string.
-     * An address identifies a process, because two cannot bind the same ports.
+     * Detects two processes with the same member ID. Returns the other address if the requester's ID was used from
+     * there in the last three seconds. Otherwise returns an empty string, and remembers {@code address} unless the
+     * requester is still waiting to join.
      */
     private String duplicateOf(final PeerState requester, final InetAddress address) {
         final long nowNs = System.nanoTime();

@@ -128,7 +128,8 @@ public final class JoinGate implements AutoCloseable {
 
     /**
      * Returns the callback for each duty cycle of a consensus module. It tracks the election state, and shortens the
-     * module's startup wait by the time already spent here, or if the missing members are known not to vote.
+     * module's startup wait for absent members: by the time spent waiting to join, or to one election timeout if the
+     * absent members are known not to vote.
      */
     public LongConsumer observer(final ConsensusModule.Context module) {
         final MembershipWatch current = Objects.requireNonNull(watch);
@@ -143,8 +144,8 @@ public final class JoinGate implements AutoCloseable {
     }
 
     /**
-     * Gives the Raft safety checks access to the member log positions of a consensus module. Call after starting it
-     * with an {@link #observer}.
+     * Lets the Raft safety checks read the log positions that the members have reported to {@code module}. Call after
+     * starting the module with an {@link #observer}.
      */
     public void onLaunch(final ConsensusModule module) {
         terms.onLaunch(ReportedPositions.of(module));

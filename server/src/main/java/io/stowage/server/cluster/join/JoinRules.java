@@ -30,14 +30,17 @@ record JoinRules(
     record Join(ClusterIdentity identity, boolean mayLoseEntries) implements Decision {}
 
     /**
-     * The member copies the state from the leader.
+     * The decision to copy the state from the leader.
      *
-     * @param sources the leader, or the members of earlier releases if it is one of them.
+     * @param term the leader's election term, if known.
+     * @param sources the IDs of the members to copy from: the leader, or all members that run an earlier release and
+     *     have a log, if the leader is among them.
      */
     record Fetch(ClusterIdentity identity, long term, Set<Integer> sources) implements Decision {}
 
     /**
-     * Decides how a member whose log is not intact joins.
+     * Decides whether a member with an empty, incomplete or unusable log copies the leader's state, joins with the log
+     * that it has, or keeps waiting.
      *
      * @param hasWaitedForAll whether the startup timeout for all members to appear has passed.
      */
@@ -77,8 +80,9 @@ record JoinRules(
     }
 
     /**
-     * Returns the leader to fetch from, if a majority without this member confirms it. Such a leader has every
-     * acknowledged entry.
+     * Returns the leader to copy the state from, if a majority without this member confirms it; such a leader has every
+     * acknowledged entry. Members of earlier releases cannot report their leader, and count as confirming if they have
+     * a log.
      */
     Optional<Fetch> confirmedLeader() {
         final Set<Integer> unreported = earlier.entrySet().stream()
@@ -110,8 +114,8 @@ record JoinRules(
     }
 
     /**
-     * Returns the highest election term in which any known member of the cluster has voted. This member may have voted
-     * in it before it lost its directory.
+     * Returns the highest election term in which this member, or any known member with the given cluster identity, has
+     * voted. A member that lost its directory may already have voted in that term.
      */
     long highestTerm(final ClusterIdentity identity) {
         return lastKnown.stream()
@@ -151,8 +155,8 @@ record JoinRules(
     }
 
     /**
-     * Returns whether the first election can start now, because all members that do not vote yet are waiting for its
-     * result.
+     * Returns whether the first election need not wait for more members: all are accounted for, a majority votes with
+     * intact logs, and the rest either belong to another cluster or lack an intact log and need a leader to copy from.
      */
     boolean hasAllVoters() {
         final Predicate<PeerState> isVoter = peer -> peer.condition() == Condition.INTACT && peer.isVoting();

@@ -186,8 +186,8 @@ final class MembershipWatch implements AutoCloseable {
     }
 
     /**
-     * Throws if another process runs as this member. It waits first, because a process that has just ended is still
-     * reported for a while.
+     * Throws if the other members have reported a second process with this member's ID for over six seconds. Does not
+     * block. The delay is needed because a process that has just ended is still reported for a while.
      */
     private void requireNoDuplicate() {
         final Optional<String> duplicate = probe.duplicateAddress();
@@ -200,8 +200,9 @@ final class MembershipWatch implements AutoCloseable {
     }
 
     /**
-     * Throws, so that the next start fetches the state, if the leader has deleted entries that this member lacks. Aeron
-     * Cluster would request them forever.
+     * Marks the log as unusable and throws, so that the next start copies the state, if a majority-confirmed leader has
+     * deleted entries that this member lacks. Aeron Cluster would request them forever. If only other members have
+     * deleted them, logs a warning once.
      */
     private void requireCatchUpPossible(final JoinRules rules) throws IOException {
         final Map<Integer, RecordedLog> logs = archives.logs();

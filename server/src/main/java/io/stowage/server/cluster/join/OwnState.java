@@ -57,7 +57,9 @@ final class OwnState {
         log = new LogState(Condition.INTACT, found.lastTerm(), found.end(), "");
     }
 
-    /** Records that the member may vote, but its consensus module is not running. */
+    /**
+     * Makes this member report itself to the others as starting: it may vote, but its consensus module is not running.
+     */
     void markStarting() {
         activity = Activity.STARTING;
     }

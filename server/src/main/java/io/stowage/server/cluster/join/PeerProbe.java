@@ -99,7 +99,7 @@ final class PeerProbe implements AutoCloseable {
         return socket.getLocalAddress();
     }
 
-    /** Returns the replies to recent queries. */
+    /** Returns the latest reply of each member, omitting those older than the maximum age. */
     List<PeerMessage> replies() {
         return replies.values().stream().filter(this::isCurrent).toList();
     }

@@ -29,7 +29,10 @@ record PeerState(
         LEADING
     }
 
-    /** Returns whether this state proves that the cluster has already been formed. */
+    /**
+     * Returns whether the member's log shows that the cluster has run before: it contains a leadership term, or is
+     * unusable.
+     */
     boolean hasHistory() {
         return term != LogState.NO_TERM || condition == Condition.UNUSABLE;
     }

@@ -211,9 +211,9 @@ final class PendingJoin {
     }
 
     /**
-     * Deletes the member's own log if disk space runs low while the leader's is copied, or throws if the disk is full
-     * without it. This is safe: a majority confirms the leader without this member, so its log has nothing that the
-     * cluster needs.
+     * Checks the free disk space while the leader's log is copied. If it is low, deletes this member's old log; if
+     * there is none left to delete and the disk is full, throws. Deleting is safe, because a majority confirms the
+     * leader without this member.
      */
     private void makeSpace() throws IOException {
         final long freeBytes = ctx.directory().toFile().getUsableSpace();

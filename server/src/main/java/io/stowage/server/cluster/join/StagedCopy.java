@@ -28,7 +28,10 @@ public final class StagedCopy {
     private final LogFiles target;
     private final LogFiles staged;
 
-    /** Discards what an interrupted copy left in the member's data directory. */
+    /**
+     * Prepares to stage a copy of the leader's log in the given data directory, deleting what an interrupted copy left
+     * there.
+     */
     public StagedCopy(final Path directory) {
         target = new LogFiles(directory);
         staged = new LogFiles(directory.resolve(DiskSpace.STAGING_DIRECTORY));
@@ -40,8 +43,9 @@ public final class StagedCopy {
     }
 
     /**
-     * Replaces the log of a stopped member with the finished copy, and stores the cluster identity that the source
-     * member reports.
+     * Replaces the log of the stopped member with ID {@code member} by the finished copy. Queries the other members
+     * first, and stores the highest term in which they have voted and the cluster identity of member {@code source},
+     * from which the log was copied.
      */
     public void install(
             final MemberEndpoints members, final int member, final int source, final MemberNameResolver names)
@@ -73,7 +77,9 @@ public final class StagedCopy {
     }
 
     /**
-     * Replaces the member's log with the copy. A crash at any step leaves the old log, an empty member, or the new log.
+     * Replaces the member's log with the copy, and stores the cluster identity and member hosts with it. The member
+     * will not vote in terms up to {@code votedTerm}. A crash at any step leaves the old log, an empty member, or the
+     * new log.
      */
     void install(final ClusterIdentity identity, final long votedTerm, final ListedHosts hosts) throws IOException {
         TermHistory.complete(staged);

@@ -52,23 +52,28 @@ final class TermGuard {
     private long unopposedAtNs = System.nanoTime();
 
     /**
-     * Creates the guard. {@code settleNs} must be long enough for a ballot to end, and for all current peer replies to
-     * be newer than it.
+     * Creates the guard.
+     *
+     * @param settleNs how long a conflict between election terms must last before the guard resolves it: long enough
+     *     for a ballot to end, and for all current peer replies to be newer than the ballot.
      */
     TermGuard(final long settleNs) {
         this.settleNs = settleNs;
     }
 
     /**
-     * Sets the stored term of the member's last vote, before the first consensus module starts. The candidate is not
-     * stored, so the vote is assumed to have been for another member.
+     * Sets the term of the member's last vote, as read from disk at startup, so that it does not follow a leader of an
+     * earlier term. The candidate is not stored, so the vote is assumed to have been for another member.
      */
     void onStart(final long storedTerm) {
         votedTerm = storedTerm;
         oldestTermToFollow.set(storedTerm);
     }
 
-    /** Sets the member positions of a newly started consensus module. */
+    /**
+     * Gives the guard the members' log positions as a newly started consensus module stores them, so that it can cap
+     * those reported in other terms.
+     */
     void onLaunch(final ReportedPositions reported) {
         positions = reported;
     }

@@ -34,8 +34,8 @@ public final class BallotBackoff {
     }
 
     /**
-     * Returns the candidate timeout for the given election state, after doubling it if a ballot has failed or resetting
-     * it if the election has ended.
+     * Returns the candidate timeout for the election state {@code step}. The timeout doubles, up to a limit, after a
+     * failed ballot, and is reset when the election ends. A member that has voted for another gets twice the value.
      */
     private long timeoutNs(final ElectionState step) {
         if (step == ElectionState.CLOSED) {

@@ -53,7 +53,8 @@ final class ElectionStallDetector {
     }
 
     /**
-     * Updates the stall timers, and returns the action to take.
+     * Measures how long an election has made no progress, and returns whether to wait, log a warning, or leave and
+     * rejoin the cluster.
      *
      * @param progress any number that changes while the member makes progress.
      */

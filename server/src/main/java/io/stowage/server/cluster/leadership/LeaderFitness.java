@@ -56,7 +56,11 @@ final class LeaderFitness {
         this.membersNeeded = membersNeeded;
     }
 
-    /** Returns the fault for which to transfer leadership now, or null. Call it regularly, also on followers. */
+    /**
+     * Returns the disk or certificate fault for which this leader should transfer leadership now: a fault has lasted
+     * three seconds, and enough fitter members could elect a successor. Otherwise returns null. Call it regularly, also
+     * on followers.
+     */
     @Nullable
     Fault check(final boolean isLeading, final List<MemberStatus> members, final long nowNs, final long nowMs) {
         final MemberStatus own = own(members);
@@ -70,8 +74,9 @@ final class LeaderFitness {
     }
 
     /**
-     * Records a leadership transfer. The minimum time between transfers for a slow disk doubles if the disk has
-     * recovered and relapsed. Otherwise, disks that are slow only under a leader's load would cause endless transfers.
+     * Restarts the fault confirmation period after a leadership transfer. For a slow disk, also sets the minimum time
+     * until the next such transfer, which doubles if the disk has recovered and relapsed. Otherwise, disks that are
+     * slow only under a leader's load would cause endless transfers.
      */
     void onTransfer(final Fault fault, final long nowNs) {
         isConfirming = false;

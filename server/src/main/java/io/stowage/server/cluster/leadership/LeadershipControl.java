@@ -113,14 +113,20 @@ public final class LeadershipControl {
         }
     }
 
-    /** Called when this member is elected. Schedules a transfer if its node is in maintenance. */
+    /**
+     * Called when this member is elected. Schedules a leadership transfer if its node is in maintenance, unless it
+     * already was at the member's previous election.
+     */
     public void lead() {
         if (maintenance.shouldTransfer(engine)) {
             scheduleTransfer("it was elected while its node is in maintenance");
         }
     }
 
-    /** Called when this member loses leadership. Cancels any pending transfer without a reply. */
+    /**
+     * Called when this member loses leadership. Cancels a leadership transfer that has not begun yet, without replying
+     * to the operator who requested it.
+     */
     public void follow() {
         transfer.withdraw();
     }

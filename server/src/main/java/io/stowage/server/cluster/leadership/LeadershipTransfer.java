@@ -52,20 +52,24 @@ public final class LeadershipTransfer {
         return stage.get();
     }
 
-    /** Requests a transfer, or returns false if one is in progress. Called by the service. */
+    /** Requests a leadership transfer, or returns false if one is in progress. Called on the service thread. */
     boolean request() {
         return stage.compareAndSet(Stage.NONE, Stage.REQUESTED);
     }
 
-    /** Schedules a transfer for maintenance, to be retried until it succeeds or is withdrawn. Called by the service. */
+    /**
+     * Schedules a leadership transfer for node maintenance. It is retried every ten seconds until it succeeds, is
+     * withdrawn, or is no longer wanted. Called on the service thread.
+     */
     void schedule() {
         isScheduled = true;
         hasTried = false;
     }
 
     /**
-     * Requests the scheduled transfer if an attempt is due, and returns whether it did. Called by the service in each
-     * duty cycle.
+     * Requests the scheduled leadership transfer if none is in progress and the retry interval has passed, and returns
+     * whether it did. Unschedules it instead if {@code isStillWanted} is then false. Called on the service thread in
+     * each duty cycle.
      */
     boolean requestIfDue(final long nowNs, final BooleanSupplier isStillWanted) {
         if (!isScheduled || stage() != Stage.NONE || (hasTried && nowNs - triedNs < RETRY_INTERVAL_NS)) {
@@ -80,39 +84,45 @@ public final class LeadershipTransfer {
         return true;
     }
 
-    /** Grants the request, because another member can lead. Called by the host. */
+    /**
+     * Approves a requested leadership transfer, because another member can lead. Does nothing if none is requested.
+     * Called on the transfer thread.
+     */
     void grant() {
         stage.compareAndSet(Stage.REQUESTED, Stage.GRANTED);
     }
 
     /**
-     * Forces a transfer, because this member is unfit to lead. Called by the host. It bypasses the service, which may
-     * be blocked on the disk.
+     * Forces a leadership transfer, because this member is unfit to lead. Called on the transfer thread. It bypasses
+     * the service thread, which may be blocked on the disk.
      */
     void resign() {
         stage.set(Stage.LEAVING);
     }
 
-    /** Refuses the request, because too few other members are reachable. Called by the host. */
+    /**
+     * Refuses a requested leadership transfer, because only {@code reachable} other members respond and an election
+     * takes {@code needed}. Called on the transfer thread.
+     */
     void refuse(final int needed, final int reachable) {
         membersNeeded = needed;
         membersReachable = reachable;
         stage.compareAndSet(Stage.REQUESTED, Stage.REFUSED);
     }
 
-    /** Returns how many other members are needed to elect a leader. Valid after a refusal. */
+    /** Returns how many other members are needed to elect a leader. Valid after a leadership transfer was refused. */
     int membersNeeded() {
         return membersNeeded;
     }
 
-    /** Returns how many other members were reachable. Valid after a refusal. */
+    /** Returns how many other members were reachable when a leadership transfer was last refused. */
     int membersReachable() {
         return membersReachable;
     }
 
     /**
-     * Proceeds with a granted transfer or clears a refused one. Called by the service after it has replied to the
-     * requester.
+     * Lets a granted leadership transfer proceed, or clears a refused one. Called on the service thread after the reply
+     * to the requester.
      */
     void conclude() {
         if (!stage.compareAndSet(Stage.GRANTED, Stage.LEAVING)) {
@@ -120,12 +130,18 @@ public final class LeadershipTransfer {
         }
     }
 
-    /** Cancels a granted transfer that the service has not concluded in time. Called by the host. */
+    /**
+     * Cancels a leadership transfer that was granted, but that the service thread has not acted on in time. Called on
+     * the transfer thread.
+     */
     void expire() {
         stage.compareAndSet(Stage.GRANTED, Stage.NONE);
     }
 
-    /** Cancels any pending transfer, because this member is no longer the leader. Called by the service. */
+    /**
+     * Cancels any scheduled or pending leadership transfer, unless this member is already leaving the cluster for it.
+     * Called on the service thread when the member is no longer the leader.
+     */
     void withdraw() {
         isScheduled = false;
         final Stage before = stage.get();
@@ -134,7 +150,10 @@ public final class LeadershipTransfer {
         }
     }
 
-    /** Completes the transfer once this member has rejoined. Called by the host. */
+    /**
+     * Completes a leadership transfer once this member has rejoined, so that another can be requested. Called on the
+     * transfer thread.
+     */
     void end() {
         stage.compareAndSet(Stage.LEAVING, Stage.NONE);
     }

@@ -172,8 +172,9 @@ public final class LeadershipTransferRunner implements AutoCloseable {
     }
 
     /**
-     * Waits up to the query timeout for enough followers to elect a leader, and returns whether they are reachable.
-     * Followers report several times in that period, and one that is rejoining can finish.
+     * Waits up to the query timeout until enough followers are reachable that they could elect a leader without this
+     * member, and returns false on timeout. Followers report several times in that period, and one that is rejoining
+     * can finish.
      */
     private boolean canOthersElect() {
         others.reset();
@@ -220,8 +221,9 @@ public final class LeadershipTransferRunner implements AutoCloseable {
     }
 
     /**
-     * Waits until another member leads, and returns false on timeout. If it rejoined earlier, this member would be
-     * re-elected, because no log is longer than the last leader's.
+     * Waits until another member leads, and then until the media driver allows this member to rejoin. Returns false if
+     * no leader appeared in time. If it rejoined earlier, this member would be re-elected, because no log is longer
+     * than the last leader's.
      */
     private boolean awaitSuccessor() {
         final Aeron aeron = connect();

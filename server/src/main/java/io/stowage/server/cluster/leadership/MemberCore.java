@@ -46,7 +46,10 @@ public final class MemberCore implements AutoCloseable {
         return isActive && current != null && current.isClosed();
     }
 
-    /** Starts the components, which join the cluster. On failure, closes those already opened. */
+    /**
+     * Starts the member's engine, journal, service and consensus module, which join the cluster. On failure, closes
+     * those already opened and rethrows.
+     */
     public void join() {
         isActive = true;
         final ResourceStack fresh = new ResourceStack();
@@ -62,7 +65,10 @@ public final class MemberCore implements AutoCloseable {
         }
     }
 
-    /** Closes the components, which leaves the cluster. The other members notice immediately. */
+    /**
+     * Leaves the cluster by closing the member's consensus module, service, journal and engine. The other members
+     * notice immediately.
+     */
     void leave() {
         isActive = false;
         counters = null;

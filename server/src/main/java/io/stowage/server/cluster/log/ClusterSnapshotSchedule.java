@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Triggers a snapshot on all members whenever the log has grown by the snapshot interval, which bounds the replay at
- * startup. Only the leader can trigger one. Runs on its own thread.
+ * startup, or earlier to reclaim disk space. Only the leader can trigger one. Runs on its own thread.
  */
 public final class ClusterSnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSnapshotSchedule.class);
@@ -79,8 +79,8 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
     }
 
     /**
-     * Requests a snapshot if one is due. Followers track the interval too, so that it does not restart after a
-     * failover.
+     * Requests a snapshot if the log has grown by the interval or disk space must be reclaimed, provided that the
+     * snapshot fits on the disk. Followers track the interval too, so that it does not restart after a failover.
      */
     private void check() {
         final long now = position.getAsLong();

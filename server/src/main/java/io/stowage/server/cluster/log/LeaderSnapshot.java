@@ -23,8 +23,10 @@ public final class LeaderSnapshot {
     private LeaderSnapshot() {}
 
     /**
-     * Takes a snapshot and waits for it. If one is already in progress, takes another afterwards, because that one may
-     * lack the latest commands.
+     * Takes a snapshot on all members and waits for it. If one is in progress, waits up to 60 seconds to take another,
+     * because that one may lack the latest commands. Throws on failure.
+     *
+     * @param member the leader's data directory.
      */
     public static void take(final Path member) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
@@ -37,7 +39,10 @@ public final class LeaderSnapshot {
         }
     }
 
-    /** Takes a snapshot, or returns false if another is in progress. */
+    /**
+     * Takes a snapshot through the leader whose data directory is {@code member}. Returns false if another is in
+     * progress, and throws on any other failure.
+     */
     private static boolean tryToTake(final Path member) {
         final long before = newest(member);
         final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -57,7 +62,7 @@ public final class LeaderSnapshot {
         return true;
     }
 
-    /** Returns the log position of the leader's newest snapshot, or -1 if there is none. */
+    /** Returns the log position of the newest snapshot in the data directory {@code member}, or -1 if there is none. */
     private static long newest(final Path member) {
         try (RecordingLog recordings =
                 new RecordingLog(member.resolve("cluster").toFile(), false)) {

@@ -102,7 +102,10 @@ public final class LogCopy implements AutoCloseable {
         }
     }
 
-    /** Starts to copy. Throws {@link ServerException} if the directory is not writable or another copy is using it. */
+    /**
+     * Starts to copy a running cluster's newest snapshot and log into the directory {@code to}. Throws
+     * {@link ServerException} if it is not writable or another copy is using it.
+     */
     public static LogCopy start(final Path to, final LogCopySource source) {
         try {
             OwnerOnly.createDirectory(to);
@@ -148,7 +151,7 @@ public final class LogCopy implements AutoCloseable {
         };
     }
 
-    /** Returns what the copy currently holds. */
+    /** Returns the log range, newest snapshot and size of what has been copied so far. */
     public Contents contents() {
         try (AeronArchive archive = AeronArchive.connect(RecordedLog.localContext(aeronDirectory));
                 RecordingLog recordings = new RecordingLog(to.resolve(CLUSTER).toFile(), false)) {

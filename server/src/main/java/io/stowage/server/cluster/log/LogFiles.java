@@ -88,7 +88,10 @@ public record LogFiles(Path directory) {
         }
     }
 
-    /** Keeps the member from voting in this term or an earlier one. */
+    /**
+     * Durably marks the member as having voted in election term {@code term}, so that it cannot vote in that term or an
+     * earlier one. A later stored term is kept, and a damaged vote file is replaced.
+     */
     public void abstainUpTo(final long term) throws IOException {
         Files.createDirectories(cluster());
         if (votedTerm().isEmpty()) {

@@ -3,7 +3,10 @@ package io.stowage.server.cluster.log;
 import io.stowage.server.ServerException;
 import java.io.Serial;
 
-/** A member cannot start because its disk is full, and most of it holds log that the member has no snapshot for. */
+/**
+ * Thrown when a member cannot start because its disk has no space for a snapshot, and more than half of the disk holds
+ * replicated log that it cannot delete.
+ */
 public final class LogFillsDiskException extends ServerException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -48,7 +48,7 @@ final class LogPurge {
     }
 
     /**
-     * The result of a pass.
+     * The result of one purge of old log and snapshots.
      *
      * @param logStart the first position of the remaining log.
      * @param removedBytes the bytes of log deleted.

@@ -55,7 +55,8 @@ public final class LogRecovery {
     }
 
     /**
-     * Recovers the log in a data directory. It can be interrupted and repeated at any point.
+     * Checks the replicated log in a data directory, cuts it back to a consistent prefix where that is safe, and
+     * returns how far it can be trusted. It can be interrupted and repeated at any point.
      *
      * @param aeronDirectory where the last run's media driver may have left its counters; null if it cannot have.
      */
@@ -170,8 +171,8 @@ public final class LogRecovery {
     }
 
     /**
-     * Returns how far the last run had recorded, from the counters that a killed process leaves in shared memory, or
-     * {@link Long#MAX_VALUE} if unknown. This distinguishes a process crash from a power cut.
+     * Returns the position that a recording had reached when the previous process ended, from the counters that a
+     * killed process leaves in shared memory. Returns {@link Long#MAX_VALUE} if that is unknown, as after a power cut.
      */
     private long lastRecorded(final Recording recording) {
         if (aeronDirectory == null
@@ -203,7 +204,10 @@ public final class LogRecovery {
                 .toList();
     }
 
-    /** Atomically replaces {@code recording.log}. Its last term is left open. */
+    /**
+     * Atomically replaces {@code recording.log}, Aeron's index of leadership terms and snapshots, by one with only the
+     * given entries. The last term gets no end position.
+     */
     private void rewrite(final List<Entry> terms, final List<Entry> snapshots) throws IOException {
         final Path staging = Files.createDirectories(files.cluster().resolve("recovering"));
         final Path staged = staging.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);

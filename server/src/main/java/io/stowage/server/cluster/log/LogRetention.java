@@ -125,7 +125,10 @@ public final class LogRetention implements AutoCloseable {
         return this;
     }
 
-    /** Returns whether only a new snapshot can free the missing space. Thread-safe. */
+    /**
+     * Returns whether the last purge left disk space short, and a new snapshot would allow more log to be deleted.
+     * False once another snapshot has been taken. Thread-safe.
+     */
     public boolean wantsSnapshot() {
         return snapshotWantedAfter == snapshots.getAsLong();
     }

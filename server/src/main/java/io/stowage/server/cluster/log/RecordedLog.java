@@ -112,7 +112,10 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
                 .errorHandler(alsoThrown -> {});
     }
 
-    /** Returns the newest recording of the log in an archive. Any earlier ones were abandoned. */
+    /**
+     * Returns the range of the newest recording of the replicated log in an archive; earlier recordings were abandoned.
+     * If there is none, the result's ID is {@link #NO_RECORDING}.
+     */
     public static RecordedLog in(final AeronArchive archive) {
         final List<RecordedLog> found = new ArrayList<>();
         archive.listRecordings(

@@ -39,14 +39,17 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
     }
 
     /**
-     * Returns the position of the first missing or damaged frame at or after {@code from}, which must be the start of a
-     * frame.
+     * Returns where the unbroken sequence of valid frames from position {@code from} ends: at the first missing or
+     * damaged frame, or at the recording's stop position. A frame must start at {@code from}.
      */
     long validEnd(final long from) throws IOException {
         return scan(from, (block, offset) -> {});
     }
 
-    /** Passes each valid frame to a visitor, and returns the same position as {@link #validEnd}. */
+    /**
+     * Passes the frames from position {@code from} on to {@code frames}, each as a buffer and an offset. Stops at the
+     * first invalid frame or the recording's end, and returns that position.
+     */
     long scan(final long from, final ObjIntConsumer<UnsafeBuffer> frames) throws IOException {
         final long limit = isOpen() ? Long.MAX_VALUE : stop;
         final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
@@ -64,7 +67,10 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         return position;
     }
 
-    /** Returns the aligned length of a frame, or 0 if it is invalid or extends beyond the block. */
+    /**
+     * Returns the aligned length of the frame at {@code offset} in the block, or 0 if it is invalid or its data extends
+     * beyond the block. {@code position} is the frame's position in the recording.
+     */
     private int frameLength(final UnsafeBuffer block, final int offset, final long position) {
         if (offset + HEADER > block.capacity()) {
             return 0;
@@ -88,8 +94,8 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
     }
 
     /**
-     * Returns whether the invalid frame at a position overlaps a sector that was never written, as opposed to a damaged
-     * or missing one.
+     * Returns whether the invalid frame at a position overlaps an all-zero disk sector, which indicates an unfinished
+     * write rather than damage. False if the segment file is missing or too short.
      */
     boolean isUnwrittenAt(final long position) throws IOException {
         if (segment(position).toFile().length() < segmentLength) {
@@ -116,7 +122,10 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         return FrameDescriptor.frameSessionId(new UnsafeBuffer(header), 0);
     }
 
-    /** Returns the distance in bytes from a position to the end of the last non-zero byte in the files. */
+    /**
+     * Returns the distance in bytes from a position to the end of the recording's last non-zero byte, or 0 if only
+     * zeros follow.
+     */
     long writtenBeyond(final long position) throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
         final ByteBuffer zeros = ByteBuffer.allocate(READ_BYTES);

@@ -25,8 +25,8 @@ final class SlowestFollowerPosition implements LongSupplier {
     }
 
     /**
-     * Returns the lowest log position of the followers that reported recently, or {@link LogPurge#UNBOUNDED} if none is
-     * known.
+     * Returns the lowest log position of the followers that reported in the last ten seconds. Returns
+     * {@link LogPurge#UNBOUNDED} if there is none, the query fails, or this member is not the leader.
      */
     @Override
     public long getAsLong() {

@@ -34,7 +34,10 @@ public final class LeaderWatch implements AutoCloseable {
         this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, errorHandler);
     }
 
-    /** Starts the watch, which must be closed before the media driver. */
+    /**
+     * Starts a thread that keeps a file in the Aeron directory with the time since which the member has had no leader.
+     * Close it before the media driver.
+     */
     public static LeaderWatch start(
             final String aeronDirectory, final BooleanSupplier hasLeader, final ErrorHandler errorHandler) {
         final LeaderWatch watch = new LeaderWatch(aeronDirectory, hasLeader, errorHandler);

@@ -26,8 +26,9 @@ public final class MemberListRules {
     }
 
     /**
-     * Returns the reason to refuse a list, or {@link Reason#NONE} to pass it to the engine. Malformed messages are also
-     * left to the engine.
+     * Checks a command that sets the member list. Returns the reason to refuse it if it has the wrong number of
+     * members, names an unknown one, or moves one without a host name of its own. Otherwise returns
+     * {@link Reason#NONE}, also for a malformed message, which the engine refuses.
      */
     Reason validate(final DirectBuffer buffer, final int offset, final int length) {
         expected = 0;
@@ -53,12 +54,12 @@ public final class MemberListRules {
         return Reason.NONE;
     }
 
-    /** Returns the expected value to report with the last refusal. */
+    /** Returns the configured number of members if the last member list was refused for its length, otherwise 0. */
     public long expected() {
         return expected;
     }
 
-    /** Returns the actual value to report with the last refusal. */
+    /** Returns the offending value of the last refused member list: its length, or a member ID. */
     public long found() {
         return found;
     }

@@ -52,7 +52,10 @@ public final class MemberMoves {
         return rules;
     }
 
-    /** Adopts and stores the engine's member list if it is newer. Call after applying a list or loading a snapshot. */
+    /**
+     * Passes the engine's list of member hosts to the name resolver and saves it to a file, if it is newer than the
+     * resolver's. A failed write is only logged. Call after applying a list or loading a snapshot.
+     */
     public void onList() {
         final ListedHosts list = list();
         if (!names.accept(list)) {

@@ -42,7 +42,8 @@ public final class MemberNameResolver implements NameResolverAgent {
     }
 
     /**
-     * Adopts a list if it is newer than the current one, and returns whether it did. Log replay delivers older ones.
+     * Switches to the given list of member hosts if its generation is higher than the current one's, and returns
+     * whether it did. Log replay delivers older lists.
      */
     public synchronized boolean accept(final ListedHosts newer) {
         if (newer.generation() <= list.generation()) {

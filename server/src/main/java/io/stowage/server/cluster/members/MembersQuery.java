@@ -50,10 +50,10 @@ public final class MembersQuery {
     }
 
     /**
-     * Sends the query and waits for the reply.
+     * Queries a member on this machine for the cluster's members and leader, and waits for the reply.
      *
      * @return the membership, without {@link ClusterMembership#activeMembersStr} and with {@link #NO_LEADER} during an
-     *     election; null if the member does not reply because it is down, starting or stopping.
+     *     election; null if the member does not reply in time, as when it is down, starting or stopping.
      */
     public static @Nullable ClusterMembership query(final File clusterDirectory, final long timeoutMs) {
         try (ClusterMarkFile mark = new ClusterMarkFile(
@@ -78,7 +78,10 @@ public final class MembersQuery {
         }
     }
 
-    /** Returns the Aeron directory of a member's last run, which holds its mark files, or null if it never ran here. */
+    /**
+     * Returns the Aeron directory that a member last ran with, found through the link to its mark files. Returns null
+     * if that link is missing or unreadable, as when the member never ran here.
+     */
     public static @Nullable String aeronDirectory(final File clusterDirectory) {
         try {
             final File marks = markFiles(clusterDirectory);

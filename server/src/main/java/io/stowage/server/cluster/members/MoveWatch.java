@@ -42,7 +42,8 @@ public final class MoveWatch implements AutoCloseable {
     private int blockedChecks;
 
     /**
-     * Records the address at which the member starts. Call before newer lists are applied.
+     * Creates the watch, and notes the member's current address so that a later move to another host can be detected.
+     * Call before newer member lists are applied.
      *
      * @param names the resolver, which has the stored list and will receive newer ones.
      * @param onMoved called once, with the member's new host.
@@ -103,7 +104,10 @@ public final class MoveWatch implements AutoCloseable {
         }
     }
 
-    /** Reports a failed check, which is retried at the next interval. */
+    /**
+     * Treats an error in the periodic check as a failed name lookup, which is logged only if it persists. The check is
+     * retried at the next interval.
+     */
     private void onError(final Throwable error) {
         report("its host name cannot be resolved (" + error + ")");
     }
@@ -114,7 +118,10 @@ public final class MoveWatch implements AutoCloseable {
                 && !Objects.equals(names.address(ctx.memberId()), startedAt);
     }
 
-    /** Returns why a member that has moved cannot stop yet, or null if it can. */
+    /**
+     * Returns why a member that was assigned another host cannot stop yet, or null if it can. Either the new host does
+     * not resolve, or the member is the leader and too few others are reachable to elect a successor.
+     */
     private @Nullable String obstacle() {
         final String host = names.host(ctx.memberId());
         if (names.address(ctx.memberId()) == null) {
@@ -146,8 +153,8 @@ public final class MoveWatch implements AutoCloseable {
     }
 
     /**
-     * Logs once why a member that has been moved cannot stop yet, after that has persisted for several checks.
-     * Followers take a moment to be seen as reachable.
+     * Logs {@code obstacle}, the reason why a member that was assigned another host cannot stop yet, once it has been
+     * blocked for 25 checks in a row. An empty string resets the count. The delay lets followers be seen as reachable.
      */
     private void report(final String obstacle) {
         blockedChecks = NOTHING_TO_DO.equals(obstacle) ? 0 : blockedChecks + 1;
@@ -162,7 +169,7 @@ public final class MoveWatch implements AutoCloseable {
         }
     }
 
-    /** Abandons a pending move, and waits for the thread to end. */
+    /** Stops watching for a change of this member's host, even if one is pending, and waits for the thread to end. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

@@ -32,8 +32,8 @@ public final class ReachableFollowers {
     }
 
     /**
-     * Returns the number of followers that have reported their position since the first call after a reset, or 0 if
-     * this member is not the leader.
+     * Returns how many followers have reported their log position during the observation period, which begins with the
+     * first call after a reset. Returns 0 if this member is not the leader or its consensus module does not reply.
      */
     public int count() {
         final ClusterMembership membership = queryIfLeader();

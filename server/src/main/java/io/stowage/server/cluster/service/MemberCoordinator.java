@@ -82,15 +82,18 @@ final class MemberCoordinator {
     }
 
     /**
-     * Called when this member becomes the leader. It starts to reply to clients, and schedules a transfer if its node
-     * is in maintenance.
+     * Called when this member becomes the leader. It starts to reply to clients, and may schedule a leadership transfer
+     * if its node is in maintenance.
      */
     void lead() {
         replies.lead();
         leadership.lead();
     }
 
-    /** Called when this member loses leadership or the leader is unknown. It stops replying to clients. */
+    /**
+     * Called when this member loses leadership or the leader is unknown. Stops replying to clients and serving chunk
+     * datagrams, and cancels a pending leadership transfer.
+     */
     void follow() {
         replies.follow();
         leadership.follow();
@@ -109,7 +112,7 @@ final class MemberCoordinator {
         }
     }
 
-    /** Returns the handler of member lists. */
+    /** Returns the component that validates and applies changes to the members' hosts. */
     MemberMoves moves() {
         return moves;
     }
@@ -133,8 +136,8 @@ final class MemberCoordinator {
     }
 
     /**
-     * Advances the state hash, and checks whether the entry just applied calls for a leadership transfer.
-     * {@code logPosition} is the entry's end in the replicated log. On the hot path.
+     * Continues the incremental hashing of the state, if due, and checks whether the entry just applied calls for a
+     * leadership transfer. {@code logPosition} is the entry's end in the replicated log. On the hot path.
      */
     void onApplied(final long logPosition, final DirectBuffer buffer, final int offset, final int length) {
         hashes.onPosition(logPosition);
@@ -146,12 +149,15 @@ final class MemberCoordinator {
         return leadership.work(nowNs);
     }
 
-    /** Returns the number of state hashes compared. */
+    /** Returns the number of reported state hashes that have been counted, including this member's own reports. */
     long votes() {
         return hashes.votes();
     }
 
-    /** Returns the number of positions at which a majority had this member's hash. */
+    /**
+     * Returns the number of log positions at which a majority of the members, which may include this one, reported this
+     * member's state hash.
+     */
     long agreements() {
         return hashes.agreements();
     }

@@ -26,20 +26,27 @@ public final class MemberFailure {
         this.errors = errors;
     }
 
-    /** Sets the test for whether the member is leaving the cluster deliberately. */
+    /**
+     * Sets the test for whether the member is leaving the cluster deliberately, in which case the loss of its consensus
+     * module is not a failure.
+     */
     public void leavesWhen(final BooleanSupplier condition) {
         isLeaving = condition;
     }
 
     /**
-     * Returns the exception to throw when the consensus module is gone. No failure is recorded if the member is
-     * leaving, because it closes the module before the service.
+     * Returns the exception that terminates the service after a call to the consensus module failed with
+     * {@code refused}. That counts as the member's fatal error unless it is leaving deliberately, when it closes the
+     * module before the service.
      */
     AgentTerminationException withoutConsensus(final RuntimeException refused) {
         return isLeaving.getAsBoolean() ? new AgentTerminationException(refused) : stop(refused);
     }
 
-    /** Records the failure if it is the first, and returns the exception that the callback must throw. */
+    /**
+     * Returns the exception that a callback must throw to terminate its Aeron agent. The first failure is also logged,
+     * and kept as the reason why the member stopped. An {@link AgentTerminationException} is only passed through.
+     */
     public AgentTerminationException stop(final Throwable failed) {
         if (failed instanceof final AgentTerminationException termination) {
             return termination;

@@ -72,8 +72,9 @@ public final class MemberJournal implements AutoCloseable {
     }
 
     /**
-     * Opens the journal at the position of the engine's state. A journal that does not contain that position, or is
-     * damaged, for example by a power loss, is set aside. Its entries are still in the replicated log.
+     * Opens the journal at the position of the engine's state, or suspends journaling if the disk is nearly full. A
+     * journal that lacks that position or is damaged, for example by a power loss, is set aside and a new one begun.
+     * Its entries are still in the replicated log.
      */
     void open(final long position) {
         if (disk.isNearlyFull()) {
@@ -177,9 +178,11 @@ public final class MemberJournal implements AutoCloseable {
     }
 
     /**
-     * Appends an entry, or compares it with the journal during replay. Call before the entry is applied.
+     * Appends an entry to the journal or, during replay, compares it with the existing entry and starts a new journal
+     * if they differ. Does nothing while the journal is off or suspended; an I/O failure suspends it. Call before the
+     * entry is applied.
      *
-     * @param sessionId the sender's session, or 0 for the host.
+     * @param sessionId the sender's session, or 0 for the server's own entries.
      */
     void append(
             final long position,
@@ -247,7 +250,9 @@ public final class MemberJournal implements AutoCloseable {
         }
     }
 
-    /** Commits the open batch. Returns 1 if there was one, otherwise 0. */
+    /**
+     * Writes the open batch to the journal; a failure suspends journaling. Returns 1 if there was a batch, otherwise 0.
+     */
     int commit() {
         final JournalAppender target = appender;
         if (target == null || !isBatchOpen) {
@@ -280,7 +285,10 @@ public final class MemberJournal implements AutoCloseable {
         return new JournalException("the disk is nearly full, with " + disk.freeBytes() + " bytes free");
     }
 
-    /** Stops journaling. The journal cannot continue after a gap, so its files are set aside for deletion. */
+    /**
+     * Stops journaling because of the error {@code why}, to be retried after ten seconds if there is space. The journal
+     * cannot continue after a gap, so its files are set aside for deletion.
+     */
     private void suspend(final RuntimeException why) {
         appender = null;
         isBatchOpen = false;
@@ -309,7 +317,10 @@ public final class MemberJournal implements AutoCloseable {
         }
     }
 
-    /** Starts a new journal from a snapshot of the current state. The member pauses while the snapshot is written. */
+    /**
+     * Starts a new journal from a snapshot of the current state, or suspends journaling if that fails. The member
+     * pauses while the snapshot is written.
+     */
     private void resume() {
         try {
             setAside();

@@ -71,7 +71,7 @@ final class MemberSnapshotReader implements AutoCloseable {
         }
     }
 
-    /** Restores a session's saved state from the snapshot. */
+    /** Restores a session's saved state from the snapshot, or throws if the snapshot lacks the session. */
     void restore(final ClusterSession session) {
         final long saved = states.get(session.id());
         require(saved != NOT_SAVED, "session " + session.id() + " is missing in it");

@@ -471,9 +471,9 @@ public final class StowageService implements ClusteredService {
     }
 
     /**
-     * Raises the next chunk ID, to skip any that were assigned after the initial state was copied; needs feature level
-     * 3. This bypasses the replicated log, which is safe because this member runs alone and the others start from its
-     * next snapshot.
+     * Raises the next chunk ID, to skip any that were assigned after the initial state was copied. First raises the
+     * feature level as far as the upgrade policy allows, and skips no IDs if it stays below 3. This bypasses the
+     * replicated log, which is safe because this member runs alone and the others start from its next snapshot.
      */
     private void raiseChunkIds() {
         if (upgrade.raiseStandalone(raiseEntry(engine.timestampMs())) >= FeatureLevel.V0_3) {
@@ -519,8 +519,9 @@ public final class StowageService implements ClusteredService {
     }
 
     /**
-     * Journals and applies an entry. If a new leader's clock is behind the previous one's, log time goes back with it
-     * from feature level 2.
+     * Journals an entry and applies it to the engine; only the leader sends the replies. From feature level 2,
+     * {@code timestamp} is used as given, even if a new leader's clock is behind. Below that, the engine's time never
+     * decreases.
      */
     private void apply(
             final long timestamp, final long sessionId, final DirectBuffer buffer, final int offset, final int length) {

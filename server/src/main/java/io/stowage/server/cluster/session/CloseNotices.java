@@ -43,7 +43,10 @@ final class CloseNotices {
         pending.add(new Notice(channel, System.nanoTime() + TIMEOUT_NS));
     }
 
-    /** Advances the pending notices, and returns how many were sent or abandoned. */
+    /**
+     * Tries to send the pending notices of session closure to their clients, and returns how many were sent or
+     * abandoned.
+     */
     int work() {
         int workCount = 0;
         for (int i = pending.size() - 1; i >= 0; i--) {

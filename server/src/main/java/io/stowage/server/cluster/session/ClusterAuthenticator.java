@@ -134,8 +134,8 @@ public final class ClusterAuthenticator implements Authenticator {
     }
 
     /**
-     * Returns whether a response is from the client that was challenged. If two clients share a session ID, a mismatch
-     * does not mean that a secret is wrong.
+     * Returns whether the challenge response {@code answers} names the same role and sender as the connect request's
+     * {@code claim}. If not, two clients may be sharing a session ID, and a failed proof does not mean a wrong secret.
      */
     private boolean isResponseFrom(final ClientClaim claim, final byte[] answers) {
         return answer.wrap(new UnsafeBuffer(answers), 0, answers.length)

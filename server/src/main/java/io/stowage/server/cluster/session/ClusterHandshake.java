@@ -36,8 +36,9 @@ public final class ClusterHandshake {
     }
 
     /**
-     * Accepts or refuses a session. Returns false, and does nothing, if the frame is malformed or the session was
-     * already refused.
+     * Handles a client's connect request: opens or refuses its session, replies if this member is the leader, and
+     * returns true in both cases. Returns false, and does nothing, if the frame is malformed or the session was already
+     * refused.
      */
     public boolean onConnect(
             final ClusterSession session,

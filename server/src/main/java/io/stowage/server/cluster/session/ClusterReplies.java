@@ -121,12 +121,15 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** Returns the number of frames that were queued because a response channel was full. */
+    /**
+     * Returns the total number of frames that have had to be queued because a response channel was full or not yet
+     * open.
+     */
     public long queuedCount() {
         return queuedCount;
     }
 
-    /** Returns the number of frames passed to sessions. */
+    /** Returns the total number of replies and events handed to client sessions, whether or not they were delivered. */
     public long sentCount() {
         return sentCount;
     }
@@ -141,7 +144,9 @@ public final class ClusterReplies implements ReplySink {
         return bytes;
     }
 
-    /** Completes pending publications and sends queued frames. Returns the work count. */
+    /**
+     * Continues to open reply channels, and sends queued frames and notices of session closure. Returns the work count.
+     */
     public int work() {
         int workCount = closeNotices.work();
         for (int i = pending.size() - 1; i >= 0; i--) {
@@ -196,8 +201,8 @@ public final class ClusterReplies implements ReplySink {
     }
 
     /**
-     * Sends or queues a frame for a session, or sends a BUSY refusal if it is too long for the channel. Does nothing on
-     * a follower.
+     * Sends or queues a frame for a session, or sends a BUSY refusal if it is too long for the channel. A session whose
+     * queue is full is marked to be closed. Does nothing on a follower.
      */
     void send(final ClusterSession session, final DirectBuffer buffer, final int offset, final int length) {
         if (!trySend(session, buffer, offset, length)) {
@@ -255,7 +260,11 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** Sends or queues a frame. Returns false only if it is too long for the channel. */
+    /**
+     * Sends or queues a frame, or drops it if the session has no reply channel or is closing. A full queue or a
+     * departed client marks the session to be closed. Returns true in all these cases, and false only if the frame is
+     * too long for the channel.
+     */
     private boolean trySend(
             final ClusterSession session, final DirectBuffer buffer, final int offset, final int length) {
         final ReplyChannel replies = session.replies();

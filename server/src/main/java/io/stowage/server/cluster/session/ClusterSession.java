@@ -95,7 +95,7 @@ public final class ClusterSession implements SessionIdentity {
         refusedAtMs = timestampMs;
     }
 
-    /** Restores the state saved in a snapshot. */
+    /** Sets the session's handshake state, and the time of its refusal if any, to the values saved in a snapshot. */
     public void restore(final State saved, final long savedRefusedAtMs) {
         state = saved;
         refusedAtMs = savedRefusedAtMs;
@@ -116,7 +116,10 @@ public final class ClusterSession implements SessionIdentity {
         return begun;
     }
 
-    /** Records that the session already existed when this member became the leader. */
+    /**
+     * Marks the session as opened before this member became the leader. If it is then closed as timed out, this member
+     * notifies the client, which Aeron Cluster would not do.
+     */
     void inherit() {
         isInherited = true;
     }

@@ -18,22 +18,36 @@ import io.stowage.engine.state.FeatureLevel;
 public final class EngineSessionIds {
     private EngineSessionIds() {}
 
-    /** Returns the engine's session ID for an Aeron Cluster session. */
+    /**
+     * Returns the engine's session ID for an Aeron Cluster session. That is Aeron's session ID, shifted into the upper
+     * 32 bits if the client is a chunk and the feature level {@code level} is at least 2.
+     */
     public static long ofStream(final ClusterSession session, final int level) {
         return session.role() == Role.CHUNK && level >= FeatureLevel.V0_2 ? session.id() << Integer.SIZE : session.id();
     }
 
-    /** Returns the engine's session ID for a datagram session. */
+    /**
+     * Returns the engine's session ID for a chunk's datagram session.
+     *
+     * @param newestStream the newest Aeron Cluster session ID, which becomes the upper 32 bits.
+     * @param count the sequence number of the datagram session, which becomes the lower 32 bits.
+     */
     public static long ofDatagrams(final long newestStream, final int count) {
         return newestStream << Integer.SIZE | Integer.toUnsignedLong(count);
     }
 
-    /** Returns whether an engine session ID belongs to a datagram session. */
+    /**
+     * Returns whether the engine session ID {@code number} belongs to a chunk's datagram session, in which case both of
+     * its halves are non-zero.
+     */
     static boolean isDatagramSession(final long number) {
         return number >>> Integer.SIZE != 0 && (int) number != 0;
     }
 
-    /** Returns the Aeron Cluster session ID for an engine session ID, which must not be that of a datagram session. */
+    /**
+     * Returns the Aeron Cluster session ID for the engine session ID {@code number}, which must not be that of a
+     * datagram session.
+     */
     static long clusterSessionId(final long number) {
         return number >>> Integer.SIZE == 0 ? number : number >>> Integer.SIZE;
     }

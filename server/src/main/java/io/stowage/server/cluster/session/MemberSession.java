@@ -128,8 +128,11 @@ public final class MemberSession implements EgressListener, AutoCloseable {
     }
 
     /**
-     * Sends this member's state hash, or returns false if it cannot be sent now. Use {@link #isAnswered} to wait for
-     * the reply.
+     * Sends a member's state hash at a log position, or returns false if it cannot be sent now. Use {@link #isAnswered}
+     * to wait for the reply.
+     *
+     * @param rulesHash the hash of the settings that must match on all members.
+     * @param agreedLevel the highest feature level that the member accepts.
      */
     public boolean sendHash(
             final int member, final long position, final long hash, final long rulesHash, final int agreedLevel) {
@@ -206,7 +209,10 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         }
     }
 
-    /** Records the error in an Aeron Cluster session event, for {@link #lossText}. */
+    /**
+     * Keeps the code and detail of an Aeron Cluster session event other than OK, so that {@link #lossText} can give the
+     * reason if the session is then closed.
+     */
     @Override
     public void onSessionEvent(
             final long aeronCorrelationId,

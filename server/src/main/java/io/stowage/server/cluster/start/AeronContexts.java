@@ -83,8 +83,8 @@ final class AeronContexts {
     }
 
     /**
-     * Returns whether to allow anonymous reads of the archive. Members of version 0.1, and those without a MEMBER
-     * secret, cannot authenticate but must read it to catch up.
+     * Returns whether to allow anonymous reads of the archive: below feature level 2, or if secrets are configured but
+     * none for this member. Members may then be unable to authenticate, but must read the archive to catch up.
      */
     private boolean allowsAnonymousArchiveReads() {
         return lock.mark().level() < FeatureLevel.V0_2 || !ctx.canProveItself();

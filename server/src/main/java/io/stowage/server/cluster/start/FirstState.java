@@ -12,7 +12,8 @@ public final class FirstState {
     private FirstState() {}
 
     /**
-     * Restores an engine from a server's snapshot and journal, and clears its member list. The caller must close it.
+     * Restores an engine from the snapshot and journal in {@code server}, a standalone server's data directory, and
+     * clears its member list. The caller must close the engine.
      */
     public static Engine load(final Path server, final Limits limits) {
         final Engine engine = new SnapshotStore(server).restore(limits).engine();

@@ -251,8 +251,8 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     /**
-     * Writes the configured engine limits to the data directory. Changed limits apply from the cluster snapshot that
-     * was loaded, of which this member keeps a local copy.
+     * Writes the configured engine limits to the data directory. If they have changed, also records that they apply
+     * from the newest local snapshot, the copy of the cluster snapshot that was loaded.
      */
     private void recordLimits() {
         final Limits before = LimitsFile.read(ctx.directory());
@@ -263,7 +263,10 @@ public final class MemberAssembly implements AutoCloseable {
         LimitsFile.write(ctx.directory(), ctx.limits());
     }
 
-    /** Starts a new engine, journal, service and consensus module, each time that this member joins. */
+    /**
+     * Starts a new engine, journal, service and consensus module, each time that this member joins the cluster, and
+     * adds them to {@code joined} for closing.
+     */
     private ConsensusModule launch(final ResourceStack joined) {
         final Path first = ctx.firstState();
         final Engine engine = joined.keep(
@@ -335,8 +338,8 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     /**
-     * Returns the leader's member ID. The log names it at the start of each term, so a member that started from a later
-     * snapshot must query its consensus module.
+     * Returns the member ID of the last known leader, or -1 if there is none. The log names it at the start of each
+     * term, so a member that started from a later snapshot queries its consensus module.
      */
     public int leaderMember() {
         final int logged = memberProgress.leaderMember();

@@ -42,8 +42,9 @@ record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorH
     }
 
     /**
-     * Returns another member's TLS endpoint, or an empty string for this or an unknown member. Members do not exchange
-     * their TLS ports, so all are assumed to have the same offset from the base port.
+     * Returns the TLS {@code host:port} of the member with ID {@code other}, or an empty string for this or an unknown
+     * member. Members do not exchange their TLS ports, so all are assumed to be as far from their base port as this
+     * member's, {@code ownPort}.
      */
     @Override
     public String doorOf(final int other, final int ownPort) {

@@ -3,8 +3,9 @@ package io.stowage.server.cluster.status;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides from the durations of test flushes whether a disk is slow. Time that ends in a slow flush fills a leaky bucket, and time that
- * ends in a fast one drains it. So a single stall of a few seconds does not count, but stalls that take most of the time do. Thread-safe.
+ * Decides from the durations of test flushes whether a disk is slow. Slow flushes fill a leaky bucket of six seconds,
+ * and fast ones drain it; the disk is slow from when the bucket is full until it is empty. So a single short stall does
+ * not count, but stalls that take most of the time do. Thread-safe.
  */
 public final class FlushLatency {
     /** A flush that takes this long is slow. */

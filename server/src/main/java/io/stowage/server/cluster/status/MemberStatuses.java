@@ -41,7 +41,10 @@ public final class MemberStatuses {
         StatusFrame.writeRows(reply, current(System.nanoTime()));
     }
 
-    /** Stores a member's report. Its lag is computed on arrival, so that the report's age does not count as lag. */
+    /**
+     * Stores a member's status report, adding how far it lags behind the most advanced member, in bytes and time. The
+     * lag is computed on arrival, so that the report's age does not count as lag.
+     */
     void accept(final MemberStatus status, final long nowNs) {
         final Map.Entry<Long, Long> missed = reachedAtNs.higherEntry(status.logPosition());
         final MemberStatus withLag = new MemberStatus(

@@ -65,7 +65,10 @@ public final class StatusExchange implements AutoCloseable {
         task = new PeriodicTask("stowage-member-status", POLL_INTERVAL_MS, this::exchange, host.errors());
     }
 
-    /** Starts reporting, once the host has opened its TLS listener. Close it before the media driver. */
+    /**
+     * Starts to measure this member's disk and to exchange status reports with the other members. Call after the TLS
+     * listener has opened, and close the result before the media driver.
+     */
     public static StatusExchange start(
             final ClusterMemberContext ctx,
             final Host host,

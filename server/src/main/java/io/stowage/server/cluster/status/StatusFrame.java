@@ -50,7 +50,10 @@ final class StatusFrame {
                 : null;
     }
 
-    /** Returns the complete rows of a frame, or an empty list if it is malformed. */
+    /**
+     * Decodes the member statuses in a frame, omitting truncated ones. Returns an empty list if the frame's header is
+     * invalid.
+     */
     static List<MemberStatus> rows(final DirectBuffer buffer, final int offset, final int length) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset + MESSAGE_OFFSET);
         if (length < EMPTY_LENGTH

@@ -113,7 +113,10 @@ public final class DivergedSnapshot {
         Files.write(file, bytes);
     }
 
-    /** Returns the index of Stowage's BEGIN message, which follows Aeron's own messages. */
+    /**
+     * Returns the index in {@code messages} of the BEGIN message of Stowage's snapshot, which follows Aeron's own
+     * messages. Fails if there is none.
+     */
     private int indexOfBegin() {
         for (int i = 0; i < messages.size(); i++) {
             if (messages.get(i).length() == MemberSnapshotLayout.LENGTH
@@ -169,7 +172,8 @@ public final class DivergedSnapshot {
     }
 
     /**
-     * Recomputes a fragment's checksum. Otherwise the member would find the snapshot damaged, and fetch the leader's.
+     * Rewrites the checksum of the snapshot fragment whose data starts at file offset {@code payload}. Otherwise the
+     * member would find the snapshot damaged, and fetch the leader's.
      */
     private void updateChecksum(final int payload, final int length) {
         final CRC32C checksum = new CRC32C();

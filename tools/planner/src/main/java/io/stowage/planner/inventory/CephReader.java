@@ -131,8 +131,8 @@ final class CephReader implements SystemReader {
     }
 
     /**
-     * Returns the bytes that a CRUSH weight of 1.0 represents, derived from the OSDs that report a size: 1 TiB, unless
-     * the weights were set manually.
+     * Returns the bytes that a CRUSH weight of 1.0 represents: the OSDs' total size divided by their total weight.
+     * Returns exactly 1 TiB if that is within 5 % of 1 TiB, or no OSD reports a size.
      */
     private static double bytesPerWeight(final Collection<ObjectNode> items) {
         double bytes = 0;
@@ -191,8 +191,9 @@ final class CephReader implements SystemReader {
     }
 
     /**
-     * Returns the CRUSH bucket type to use as rack or zone: the one that the user specified, or else the first of the
-     * usual types that has more than one bucket.
+     * Returns the CRUSH bucket type to use for {@code level} ("rack" or "zone"): the {@code requested} one, if any;
+     * else the first of the {@code usual} types with several buckets; else the first with one; else "none". Throws if
+     * the tree lacks the requested type.
      */
     private static String type(
             final Set<String> types,
@@ -304,8 +305,8 @@ final class CephReader implements SystemReader {
     }
 
     /**
-     * Returns an OSD's used bytes other than objects and omap, which are all that backfill copies. Returns 0 for old
-     * Ceph versions, which do not report them separately.
+     * Returns an OSD's metadata size: its {@code used} bytes minus objects and omap, the two things that backfill
+     * copies. Returns 0 for old Ceph versions, which do not report them separately.
      */
     private static long metadataBytes(final JsonNode osd, final long used) {
         final long data = Fields.scaled(osd, KIB, "kb_used_data");
@@ -316,8 +317,8 @@ final class CephReader implements SystemReader {
     }
 
     /**
-     * Derives an OSD's state. Ceph reports a size of 0 for an OSD that is out or down, and old versions report no
-     * status.
+     * Derives an OSD's state from its status, reported size ({@code measured}), used bytes and CRUSH weight. Old Ceph
+     * versions report no status; a size of 0 then means out or down.
      */
     private static Disk.State state(final JsonNode osd, final long measured, final long used, final long weight) {
         final String status = Fields.text(osd, "status");

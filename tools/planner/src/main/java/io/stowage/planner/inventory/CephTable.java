@@ -181,9 +181,9 @@ final class CephTable {
     }
 
     /**
-     * Returns whether the innermost open bucket ends before {@code next}, in a table that has lost its indentation. It
-     * ends at a bucket of its own or an ancestor's type, or at any bucket with a weight once its own weight is
-     * accounted for.
+     * Returns whether the innermost CRUSH bucket in {@code path} ends before the row {@code next}, in a table that has
+     * lost its indentation. It ends at a root, at a bucket of its own or an ancestor's type, or at any bucket with a
+     * weight once its children add up to its own weight.
      */
     private static boolean ends(final Deque<Bucket> path, final CephRow next) {
         final String type = next.text(CephRow.TYPE);

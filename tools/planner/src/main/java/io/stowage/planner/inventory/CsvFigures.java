@@ -165,7 +165,8 @@ final class CsvFigures {
     }
 
     /**
-     * Rejects a percentage column whose values are all between 0 and 1, because a spreadsheet may save 61 % as 0.61.
+     * Rejects a percentage column whose values are all between 0 and 1 and not all 0, because a spreadsheet may save 61
+     * % as 0.61.
      */
     private void requirePercentages(final CsvRow row, final CsvColumn column) {
         if (percentages.add(column)
@@ -184,8 +185,8 @@ final class CsvFigures {
     }
 
     /**
-     * Resolves whether the separator in a number such as {@code 1,920} marks decimals or thousands, and returns an
-     * unambiguous form. Throws if the table's decimal mark is unknown.
+     * Rewrites an ambiguous number such as {@code 1,920} according to the table's decimal mark, and throws if that mark
+     * is unknown. Returns any other number unchanged.
      */
     private String number(final CsvRow row, final CsvColumn column, final String written) {
         final Matcher ambiguous = DECIMALS_OR_THOUSANDS.matcher(written);

@@ -123,8 +123,11 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
     }
 
     /**
-     * Chooses among several columns of the same kind. Prefers the disk name that distinguishes the most disks, a size
-     * over a percentage, and a common heading over a fallback. Throws if the choice remains ambiguous.
+     * Returns the best of the column indexes in {@code all}, whose headings have the same meaning. Prefers the disk
+     * name that distinguishes the most disks, a size over a percentage, and a common heading over a rare one. Throws on
+     * a tie, except for disk names and health.
+     *
+     * @param node the index of the node column, or -1.
      */
     private int choose(final InventoryFile file, final CsvColumn column, final List<Integer> all, final int node) {
         final List<CsvRow> rows = CsvRow.split(file, separator, ROWS_COMPARED).stream()
@@ -194,7 +197,9 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         }
     }
 
-    /** Returns the least ambiguous size column that the table has. */
+    /**
+     * Returns the table's size column: the size per disk if it has one, else the row's total size, else the plain size.
+     */
     CsvColumn size() {
         return has(CsvColumn.DISK_SIZE)
                 ? CsvColumn.DISK_SIZE

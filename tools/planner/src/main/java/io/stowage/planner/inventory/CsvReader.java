@@ -81,7 +81,10 @@ final class CsvReader implements SystemReader {
                 .toList();
     }
 
-    /** Returns whether a row holds data, as opposed to a repeated header, a comment or a footnote. */
+    /**
+     * Returns whether a row holds disks or a total, as opposed to a repeated header, a comment or a footnote. Throws if
+     * the row is malformed.
+     */
     private static boolean hasFigures(
             final InventoryFile file, final CsvHeader header, final CsvRow row, final InventoryBuilder builder) {
         if (row.isUnclosed()) {
@@ -191,8 +194,8 @@ final class CsvReader implements SystemReader {
         }
 
         /**
-         * Returns a row's node. An empty cell inherits the node above, because merged cells are saved that way. This
-         * requires a disk name, as the row might otherwise be a total.
+         * Returns a row's node name. An empty cell inherits the node above, because merged cells are saved that way. It
+         * is an error if there is none above or the row names no disk, as it might then be a total.
          */
         private String node(final CsvRow row) {
             final String node = header.cell(row, CsvColumn.NODE);

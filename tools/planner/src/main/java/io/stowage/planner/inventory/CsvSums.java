@@ -79,8 +79,9 @@ final class CsvSums {
     }
 
     /**
-     * Returns the cells that may hold a label such as "Total". If the row has a node, another cell qualifies only if it
-     * consists of the label alone, and a node cell of several words only if the row names no disk.
+     * Returns the cells that may hold a label such as "Total". Without a node, these are the rack, zone, class, disk
+     * and first non-empty cells. With a node, those count only if they consist of the label alone; the node cell counts
+     * too, unless it has several words and the row names a disk.
      */
     private static Stream<String> labels(final CsvHeader header, final CsvRow row) {
         final String node = header.cell(row, CsvColumn.NODE);

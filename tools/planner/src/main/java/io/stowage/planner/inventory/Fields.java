@@ -23,8 +23,8 @@ final class Fields {
     }
 
     /**
-     * Returns the first field that is present, multiplied by {@code unit} and rounded, or {@link Disk#UNKNOWN} if none
-     * is.
+     * Returns the first of the named JSON fields that is present, multiplied by {@code unit} and rounded, or
+     * {@link Disk#UNKNOWN} if none is. Throws if it is not a number, is negative or is too large.
      */
     static long scaled(final JsonNode object, final long unit, final String... names) {
         final String text = text(object, names);

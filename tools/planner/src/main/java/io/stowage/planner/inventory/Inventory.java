@@ -29,7 +29,6 @@ public record Inventory(
     /** The maximum total capacity of an inventory: 1 EiB. */
     public static final long MAX_BYTES = 1L << 60;
 
-    /** Copies the lists. */
     public Inventory {
         disks = List.copyOf(disks);
         notes = List.copyOf(notes);

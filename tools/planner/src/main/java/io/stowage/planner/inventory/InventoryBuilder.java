@@ -74,7 +74,7 @@ final class InventoryBuilder {
         notes.computeIfAbsent(sentence, first -> new LinkedHashSet<>()).add(name);
     }
 
-    /** Adds a note that is shown next to the verdict. */
+    /** Adds a warning about the input, which is shown prominently with the plan's result. */
     void warn(final String sentence) {
         warnings.add(sentence);
         note(sentence);
@@ -97,8 +97,8 @@ final class InventoryBuilder {
     }
 
     /**
-     * Returns a disk's size without the space that is neither used nor free, because it is reserved or taken by other
-     * files.
+     * Returns {@code used + free} if that is notably less than the disk's {@code size}, because the rest is reserved or
+     * taken by other files, and adds a note. Otherwise, or if either is unknown, returns {@code size}.
      *
      * @param tolerance the fraction of the size that may be a rounding error.
      */
@@ -127,8 +127,9 @@ final class InventoryBuilder {
     }
 
     /**
-     * Adds a disk, unless one with the same identity was already added. A disk without a size is dropped if it is up or
-     * out; otherwise it is kept, because its data may have to be copied elsewhere.
+     * Adds a disk. If {@code identity} was already added, the first entry stays unless only the new one is down; a
+     * different size or node is an error. A disk without a size is dropped if it is up or out; otherwise it is kept,
+     * because its data may have to be copied elsewhere.
      */
     void add(final String identity, final Disk found) {
         if (found.capacityBytes() <= 0 && found.state() == Disk.State.OUT) {
@@ -246,8 +247,8 @@ final class InventoryBuilder {
     }
 
     /**
-     * Assigns the most common device class to disks that are down and report none. They would otherwise form a pool of
-     * their own.
+     * Assigns the running disks' most common device class to disks that are down and report none, which would otherwise
+     * form a pool of their own. Changes nothing if a running disk also lacks a class.
      */
     private List<Disk> withClasses(final List<Disk> all) {
         final Map<String, Long> running = all.stream()

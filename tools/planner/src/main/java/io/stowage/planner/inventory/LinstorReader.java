@@ -156,7 +156,11 @@ final class LinstorReader implements SystemReader {
         return all;
     }
 
-    /** Returns the name of the node property that gives the rack or zone, or an empty string if there is none. */
+    /**
+     * Returns the node property among {@code keys} that gives the {@code level} ("rack" or "zone"): the
+     * {@code requested} one, or else the one that matches {@code usual}; empty if none matches. Throws if the requested
+     * one is missing, or several match.
+     */
     private static String key(
             final Set<String> keys,
             final String level,

@@ -106,8 +106,8 @@ final class OzoneReader implements SystemReader {
     }
 
     /**
-     * Derives a datanode's state. A dead datanode counts as down unless it has fully entered maintenance or is
-     * decommissioned.
+     * Derives an Ozone datanode's state. One that is dead, stale or has zero capacity counts as down, unless it has
+     * fully entered maintenance or is decommissioned.
      */
     private static Disk.State state(final JsonNode datanode) {
         final boolean isDown = isDown(datanode) || capacity(datanode) == 0;

@@ -94,7 +94,7 @@ final class SeaweedReader implements SystemReader {
         /**
          * Estimates the volume slots (SeaweedFS's unit of disk space) used by erasure-coded shards, which the printed
          * totals omit: the slots that are neither free nor volumes, or the equivalent of the listed shards if that is
-         * more.
+         * more. Returns 0 if the disk lists volumes but no shards.
          */
         double shardSlots() {
             return shardCount == 0 && listsVolumes
@@ -104,7 +104,13 @@ final class SeaweedReader implements SystemReader {
                             (double) shardCount / SeaweedCopies.DATA_SHARDS);
         }
 
-        /** Returns the finished disk. Its free space is the free slots plus the unused part of the writable volumes. */
+        /**
+         * Builds the disk with its estimated size and usage. Its free space is the free volume slots plus the unused
+         * part of the writable volumes.
+         *
+         * @param volumeBytes the total size of its volumes; if unknown, they count as full.
+         * @param slotBytes the maximum size of one volume.
+         */
         Disk close(final long volumeBytes, final double slotBytes) {
             final double used = Math.max(0, volumeBytes) + shardSlots() * slotBytes;
             final double free = Math.max(0, freeSlots) * slotBytes

@@ -32,7 +32,10 @@ public record Cluster(List<Drive> drives) {
         return new Cluster(drives);
     }
 
-    /** Creates a random cluster of 4 to 13 nodes. Its first drive is always up. */
+    /**
+     * Creates a random cluster of 4 to 13 nodes. If {@code hasDown}, about one drive in six is down, but never the
+     * first.
+     */
     static Cluster random(final RandomGenerator random, final int maxDrivesPerNode, final boolean hasDown) {
         final List<Drive> drives = new ArrayList<>();
         final int nodes = random.nextInt(4, 14);

@@ -159,8 +159,9 @@ final class StateDifference implements Page {
     }
 
     /**
-     * Returns whether a field appears in the text output. Omitted are fields that repeat the key, a setting's range,
-     * and the empty or zero fields of added and removed rows.
+     * Returns whether a field appears in the text of a state diff. Always omitted are fields that repeat the row's key,
+     * and a setting's range and changed flag. Added or removed rows other than settings also omit empty and zero
+     * fields.
      */
     private static boolean isShown(final StateChanges.Row row, final String field, final StateChanges.Values values) {
         final String value = values.before() + values.after();

@@ -50,7 +50,10 @@ final class TwinStates {
         return uncheckedEntries.size() < INTERVAL || compare();
     }
 
-    /** Compares the states now. If they differ, finds the responsible entry and returns false. */
+    /**
+     * Returns whether the two engines' states are equal. If so, saves them as checkpoints; if not, finds the first
+     * entry after which they differ, and returns false from then on.
+     */
     boolean compare() {
         if (divergingEntry == null && isEqual()) {
             oneCheckpoint = copy(one);

@@ -70,7 +70,10 @@ final class Counterparts {
         }
     }
 
-    /** Returns a location on the given chunk of the what-if run, with any segment size, or null if there is none. */
+    /**
+     * Returns the entry for segments of any size that the replay with changed settings placed on this chunk, or null if
+     * there is none.
+     */
     @Nullable
     SegmentLocation on(final int chunk) {
         final SegmentLocation location = locations.ceilingKey(new SegmentLocation(chunk, 0));
@@ -78,8 +81,9 @@ final class Counterparts {
     }
 
     /**
-     * Returns the what-if location from which to remove a segment, since a recorded command does not identify one.
-     * Prefers the wanted segment size, then the location with the most segments. Throws if there is none.
+     * Chooses where the replay with changed settings should remove a segment, since a recorded command does not
+     * identify one. Prefers locations with the wanted segment size, then the one with the most segments. Throws only if
+     * there are no segments at all.
      */
     SegmentLocation fullest(final long wantedBytes) {
         @Nullable SegmentLocation best = null;

@@ -24,7 +24,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Re-encodes recorded commands for the what-if run, with the same sender but that run's chunks and figures. */
+/**
+ * Re-encodes recorded commands for a replay with changed settings (the what-if run), with the same sender but that
+ * run's chunks and byte counts.
+ */
 final class Frames {
     private static final int ROWS_PER_FRAME = 4_096;
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
@@ -36,7 +39,11 @@ final class Frames {
     private final FreeWriter free = new FreeWriter();
     private final SpaceRowsWriter rowsOfSpace = new SpaceRowsWriter();
 
-    /** Returns a copy of a release command that names different chunks. */
+    /**
+     * Returns a copy of a command that releases reserved space, with different chunks.
+     *
+     * @param isRx whether the space was reserved for a rebuild or move, instead of for new extents.
+     */
     DirectBuffer free(final DirectBuffer original, final boolean isRx, final List<Integer> chunks) {
         decoded.wrap(original, 0);
         // FreeForReposition has the same fields, so one decoder reads both.
@@ -48,7 +55,12 @@ final class Frames {
         return withOriginalHeader(original, free.encodedLength());
     }
 
-    /** Encodes a full space report: the begin frame, the row frames and the end frame. */
+    /**
+     * Encodes an extent manager's full usage report, with the sender of {@code original}: the begin frame, the row
+     * frames and the end frame.
+     *
+     * @param version the space version, which determines the reservations that the report covers.
+     */
     List<DirectBuffer> report(final DirectBuffer original, final long version, final ReportRows rows) {
         final List<DirectBuffer> frames = new ArrayList<>();
         clear();
@@ -96,14 +108,17 @@ final class Frames {
                 cell.chunk(), cell.spaceClass(), row.segments(), row.bytes(), row.rxSegments(), row.rxBytes());
     }
 
-    /** Maps the thin bytes that a chunk measured in the recorded run to those of the what-if run. */
+    /**
+     * Converts the thin-provisioned usage that a chunk measured in the recorded history to its usage in a replay with
+     * changed settings.
+     */
     interface Measurement {
         long of(int tier, int priority, long bytes);
     }
 
     /**
-     * Returns a copy of a keepalive with mapped thin usage, capped at the tier's size and rounded down to whole thin
-     * blocks.
+     * Returns a copy of a keepalive whose thin-provisioned usage is converted by {@code measurement}, capped at the
+     * tier's size and rounded down to whole thin blocks.
      */
     DirectBuffer keepAlive(final DirectBuffer original, final long thinBlockBytes, final Measurement measurement) {
         final UnsafeBuffer copy = copy(original, original.capacity());

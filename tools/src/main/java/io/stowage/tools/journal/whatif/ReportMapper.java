@@ -20,7 +20,13 @@ final class ReportMapper {
         this.pairs = pairs;
     }
 
-    /** Applies a recorded full report, and returns the rows of the equivalent report in the what-if run. */
+    /**
+     * Applies a recorded full space report to the segment mapping, and returns the equivalent report for the replay
+     * with changed settings.
+     *
+     * @param version the report covers the reservations tagged with lower version numbers.
+     * @param keepsExtra whether to keep segments that only that replay granted.
+     */
     ReportRows report(final long version, final ReportRows recorded, final boolean keepsExtra) {
         pairs.cover(version, keepsExtra);
         final TreeSet<Cell> cells = new TreeSet<>(pairs.segments().keySet());

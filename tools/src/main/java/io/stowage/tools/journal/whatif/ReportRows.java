@@ -45,7 +45,10 @@ final class ReportRows {
         return rows.getOrDefault(cell, Row.NONE);
     }
 
-    /** Adds a change to a row, and removes the row if it becomes zero. */
+    /**
+     * Adds signed counts to the row of one chunk and space class ({@code cell}), and removes the row if all its counts
+     * become zero.
+     */
     void add(final Cell cell, final Row change) {
         final Row sum = of(cell).plus(change);
         if (sum.equals(Row.NONE)) {

@@ -61,8 +61,11 @@ final class SegmentPairs {
     private record Departure(int destination, boolean isInBoth) {}
 
     /**
-     * Records a newly reserved segment, pairing its recorded chunk ({@code cell}) with its {@code location} in the
-     * what-if replay. Either side may have refused it.
+     * Pairs a newly reserved segment's recorded chunk ({@code cell}) with its {@code location} in the what-if replay,
+     * so that later reports and releases can be translated. Either side may have refused it.
+     *
+     * @param version the version number with which the reservation was tagged.
+     * @param isRx whether it is the destination of a rebuild or move.
      */
     void granted(final long version, final boolean isRx, final Cell cell, final SegmentLocation location) {
         bag(pending.computeIfAbsent(version, key -> new Pending()).of(isRx), cell)
@@ -73,7 +76,12 @@ final class SegmentPairs {
         }
     }
 
-    /** Records that a rebuild or move in the recorded history will take a segment off a chunk. */
+    /**
+     * Records a pending rebuild or move from one chunk to another, so that a later removal from the source is treated
+     * as that move and not as a deletion.
+     *
+     * @param isInBoth whether the what-if replay granted it, as well as the recorded history.
+     */
     void addDeparture(final Cell from, final int destination, final boolean isInBoth) {
         departures.computeIfAbsent(from, key -> new ArrayDeque<>()).add(new Departure(destination, isInBoth));
     }
@@ -92,8 +100,11 @@ final class SegmentPairs {
     }
 
     /**
-     * Releases a segment that no report covers yet, and returns its chunk in the what-if run. An untracked segment is
-     * assumed to be on the same chunk.
+     * Releases one reserved but unreported segment on the recorded chunk {@code cell}, and returns its chunk in the
+     * what-if replay: the same chunk if it is untracked, or {@link Counterparts#NOWHERE} if the replay refused it.
+     *
+     * @param version the version number with which the reservation was tagged.
+     * @param isRx whether it is the destination of a rebuild or move.
      */
     int freed(final long version, final boolean isRx, final Cell cell, final long bytes) {
         final Pending open = pending.get(version);
@@ -148,8 +159,8 @@ final class SegmentPairs {
     }
 
     /**
-     * Converts {@code count} segments that were being copied to a chunk into stored ones, and notifies the listener of
-     * each one's what-if location.
+     * Converts {@code count} segments of {@code bytes} each, which were being copied to the recorded chunk
+     * {@code cell}, into stored ones. Notifies the listener of each one's location in the what-if replay.
      */
     void completeRepositions(
             final Cell cell, final long count, final long bytes, final Counterparts.Listener listener) {
@@ -162,7 +173,8 @@ final class SegmentPairs {
     }
 
     /**
-     * Converts thick segments to thin in place, and notifies the listener of each one's location in the what-if run.
+     * Converts {@code count} segments of {@code bytes} each from thick to thin provisioning on the same chunk. Notifies
+     * the listener of each one's location in the what-if replay.
      */
     void madeThin(
             final Cell thick,
@@ -179,8 +191,10 @@ final class SegmentPairs {
     }
 
     /**
-     * Adds reported segments whose reservations were not part of the replay. They are assumed to be on the same chunk
-     * in the recorded history and the what-if replay.
+     * Adds {@code count} reported segments, of {@code bytes} in total, whose reservations were not part of the replay.
+     * They are assumed to be on {@code cell}'s chunk in both the recorded history and the what-if replay.
+     *
+     * @param isRx whether they are still being copied there.
      */
     void addUntracked(final boolean isRx, final Cell cell, final long count, final long bytes) {
         if (count > 0) {
@@ -190,8 +204,8 @@ final class SegmentPairs {
     }
 
     /**
-     * Removes {@code count} segments whose copy to a chunk was abandoned, and notifies the listener of each one's
-     * what-if location.
+     * Removes {@code count} segments of {@code bytes} each, whose copy to the recorded chunk {@code cell} was
+     * abandoned. Notifies the listener of each one's location in the what-if replay.
      */
     void abandonRepositions(final Cell cell, final long count, final long bytes, final Counterparts.Listener listener) {
         for (long i = 0; i < count; i++) {
@@ -327,7 +341,6 @@ final class SegmentPairs {
         return where.computeIfAbsent(cell, key -> new Counterparts());
     }
 
-    /** Returns the number of segments in a set of counterparts, or 0 for null. */
     static long segments(final @Nullable Counterparts bag) {
         return bag == null ? 0 : bag.segments();
     }

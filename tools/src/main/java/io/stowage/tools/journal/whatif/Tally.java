@@ -20,7 +20,10 @@ final class Tally {
     private long bytes;
     private long extents;
 
-    /** Counts the results of a reservation's items. */
+    /**
+     * Counts the results of a reservation request's items. For an allocation, also counts the granted extents, segments
+     * and bytes, and the extents with two segments in one failure domain.
+     */
     void reservation(
             final DirectBuffer frame,
             final List<Requested> requested,

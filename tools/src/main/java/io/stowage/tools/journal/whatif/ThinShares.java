@@ -19,7 +19,11 @@ final class ThinShares {
     private final Map<Cell, Long> totals = new HashMap<>();
     private final Map<Cell, Long> used = new HashMap<>();
 
-    /** Records a signed change in the nominal bytes of reported or granted segments. Thick segments are ignored. */
+    /**
+     * Adds the signed {@code bytes} to the nominal size of the thin segments that the recorded history has on
+     * {@code cell}'s chunk and the what-if replay has on {@code otherChunk}. These sums are used to redistribute
+     * measured usage. Thick segments are ignored.
+     */
     void changed(final Cell cell, final int otherChunk, final long bytes) {
         if ((cell.spaceClass() & THIN) != 0) {
             final TreeMap<Integer, Long> into =
@@ -39,7 +43,8 @@ final class ThinShares {
     }
 
     /**
-     * Stores a chunk's recorded measurement, and returns what the same chunk would have measured in the what-if run.
+     * Stores the thin-provisioned usage that a chunk measured in the recorded history, and estimates the bytes that it
+     * would have measured in the replay with changed settings.
      */
     long measured(final int chunk, final int tier, final int priority, final long bytes) {
         final int spaceClass = tier << 2 | THIN | priority;

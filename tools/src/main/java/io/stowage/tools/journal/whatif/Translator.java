@@ -66,7 +66,14 @@ final class Translator {
         return segmentPairs.values();
     }
 
-    /** Returns the frames to apply to the what-if engine for an entry that the recorded engine has already answered. */
+    /**
+     * Translates a journal entry into zero or more frames for the engine with changed settings, and updates the mapping
+     * between both engines' segments.
+     *
+     * @param answers the original engine's responses to the entry.
+     * @param haveDiverged whether the engines have responded differently yet; until then, the entry is returned
+     *     unchanged.
+     */
     List<DirectBuffer> translate(final JournalEntry entry, final EntryAnswers answers, final boolean haveDiverged) {
         final DirectBuffer frame = entry.frame();
         final boolean isWellFormed = CommandShape.check(frame, 0, frame.capacity()) == Reason.NONE;

@@ -91,7 +91,10 @@ final class TwoHistories {
         return Long.parseLong(row.getOrDefault("value", Long.toString(Setting.THIN_BLOCK_BYTES.defaultValue())));
     }
 
-    /** Applies the next log entry to both engines. */
+    /**
+     * Applies the next log entry to the original engine and, translated, to the engine with changed settings, then
+     * compares and counts their responses. The latter skips an entry that sets one of the changed settings.
+     */
     void apply(final JournalEntry entry) {
         applyOverrides();
         entries++;

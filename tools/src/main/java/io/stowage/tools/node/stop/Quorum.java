@@ -89,8 +89,8 @@ record Quorum(List<Member> members, boolean isCluster) {
     }
 
     /**
-     * Describes how stopping these nodes would cost the cluster its majority. Returns empty if it would not, as far as
-     * is known.
+     * Returns a message if these nodes host at least one cluster member, and no majority of members would be running
+     * without them; otherwise empty.
      */
     Optional<String> majorityLoss(final StopSet set) {
         final List<String> stopping = names(each -> isIn(each, set));
@@ -103,7 +103,10 @@ record Quorum(List<Member> members, boolean isCluster) {
                 + (down.isEmpty() ? "" : "; already down: " + Lines.abbreviate(down)) + ')');
     }
 
-    /** Returns a warning if some members could not be matched to nodes. */
+    /**
+     * Returns a warning if a cluster's members are unknown, or some could not be matched to storage nodes, so that the
+     * majority check is incomplete.
+     */
     Optional<String> unknownLocationWarning() {
         if (isCluster && members.isEmpty()) {
             return Optional.of(

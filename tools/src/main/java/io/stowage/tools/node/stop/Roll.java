@@ -104,8 +104,8 @@ final class Roll {
     }
 
     /**
-     * Takes or renews the stop lock without any nodes, which ends the maintenance that it kept them in. Returns the
-     * server's time just before that.
+     * Takes or renews the cluster-wide lock for stopping nodes with an empty node set. This keeps the lock, but ends
+     * the maintenance of the nodes that it covered. Returns the server's time just before that, in milliseconds.
      */
     private long endHold() {
         final long nowMs = serverTimeMs();
@@ -142,6 +142,9 @@ final class Roll {
     /**
      * Makes one attempt to put the group's nodes in maintenance, provided that all data stays readable and the cluster
      * keeps its majority without them. Returns what to wait for, or empty on success.
+     *
+     * @param isResumed whether a failed rolling restart left these nodes in maintenance.
+     * @param membersUp is filled with the names of the cluster members that are running.
      */
     private Optional<String> hold(final RollGroup group, final boolean isResumed, final List<String> membersUp) {
         // Nodes that a failed attempt left in maintenance may be down, and must stay in maintenance.
@@ -247,8 +250,8 @@ final class Roll {
     }
 
     /**
-     * Reports a failed rolling restart and how to resume it. If the lock keeps nodes in maintenance, it stays, because
-     * they may be down; otherwise it is released.
+     * Reports a failed rolling restart and how to resume it. The cluster-wide lock for stopping nodes is renewed if it
+     * keeps nodes in maintenance, because they may be down; otherwise it is released.
      */
     private void stop(final RollGroup group, final RuntimeException failure, final String resumeFrom) {
         final String state = session.isHolding() ? keepHold() : release();

@@ -125,8 +125,9 @@ public final class StopCheck {
     }
 
     /**
-     * Tries to prove by counting that the stop is unsafe. Every readable extent needs a segment on a running chunk, so
-     * if fewer segments than extents remain, some extents become unreadable.
+     * Tries to prove by counting that stopping the nodes makes data in one pool and tier unreadable, which makes the
+     * answer "no". Every readable extent needs a segment on a running chunk, so fewer remaining segments than extents
+     * is a proof, unless copies to other chunks are in progress.
      */
     private void checkSums(final PoolTier place, final List<SpaceRow> rows, final List<LossRow> losses) {
         final int widest = losses.stream()

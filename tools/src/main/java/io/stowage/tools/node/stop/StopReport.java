@@ -49,7 +49,11 @@ record StopReport(
         return new StopReport(check.answer(), check.reasons(), List.of(), check.emsToQuery(), List.of(), false);
     }
 
-    /** Builds the report from the server's answer, which must not be PENDING. */
+    /**
+     * Builds the report on whether nodes may stop from the server's answer, which must not be PENDING. A "yes" becomes
+     * "not known" if an extent manager's space report was refused and it has not counted its extents; "not known"
+     * becomes "no" if the segment totals prove it.
+     */
     static StopReport of(final BlockingQueries state, final StopSet set, final StopResult result) {
         final List<StopResult.Em> ems = result.ems();
         if (result.answer() == StopAnswer.NO) {
@@ -97,8 +101,8 @@ record StopReport(
     }
 
     /**
-     * Returns whether the answer will remain unknown until the data is placed differently or an extent manager is
-     * upgraded.
+     * Returns whether some extent manager cannot confirm that the nodes may stop until its data is placed differently
+     * or it is upgraded, so that waiting will not help.
      */
     boolean isPermanentlyUnknown() {
         return ems.stream()

@@ -126,7 +126,10 @@ final class StopSession {
         return ms;
     }
 
-    /** Formats a lock's owner as the ID that operators pass to commands. */
+    /**
+     * Formats the random number that identifies a lock's owner as the hexadecimal lock ID that operators pass to
+     * commands.
+     */
     static String id(final long owner) {
         return HexFormat.of().toHexDigits(owner);
     }
@@ -156,7 +159,10 @@ final class StopSession {
         return call(state -> state.safety().stopLock());
     }
 
-    /** Continues as the owner of an existing lock. */
+    /**
+     * Takes over the ID of an existing lock for stopping nodes, so that this session's later requests renew or release
+     * it. Sends nothing.
+     */
     void adopt(final StopLock lock) {
         owner = lock.owner();
         formerHolder = lock.holder();
@@ -170,8 +176,9 @@ final class StopSession {
     }
 
     /**
-     * Asks the server whether the nodes may stop, and polls until the answer is no longer pending. Returns empty if the
-     * server is already running too many checks.
+     * Asks the server whether the nodes may stop, and polls until the answer is no longer pending. Depending on
+     * {@code mode}, this also takes the cluster-wide lock and puts them in maintenance. Returns empty if a
+     * {@code CHECK} is refused because too many are running; other refusals throw.
      */
     Optional<StopReport> awaitAnswer(final StopMode mode, final StopSet set) {
         final long startNs = System.nanoTime();
@@ -251,7 +258,8 @@ final class StopSession {
     }
 
     /**
-     * Runs idempotent requests, retrying while their outcome is unknown. After an interrupt it makes only one attempt.
+     * Runs idempotent requests, retrying while the server does not reply. Throws on a refusal, or once the retry
+     * timeout has passed. After an interrupt or such a timeout, later calls make only one attempt.
      */
     <T> T call(final Function<BlockingOperator, T> requests) {
         final long startNs = System.nanoTime();
