@@ -312,9 +312,7 @@ final class Conversions {
         if (!job.destinations.stream().allMatch(chunks::containsOrRefresh)) {
             return ReserveAction.ABANDON;
         }
-        if (!job.plan.isInPlace()
-                && !planner.isUrgent(job.plan)
-                && spread.isLowered(job.plan, job.destinations, job.preferredZone)) {
+        if (lowersSpreadNeedlessly(job)) {
             backOff(job, PolicyObstacle.SPREAD, true);
             return ReserveAction.ABANDON;
         }
@@ -324,6 +322,12 @@ final class Conversions {
         job.state = State.RESERVED;
         job.version = version;
         return ReserveAction.ACCEPT;
+    }
+
+    private boolean lowersSpreadNeedlessly(final ConversionJob job) {
+        return !job.plan.isInPlace()
+                && !planner.isUrgent(job.plan)
+                && spread.isLowered(job.plan, job.destinations, job.preferredZone);
     }
 
     void onRefused(final long correlationId, final ResultCode result, final Reason reason) {
@@ -374,6 +378,10 @@ final class Conversions {
     private boolean begin(final ExtentProtocol protocol, final ConversionJob job) {
         final Extent extent = extentIfPlanValid(job);
         if (extent == null || !job.destinations.stream().allMatch(chunks::containsOrRefresh)) {
+            return end(protocol, job, false);
+        }
+        if (lowersSpreadNeedlessly(job)) {
+            // The urgency or the topology has changed since the space was granted.
             return end(protocol, job, false);
         }
         if (components.orphans().isDeleting(job.extent)) {

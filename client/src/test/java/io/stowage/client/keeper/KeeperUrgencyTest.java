@@ -77,6 +77,33 @@ class KeeperUrgencyTest {
     }
 
     @Test
+    void shouldKeepTheSpreadIfTheUrgencyEndsWhileASinkWaitsForADeletion() {
+        addRacks(200, 0);
+        addRacks(0, 50);
+        store.configure(ConfigKey.REBUILD_HEADROOM, 0);
+        maintainFirstRack(true);
+        final List<Long> ids = cluster.fill(85, ExtentPolicy.of(FAST)).subList(0, 1);
+        cluster.disks.extraDelayMs = 60_000;
+        cluster.disks.of(3).put(ids.getFirst(), store.extent(ids.getFirst()).generation());
+        store.await("the orphan is found", () -> store.keeper.status().leftovers() > 0);
+        store.runFor(5_000);
+        cluster.disks.extraDelayMs = 0;
+        cluster.setPolicy(ids, ExtentPolicy.of(CODED));
+        store.runFor(20_000);
+        assertThat(cluster.disks.conversions).isEmpty();
+
+        cluster.disks.all.values().forEach(disk -> disk.fastBytes *= 2);
+        store.runFor(60_000);
+        assertThat(cluster.disks.conversions)
+                .as("conversions after the tier has grown")
+                .isEmpty();
+
+        maintainFirstRack(false);
+        cluster.awaitKind(ids, CODED);
+        cluster.awaitConsistent();
+    }
+
+    @Test
     void shouldSinkIntoATierThatHasFewerRacks() {
         cluster.addNodes(4, 200, 0);
         addRacks(0, 50);

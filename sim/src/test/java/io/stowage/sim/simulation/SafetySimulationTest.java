@@ -86,6 +86,7 @@ class SafetySimulationTest {
         "623, 200, 12, 2, a table exception aborted the poll while an allocation was overdue",
         "29, 200, 12, 2, no finding although the policy of every extent failed",
         "500, 200, 12, 2, a pin waits because critical hosts would lower its spread",
+        "1817, 200, 12, 2, a delayed sink lowered the spread although it was no longer urgent",
     })
     void shouldKeepTheLawsInHistoriesThatOnceFailed(
             final long seed, final int steps, final int chunks, final int ems, final String bug) {
