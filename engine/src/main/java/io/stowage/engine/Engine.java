@@ -216,7 +216,7 @@ public final class Engine implements AutoCloseable {
         return tables.cluster.isStarted();
     }
 
-    /** {@return the lowest ID that a new chunk can get} */
+    /** {@return the next chunk ID to be generated; a disk that brings its own ID may register with a lower one} */
     public int nextChunkId() {
         return tables.cluster.peekChunkId();
     }

@@ -137,9 +137,10 @@ final class Allocations {
     }
 
     /**
-     * Tries to create the extent on chunks that were reserved in advance, and to save it in the extent table. Returns
-     * true if the allocation's future is then done: with the extent, or with the error of a failed save. Returns false
-     * if no such reservation is left, or the outcome of the save is unknown.
+     * Tries to create and save the extent on chunks that were reserved in advance; if the server is slow or
+     * disconnected, those in the policy's other tier qualify too. Returns true if the allocation's future is then done:
+     * with the extent, or with the error of a failed save. Returns false if no such reservation is left, or the outcome
+     * of the save is unknown.
      */
     private boolean takeFromStock(final PendingAllocation allocation) {
         try {
@@ -218,9 +219,9 @@ final class Allocations {
     }
 
     /**
-     * Uses prefetched placements for allocations that have waited too long for the server, including those with a
-     * request in flight, whose late grant is then released. One that finds no placement is checked again later. Returns
-     * the number of allocations examined.
+     * Tries prefetched placements, in either tier of the policy, for allocations that have waited too long for the
+     * server. If a request is in flight, its late grant is released. An allocation that finds no placement is checked
+     * again later. Returns the number of allocations examined.
      */
     private int serveOverdue() {
         int work = 0;
@@ -253,7 +254,10 @@ final class Allocations {
         return now.size();
     }
 
-    /** Completes an allocation's future, or postpones that until the addresses of all its chunks are known. */
+    /**
+     * Completes an allocation's future with the extent. If the chunk of a non-stale segment is unknown, requests the
+     * chunk list and schedules a retry instead.
+     */
     private void complete(final PendingAllocation allocation, final Extent extent) {
         if (extent.currentChunks().stream().allMatch(chunks::containsOrRefresh)) {
             pending.remove(allocation.id, allocation);

@@ -6,11 +6,11 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how long each extent has been attached to its node, and totals the local replicas. It passes the node and zone
- * to the extent index, from which moves are picked.
+ * Tracks how long each extent's volume has been attached to its node, and totals the local replicas: those on that
+ * node. It passes the node and preferred zone to the extent index, from which moves are picked.
  *
- * <p>During the attachment delay, replicas on a volume's former node still count as local. Otherwise balancing would
- * move them away, and the volume would be copied twice.
+ * <p>For the attachment delay plus one policy scan, replicas on a volume's former node still count as local bytes.
+ * Otherwise balancing would move them away, and the volume would be copied twice.
  */
 final class Attachments {
     /**
@@ -96,12 +96,18 @@ final class Attachments {
         return localBytes.get(Hashing.compoundKey(chunk, spaceClass));
     }
 
-    /** Returns the number of replicated extents whose policy names the node that uses their volume. */
+    /**
+     * Returns the number of replicated extents whose volume is attached to a node, whether or not they have a replica
+     * there.
+     */
     long attached() {
         return attached;
     }
 
-    /** Returns the number of replicated extents with a replica on the node that uses their volume. */
+    /**
+     * Returns the number of replicated extents with a replica, stale or not, on the node to which their volume is
+     * currently attached.
+     */
     long local() {
         return local;
     }

@@ -44,7 +44,10 @@ final class CallDispatcher {
         return failures;
     }
 
-    /** Counts a call that threw. An {@link Error} is rethrown by {@link #reportErrors}, where it interrupts no work. */
+    /**
+     * Records, for health findings, that a call to the application threw. The first {@link Error} is kept for
+     * {@link #reportErrors} to rethrow at the end of the poll, where it interrupts no work.
+     */
     void onThrown(final ApplicationCall kind, final long subject, final Throwable failure) {
         failures.onFailure(kind, subject);
         if (pendingError == null && failure instanceof Error error) {
@@ -135,8 +138,8 @@ final class CallDispatcher {
     }
 
     /**
-     * Passes the queued errors to the error handler. This is the last step of a poll, so a handler that throws
-     * interrupts no other work.
+     * Passes the queued errors to the error handler, then rethrows the first {@link Error} that the application's table
+     * or listeners threw, if any. This is the last step of a poll, so throwing interrupts no other work.
      */
     void reportErrors() {
         for (int i = unreported.size(); i > 0 && !unreported.isEmpty(); i--) {

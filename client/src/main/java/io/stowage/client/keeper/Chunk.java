@@ -15,17 +15,17 @@ import io.stowage.codecs.Isolation;
  * @param isolation why the chunk receives no new segments although it is alive.
  */
 public record Chunk(int id, String ip, int port, Health health, AdminState adminState, Isolation isolation) {
-    /** {@return whether its daemon is sending keepalives} */
+    /** {@return whether the chunk's daemon is sending keepalives: its health is HEALTHY or WARNING} */
     public boolean isAlive() {
         return health == Health.HEALTHY || health == Health.WARNING;
     }
 
-    /** {@return whether its segments count as missing} */
+    /** {@return whether the chunk is LOST or REMOVED, so that its segments count as missing} */
     public boolean isLost() {
         return health == Health.LOST || adminState == AdminState.REMOVED;
     }
 
-    /** {@return whether it is being drained} */
+    /** {@return whether the chunk is being drained: its administrative state is REMOVING} */
     public boolean isLeaving() {
         return adminState == AdminState.REMOVING;
     }

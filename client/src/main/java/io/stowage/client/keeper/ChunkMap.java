@@ -82,8 +82,8 @@ final class ChunkMap implements ChunkListing.Listener {
     }
 
     /**
-     * Returns whether a chunk accepts new segments in a tier, and its node is not part of a stop check (a request to
-     * take nodes down).
+     * Returns whether a chunk accepts new segments in a tier: it is healthy, in use, not isolated and offers the tier,
+     * and its node is not part of a stop check (a request to take nodes down). Ignores free space.
      */
     boolean isOpen(final int id, final Tier tier) {
         return (openTiers.get(id) & (1 << tier.value())) != 0;
@@ -139,7 +139,10 @@ final class ChunkMap implements ChunkListing.Listener {
         return isLoaded;
     }
 
-    /** Returns whether this map follows the server. If not, any chunk may have failed or restarted unnoticed. */
+    /**
+     * Returns whether this map is up to date: the chunk list has been read in this session, and the server is
+     * reachable. If not, any chunk may have failed or restarted unnoticed.
+     */
     boolean isCurrent(final ExtentProtocol protocol) {
         return isLoaded && protocol.isServerReachable();
     }

@@ -77,9 +77,9 @@ final class ConversionJob {
     }
 
     /**
-     * Cancels this job's change of tier or space class if a source chunk is lost, or if a destination chunk is down, in
-     * maintenance or has restarted. If the change serves as a repair, only the sources that it reads count. Returns
-     * true only if this call cancelled it.
+     * Cancels this job's running change of tier or space class if a source chunk is lost or, in a move between tiers, a
+     * destination chunk is down, in maintenance or has restarted. If the change serves as a repair, only the sources
+     * that it reads count. Returns true only if this call cancelled it.
      */
     boolean cancelIfObsolete(final ExtentProtocol protocol, final ChunkMap chunks) {
         final Conversion running = Objects.requireNonNull(conversion);

@@ -72,8 +72,9 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
     /**
      * Returns the change of tier or space class that an extent needs, or null if it needs none.
      *
-     * @param isDue whether the extent should change its tier, if the policy allows both.
-     * @param blocked the repair for which the extent's tier has no destination, or null.
+     * @param isDue whether the extent is idle enough to move down, or hot enough to move up; it matters only if the
+     *     policy allows both tiers and {@code blocked} is null.
+     * @param blocked the extent's repair that has no destination in its current tier, or null.
      */
     static @Nullable ConversionPlan of(
             final Extent extent,

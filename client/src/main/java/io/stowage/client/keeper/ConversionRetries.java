@@ -37,15 +37,17 @@ final class ConversionRetries {
     private static final int TRANSIENT_REFUSALS_TO_REPORT = 6;
 
     /**
-     * The retry state after consecutive failures or refusals.
+     * The retry state after consecutive failures or refusals of a change of tier or space class.
      *
+     * @param untilNs the earliest time of the next attempt.
+     * @param obstacle the reason to report in health findings, or {@code NONE}.
      * @param avoided a chunk that the next reservation excludes, or 0.
      */
     private record Backoff(int tries, long untilNs, PolicyObstacle obstacle, int avoided) {}
 
     private record Demand(ConversionPlan.Lane lane, ExtentKind target, int pool) {}
 
-    /** The key for refusals of a conversion in place, which concern only one extent. */
+    /** The backoff key for a refused change of space class within a tier. Such a refusal delays only this extent. */
     private record InPlace(long extent) {}
 
     /**
@@ -125,9 +127,9 @@ final class ConversionRetries {
     }
 
     /**
-     * Starts an exponential backoff after a change of an extent's tier or space class was refused. For a move between
-     * tiers, it also delays other extents with an equivalent plan. {@code obstacle} is counted for health findings; if
-     * {@code isTransient}, only after several refusals. Returns true for the first refusal of a series.
+     * Starts or lengthens an exponential backoff after a change of an extent's tier or space class was refused. A move
+     * between tiers shares the backoff with all equivalent moves. {@code obstacle} is counted for health findings; if
+     * {@code isTransient}, only after several refusals. Returns true if that backoff had no earlier refusal.
      */
     boolean onRefused(
             final long extent,

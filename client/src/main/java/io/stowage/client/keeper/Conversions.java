@@ -57,8 +57,9 @@ final class Conversions {
         ConversionPlan plan(Extent extent);
 
         /**
-         * Returns whether a change of tier is urgent, so that it may reduce the extent's spread over failure domains
-         * and need not wait for rebuilds.
+         * Returns whether a change of tier is urgent: it serves a rebuild, moves down from a pool in the mode FAST, or
+         * drains an extent that has a segment on a failing chunk. An urgent change may reduce the extent's spread over
+         * failure domains and need not wait for rebuilds.
          */
         boolean isUrgent(ConversionPlan plan);
 
@@ -214,7 +215,11 @@ final class Conversions {
         return end(protocol, job, false);
     }
 
-    /** Returns the job's extent, or null if it was deleted, the plan is outdated or a repair takes precedence. */
+    /**
+     * Returns the job's extent if its change of tier or space class may still proceed. Returns null if the extent was
+     * deleted, would now get a different plan, is being copied or is unreadable. Unless the change itself serves as a
+     * repair, also returns null if the extent is degraded or awaits a repair or drain.
+     */
     private @Nullable Extent extentIfPlanValid(final ConversionJob job) {
         final Extent extent = accounting.extent(job.extent);
         return extent != null && mayConvert(extent, job.plan) && job.plan.equals(planner.plan(extent)) ? extent : null;
@@ -334,7 +339,10 @@ final class Conversions {
         refuse(takeInFlight(correlationId), result, reason, Allocations.isTransient(result));
     }
 
-    /** Handles a lost reply: gives up the attempt and requests a space report, which releases whatever was reserved. */
+    /**
+     * Handles a lost reply to the space request for a change of tier or space class: gives up the attempt and requests
+     * a space report, which releases whatever was reserved.
+     */
     void onUnknown(final long correlationId) {
         takeInFlight(correlationId);
         components.reports().request();

@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares one disk with the extent table, in steps of bounded work. It reads the expected segments from the table,
- * lists the disk, queues orphaned segments for deletion, and marks missing ones as stale.
+ * lists the disk, queues orphaned segments for deletion, and marks missing or outdated ones as stale if the extent
+ * stays readable without them.
  *
- * <p>Table and disk change meanwhile. A segment therefore counts as missing only if it was current in the same tier
- * both before and after the listing, and it is compared with the generation from before the listing.
+ * <p>Table and disk change meanwhile. A segment therefore counts as missing only if the table had it as non-stale in
+ * the same tier both before and after the listing, and it is compared with the generation from before the listing.
  */
 final class DiskComparison {
     /** The cost of one durable save, in table lookups. */
@@ -80,7 +81,10 @@ final class DiskComparison {
         return phase == Phase.FAILED;
     }
 
-    /** Returns whether the disk lacks a segment that has not been marked as stale. */
+    /**
+     * Returns whether an expected segment was missing or outdated in the disk's listing, and the extent table may still
+     * have it as non-stale. Always false until the whole listing has been checked.
+     */
     boolean contradictsTable() {
         return unconfirmed > 0 && (phase == Phase.MARK_MISSING || phase == Phase.DONE);
     }

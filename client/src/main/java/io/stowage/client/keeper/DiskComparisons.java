@@ -67,19 +67,26 @@ final class DiskComparisons {
     }
 
     /**
-     * Returns whether a comparison has completed since the chunk last changed or became suspect, and no current segment
-     * is known to be missing. A change counts even while it is still queued.
+     * Returns whether the chunk's disk was fully compared with the extent table after the chunk last changed or had a
+     * suspected I/O failure, and no non-stale segment is known to be missing. False while the chunk map has an
+     * unprocessed change of the chunk.
      */
     boolean isVerified(final int chunk) {
         return verified.contains(chunk) && !components.chunks().isChanged(chunk);
     }
 
-    /** Returns, by chunk id, the number of missing segments whose extents have too few others to rebuild them. */
+    /**
+     * Returns, by chunk id, how many segments the disk's last finished comparison with the extent table found missing,
+     * with too few others left to rebuild them.
+     */
     Map<Integer, Long> lost() {
         return lostByChunk;
     }
 
-    /** Returns, by chunk id, the number of segments on the disk that the table cannot account for. */
+    /**
+     * Returns, by chunk id, how many segments the disk's last finished comparison found that the extent table neither
+     * refers to nor shows to be obsolete.
+     */
     Map<Integer, Long> unknown() {
         return unknownByChunk;
     }

@@ -176,7 +176,7 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Makes the keeper read an extent's policy now rather than in its next scan.
+     * Makes the keeper read an extent's policy in an upcoming poll, without waiting for the next scan of all policies.
      *
      * @param id the extent id.
      */
@@ -196,8 +196,8 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Removes an extent from the table and releases its space. Its segments are deleted from the disks once
-     * {@link ExtentTable#wasDeleted} returns true for it.
+     * Removes an extent from the table and releases its space, or cancels its pending allocation. Its segments are
+     * deleted from the disks once {@link ExtentTable#wasDeleted} returns true for it.
      *
      * @param id the extent id; an unknown id is not an error.
      * @throws IOException if the table fails; call this method again. If the table threw an unchecked exception, the
@@ -290,8 +290,8 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * {@return counts of extents that change tier or space class, and of those with a replica on the node that uses
-     * them}
+     * {@return counts of pending, completed and refused changes of tier or space class, and of extents with a replica
+     * on the node that uses them}
      */
     public PolicyStatus policyStatus() {
         return keeper.policyStatus();

@@ -90,7 +90,7 @@ public record ExtentPolicy(
         return new ExtentPolicy(attachedNode, zone, performance, capacity);
     }
 
-    /** {@return whether extents are kept in the prioritized share of the PERFORMANCE tier} */
+    /** {@return whether this policy pins extents to the PERFORMANCE tier: its kind for that tier is PRIORITIZED} */
     public boolean isPinned() {
         return performance != null && isPrioritized(performance);
     }

@@ -145,8 +145,8 @@ public final class Keeper implements ExtentListener {
     }
 
     /**
-     * Schedules the repair check and the disk comparisons that skipped an extent while the outcome of its save was
-     * unknown.
+     * Schedules a repair check of the extent, and a disk comparison for each of its non-stale segments' chunks. Both
+     * skipped the extent while the outcome of its last table write was unknown.
      */
     private void onResolved(final Extent extent) {
         repairs.review(extent.id(), polledAtNs);
@@ -249,8 +249,8 @@ public final class Keeper implements ExtentListener {
     }
 
     /**
-     * Begins to close: stops allocating and drops all prefetched placements. Returns true if there was a stock; the next
-     * space report then releases its space.
+     * Begins to close: fails pending and future allocations, and drops all prefetched placements, whose space the next
+     * space report releases. Returns true if any stock of such placements existed, even an empty one.
      */
     public boolean releaseStock() {
         stopAllocating();

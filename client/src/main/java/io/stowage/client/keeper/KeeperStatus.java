@@ -4,7 +4,7 @@ package io.stowage.client.keeper;
  * A keeper's outstanding work and unresolved problems. {@code stowage health} reports the stale, lost and unknown
  * segments.
  *
- * @param repairs extents with a running or queued copy.
+ * @param repairs extents whose segment copy is running, queued or waiting for a retry.
  * @param stale segments that missed a write or are missing from their disks, and have not been rebuilt yet.
  * @param leftovers segments that are no longer needed and have not been deleted yet.
  * @param lost segments that are missing from their disks and cannot be rebuilt, because too few others remain.

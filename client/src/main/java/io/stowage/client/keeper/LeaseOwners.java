@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Passes queries and hints about lease owners (the chunks that serve the I/O of extents) between the server and the
- * application.
+ * Queries the server for the best lease owners (the chunks that serve the I/O of extents), and passes the chunk map's
+ * hints on which chunks may own leases to the application.
  */
 final class LeaseOwners {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);

@@ -94,7 +94,10 @@ final class OrphanCollector {
         }
     }
 
-    /** Sets the listener that receives the id of each chunk whose disk must be compared again. */
+    /**
+     * Sets the listener that receives the id of each chunk whose disk must be compared with the extent table again,
+     * because a failed deletion may have taken effect late and removed a new segment.
+     */
     void setSuspectListener(final IntConsumer listener) {
         suspectListener = listener;
     }
@@ -176,7 +179,10 @@ final class OrphanCollector {
         }
     }
 
-    /** Requests a comparison of each disk that got a segment of the extent where a deletion had failed before. */
+    /**
+     * Requests a comparison with the extent table for each disk where deleting a segment of the extent had failed, and
+     * which now holds one again. That deletion may have taken effect late and removed the new segment.
+     */
     private void suspectLateDeletions(final Extent extent) {
         for (final Segment each : extent.segments()) {
             if (failedDeletions.remove(disks.segment(extent.id(), extent.kind(), each.chunk(), 0))) {

@@ -8,7 +8,10 @@ import java.util.Set;
 import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the extents whose policies cannot be applied. Missing features also go to the error handler once, because an older server shows no finding. */
+/**
+ * Counts, for health findings, the extents whose policies cannot be applied. A feature level that is too low and the
+ * lack of {@link TieredDisks} also go to the error handler, once each, because an older server shows no finding.
+ */
 final class PolicyObstacles {
     private final KeeperComponents components;
     private final ConversionRetries retries;

@@ -4,7 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import org.agrona.collections.LongArrayList;
 
-/** Reads the policy of each extent when the extent changes, and of all extents in regular scans. One poll reads a bounded number. */
+/**
+ * Reads the policy of each extent when the extent changes, and of all extents in regular scans, to update tiering and
+ * locality. One poll reads a bounded number. Does nothing if the application's table does not implement policies.
+ */
 final class PolicyScan {
     private static final int REVIEWS_PER_POLL = 256;
 

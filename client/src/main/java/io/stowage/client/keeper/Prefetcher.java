@@ -127,7 +127,10 @@ final class Prefetcher {
         return !stocks.isEmpty();
     }
 
-    /** Returns whether the server was connected at the last poll and is not known to be slow to reply. */
+    /**
+     * Returns whether the server was connected at the last poll and does not count as slow. It counts as slow from when
+     * an allocation has waited too long for it until it next answers a query for the prefetch limit.
+     */
     boolean isServerResponsive() {
         return isConnected && !isServerSlow;
     }
@@ -496,8 +499,9 @@ final class Prefetcher {
     }
 
     /**
-     * Drops the placements on chunks that no longer accept segments. This cannot wait for the server's placement check:
-     * a stop check is answered right afterwards, and older servers check no placements.
+     * Drops the prefetched placements that use a chunk which no longer accepts new segments. This cannot wait for the
+     * server to validate them: a stop check (a request to take nodes down) is answered right afterwards, and older
+     * servers validate no placements.
      */
     private void dropUnusable() {
         for (final Stock stock : stocks.values()) {

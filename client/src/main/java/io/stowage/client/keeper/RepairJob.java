@@ -79,10 +79,11 @@ final class RepairJob {
     }
 
     /**
-     * Returns the ids of the chunks to read for a segment copy: just the segment's own chunk, or as many of the
-     * extent's other chunks as are needed to rebuild it. The choice starts from {@code ranked}, the server's order of
-     * preference, and rotates with each failure, because the server does not know of read errors. The concurrency slots
-     * stay on the server's choice.
+     * Returns the ids of the chunks to read for a segment copy. The candidates are {@code ranked}, the server's order
+     * of preference, then the other live sources. They rotate with each failure, because the server does not know of
+     * read errors; the concurrency slots stay on its choice. If the segment's own chunk is a candidate, it is read
+     * alone if it comes first or the others are too few. Otherwise the result is the first other candidates: one for a
+     * replica, k for an erasure code.
      */
     List<Integer> sources(final Extent extent, final int[] ranked, final ChunkMap chunks) {
         final RepairPlan planned = Objects.requireNonNull(plan);

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * The extent may change at any time, so it is looked up again before each step. A job is planned again if its plan is
  * outdated, after its copy is saved, and, with a backoff, after a failure.
  *
- * <p>A move for balance, spread or locality becomes a job only when it is granted, so that no repair waits behind it in
- * the queue. Only the move picker retries it.
+ * <p>A move for balance, spread or locality becomes a job only when the server grants it a destination, so that no
+ * repair waits behind it in the queue. Only the move picker retries it.
  *
- * <p>A job without a destination stays queued, and moves of the extent's other segments (sibling moves) are queued as
- * well. Whichever is granted first runs; an extent has only one running copy at a time.
+ * <p>A job without a destination stays queued, and moves of the extent's other segments off draining chunks are queued
+ * as well. Whichever is granted first runs; an extent has only one running copy at a time.
  */
 final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
@@ -76,8 +76,8 @@ final class Repairs implements MovableSegments {
     }
 
     /**
-     * Returns whether an extent has no running or queued copy, and all its segments are up to date on live chunks that
-     * are not being drained.
+     * Returns whether an extent has no running or queued copy, no running change of tier or space class and no save
+     * with an unknown outcome, and all its segments are up to date on live chunks that are not being drained.
      */
     boolean isIdle(final Extent extent) {
         return !jobs.containsKey(extent.id()) && !isCopying(extent.id()) && RepairPlan.isIntact(extent, chunks);
@@ -91,7 +91,10 @@ final class Repairs implements MovableSegments {
         blockedListener = listener;
     }
 
-    /** Returns the repair that an extent needs if its tier has no destination for it, or else null. */
+    /**
+     * Returns the plan of an extent's pending repair or drain move if it is up to date and
+     * {@link RepairJob#isBlocked persistently lacks a usable destination} in the extent's tier; otherwise null.
+     */
     @Nullable
     RepairPlan blockedPlan(final Extent extent) {
         final RepairJob job = jobs.get(extent.id());
@@ -249,12 +252,18 @@ final class Repairs implements MovableSegments {
         return components.copying().contains(extent) || accounting.table().isInDoubt(extent);
     }
 
-    /** Returns the number of extents whose copy is running, queued or waiting for a retry. */
+    /**
+     * Returns the number of extents whose segment copy is running, queued or waiting for a retry. A balance, spread or
+     * locality move counts only once it has started.
+     */
     int count() {
         return jobs.size();
     }
 
-    /** Returns the number of extents whose copies keep failing, by the destination chunk of the last attempt. */
+    /**
+     * Returns the number of extents whose repair or drain copy has failed at least five times in a row, by the
+     * destination chunk of the last failed attempt.
+     */
     Map<Integer, Long> failing() {
         return failing.values().stream().collect(Collectors.groupingBy(chunk -> chunk, Collectors.counting()));
     }

@@ -3,9 +3,10 @@ package io.stowage.client.keeper;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when rejected placements are replaced. A replacement that is granted while the server still counts them
- * avoids their space, and is rejected in turn once that space is free. The next report frees thick space. Thin space
- * is freed by a later measurement, which the keeper cannot observe, so repeated rejections back off exponentially.
+ * Delays the replacement of prefetched placements that the server would no longer grant. While the server still counts
+ * their space, it places the replacements elsewhere, and rejects those in turn once that space is free. The next space
+ * report frees thick space. Thin space is freed by a later measurement, which the keeper cannot observe, so repeated
+ * rejections back off exponentially.
  */
 final class ReplacementDelay {
     private static final long MIN_BACKOFF_NS = TimeUnit.SECONDS.toNanos(2);
@@ -19,7 +20,11 @@ final class ReplacementDelay {
     private long sinceNs;
     private long backoffNs;
 
-    /** Starts the delay. A running one is not extended, so that a changing cluster cannot prevent replacements. */
+    /**
+     * Starts the delay before prefetched placements that the server rejected are replaced. Its backoff is zero at
+     * first, and grows if rejections soon follow a replacement. A running delay is not extended, so that a changing
+     * cluster cannot prevent replacements.
+     */
     void onRejected(final long nowNs) {
         if (!isWaiting) {
             final boolean isRepeated = hasReplaced && nowNs - sinceNs < REPEAT_NS;
@@ -29,7 +34,12 @@ final class ReplacementDelay {
         }
     }
 
-    /** Ends the delay if the backoff has passed and all drops are reported, and returns whether it did. */
+    /**
+     * Ends the delay before rejected prefetched placements are replaced, if its backoff has passed and
+     * {@code areDropsReported}. Returns true only if this call ended it.
+     *
+     * @param areDropsReported whether a space report has released the space of all discarded placements.
+     */
     boolean tryEnd(final boolean areDropsReported, final long nowNs) {
         if (!isWaiting || !areDropsReported || nowNs - sinceNs < backoffNs) {
             return false;

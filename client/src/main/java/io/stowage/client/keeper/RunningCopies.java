@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The copies in progress. Cancels those that cannot succeed, and moves that would hold up a repair. */
+/**
+ * Tracks the segment copies in progress. Cancels a copy that can no longer succeed, and cancels a move that would delay
+ * a repair of its extent.
+ */
 final class RunningCopies {
     /**
      * How long rebuilding still counts as active after a rebuild ends. This bridges the gap until the next one is
@@ -16,9 +19,11 @@ final class RunningCopies {
     private static final long REBUILD_GAP_NS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * A copy in progress, with the number of its reposition.
+     * A segment copy in progress.
      *
-     * @param isRebuild whether it is a rebuild to which other work yields; false for one that keeps failing.
+     * @param number identifies the copy when the server reclaims its concurrency slots.
+     * @param isRebuild whether it is a rebuild on another chunk, for which non-urgent moves between tiers wait; false
+     *     for one that keeps failing.
      */
     private record Running(long number, Copy copy, boolean isMove, boolean isRebuild) {}
 

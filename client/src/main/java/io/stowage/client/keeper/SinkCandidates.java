@@ -59,8 +59,9 @@ final class SinkCandidates {
     }
 
     /**
-     * Adds an extent as a candidate for moving down to the CAPACITY tier, counting it as just used. For an existing
-     * candidate, updates how idle it is.
+     * Adds an extent as a candidate for moving down to the CAPACITY tier, counting it as just used. If it already is
+     * one in this pool, keeps its last access time and only recomputes in which tiering modes it is idle enough to
+     * move.
      */
     void review(final Extent extent, final int poolId, final long nowNs) {
         final Pool pool = pools.computeIfAbsent(poolId, _ -> new Pool());
@@ -133,9 +134,9 @@ final class SinkCandidates {
     }
 
     /**
-     * Returns the nominal bytes of a pool that are idle enough to move down to the CAPACITY tier in the given mode. The
-     * result is exact for {@link DrainMode#FAST}; in other modes it omits extents that have become idle since their
-     * last review.
+     * Returns the nominal bytes of all segments of a pool's extents that would be due to move down to the CAPACITY tier
+     * in the given mode. {@link DrainMode#FAST} counts every candidate; the other modes count only those that were idle
+     * enough at their last {@link #review} and unused since.
      */
     long bytesDue(final int poolId, final DrainMode mode) {
         final Pool pool = pools.get(poolId);

@@ -86,7 +86,10 @@ final class Stock {
         inWindow += extents;
     }
 
-    /** Returns the number of extents that are allocated at the given rate during an outage, rounded up. */
+    /**
+     * Returns the number of extents that would be allocated at the given rate during a server outage of the given
+     * length, rounded up.
+     */
     static int extentsForOutage(final double extentsPerSecond, final Duration outage) {
         if (!Double.isFinite(extentsPerSecond) || extentsPerSecond < 0 || outage.isNegative()) {
             throw new IllegalArgumentException("the rate and the outage must be finite and not negative, found "
@@ -116,9 +119,9 @@ final class Stock {
 
     /**
      * Returns how many placements this stock should reserve in advance, before limits apply; 0 if it is no longer
-     * needed. That is the larger of twice the recent demand, which counts as at least one batch for an hour after the
-     * last use, and the sum of the PERFORMANCE tier's shortfall and the application's minimum. Also advances the window
-     * over which demand is counted.
+     * needed. That is the larger of two figures. The first is twice the allocations in the busier of the last two 10 s
+     * windows, and at least one batch for an hour after the last use. The second is the PERFORMANCE tier's shortfall
+     * plus, if the application set a minimum, that minimum and one batch. Also advances the window.
      */
     long wanted(final long nowNs) {
         if (nowNs - windowFromNs >= WINDOW_NS) {
@@ -132,8 +135,8 @@ final class Stock {
     }
 
     /**
-     * Returns how many placements to request for this stock: its target minus those held or already requested, or 0 if
-     * that is less than the smallest refill.
+     * Returns how many placements to prefetch for this stock: its target minus those held, those already requested, and
+     * rejected ones whose replacement is delayed. Returns 0 if that is less than the smallest refill.
      */
     int missing() {
         final int missing = target - placements.size() - requested - deferred;

@@ -7,9 +7,9 @@ package io.stowage.client.keeper;
  * @param attachedNode the node that should have a replica, or 0.
  * @param preferredZone the preferred zone, or 0.
  * @param extents the placements in stock.
- * @param target the size up to which it is refilled, in batches of up to 64.
- * @param wanted the size that demand and requests call for. The target is lower if the keeper's limits or the server's
- *     prefetch limit do not permit it.
+ * @param target the size up to which it is refilled once 64 placements, or half the target, are missing.
+ * @param wanted the size that recent allocations and the application's requests call for. The target is lower if the
+ *     keeper's limits or the server's prefetch limit do not permit it.
  */
 public record StockStatus(
         ExtentKind kind, int attachedNode, int preferredZone, long extents, long target, long wanted) {}

@@ -54,7 +54,10 @@ final class StockTargets {
         return null;
     }
 
-    /** Abandons the queries in flight, so that they are repeated as soon as there is a session. */
+    /**
+     * Abandons the queries in flight for the server's prefetch limits, and makes new ones due as soon as there is a
+     * session. The known limits are kept.
+     */
     void onDisconnected(final long nowNs) {
         for (final Allowance allowance : allowances.values()) {
             allowance.awaitedCorrelationId = NONE;
@@ -63,8 +66,9 @@ final class StockTargets {
     }
 
     /**
-     * Returns how many placements must be prefetched in the CAPACITY tier because the given stock cannot be filled; 0
-     * while the server's prefetch limit is unknown.
+     * Returns how many placements must be prefetched in the CAPACITY tier because the given PERFORMANCE stock cannot
+     * get all it wants. It can get its share of the server's prefetch limit or, while its refills are paused, only what
+     * it holds. Returns 0 while that limit is unknown.
      */
     long shortfall(final Stock stock, final long nowNs) {
         final Allowance allowance = allowances.get(stock.key.kind());

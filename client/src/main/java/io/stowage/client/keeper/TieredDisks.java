@@ -39,13 +39,13 @@ public interface TieredDisks extends Disks {
      */
     CompletableFuture<?> delete(Chunk chunk, Tier tier, long extent);
 
-    /** Fails. The keeper calls {@link #list(Chunk, Tier)} instead. */
+    /** Returns a failed future. The keeper calls {@link #list(Chunk, Tier)} instead. */
     @Override
     default CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("name the tier to list"));
     }
 
-    /** Fails. The keeper calls {@link #delete(Chunk, Tier, long)} instead. */
+    /** Returns a failed future. The keeper calls {@link #delete(Chunk, Tier, long)} instead. */
     @Override
     default CompletableFuture<?> delete(final Chunk chunk, final long extent) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("name the tier to delete from"));

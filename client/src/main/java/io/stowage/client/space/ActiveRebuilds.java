@@ -4,8 +4,8 @@ import java.util.function.IntPredicate;
 import org.agrona.collections.Int2IntCounterMap;
 
 /**
- * Counts the queued rebuilds that can make progress, by tier and by first source chunk. The source identifies the
- * rebuild's pool.
+ * Counts the queued or running rebuilds that can make progress, by tier and by first source chunk. The source
+ * identifies the rebuild's pool.
  */
 final class ActiveRebuilds {
     private final Int2IntCounterMap[] bySource = {new Int2IntCounterMap(0), new Int2IntCounterMap(0)};

@@ -5,7 +5,10 @@ import io.stowage.codecs.Tier;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongHashMap;
 
-/** Estimates how full each tier of each chunk is, from the last chunk listing plus the moves chosen since. */
+/**
+ * Estimates how full each tier of each chunk is, from the last chunk listing and later spread and locality moves. A
+ * move is subtracted from its source when it is chosen, and added to its destination when it succeeds.
+ */
 final class ChunkFills {
     private final Long2LongHashMap capacityBytes = new Long2LongHashMap(Long.MIN_VALUE);
     private final Long2LongHashMap allocatedBytes = new Long2LongHashMap(Long.MIN_VALUE);

@@ -27,7 +27,9 @@ public final class ChunkListing {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long NONE = 0;
 
-    /** Receives the chunks. The arguments are valid only during the call. */
+    /**
+     * Receives the server's list of chunks, and changes to their states. The arguments are valid only during the call.
+     */
     public interface Listener {
         /**
          * Called for each chunk of a listing.
@@ -84,20 +86,24 @@ public final class ChunkListing {
         isOutdated = true;
     }
 
-    /** {@return whether a listing is in progress} */
+    /** {@return whether the list of chunks is being fetched from the server, and its last page has not arrived yet} */
     public boolean isReading() {
         return isReading;
     }
 
     /**
-     * Returns the safety version (the server's counter of changes that affect fault tolerance) on the first page of the
-     * latest listing; all its rows are at least that recent. Returns 0 below feature level 4.
+     * Returns the server's counter of changes that affect fault tolerance, from the first page of the latest listing,
+     * which may be incomplete. All its rows are at least that recent. Returns 0 before any page has arrived, and below
+     * feature level 4.
      */
     long safetyVersion() {
         return safetyVersion;
     }
 
-    /** {@return whether the latest listing came from a cluster at feature level 4 or above, and so has racks and zones} */
+    /**
+     * {@return whether the cluster supports racks and zones (feature level 4 or above), according to the latest
+     * listing; false before any page has arrived}
+     */
     public boolean hasFailureDomains() {
         return safetyVersion != 0;
     }

@@ -12,7 +12,7 @@ import io.stowage.codecs.Tier;
  *
  * @param brick the id of its brick or, if it has none, the negated id of its node.
  * @param tiers the bit mask of the tiers in which it has capacity.
- * @param stopping the bit mask of the stop checks that include its node.
+ * @param stopping the bit mask of the stop checks (requests to take nodes down) that include its node.
  */
 record ChunkLocation(
         int id,

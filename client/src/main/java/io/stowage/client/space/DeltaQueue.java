@@ -7,7 +7,7 @@ package io.stowage.client.space;
  * thin segment must not cancel out, because the added one has not been measured yet.
  */
 final class DeltaQueue {
-    /** The kind of change. */
+    /** The ways in which segments or incoming copies can change after a space report has counted them. */
     enum Change {
         /** Segments were removed. */
         REMOVED,
@@ -36,9 +36,9 @@ final class DeltaQueue {
     }
 
     /**
-     * Appends a change to {@code count} segments with {@code countBytes} in total, or merges it into the last entry if
-     * that has the same change and key. Returns false if it cannot be merged and either the queue is full or the count
-     * exceeds an int.
+     * Appends a change that affects {@code count} segments with {@code countBytes} in total, or merges it into the last
+     * entry if that has the same change and key. Returns false if it cannot be merged and either the queue is full or
+     * the count exceeds an int.
      *
      * @param key the packed chunk id and space class.
      */

@@ -163,7 +163,9 @@ final class DeltaSender {
     }
 
     /**
-     * Returns whether the server's rows will match the ledger once all queued and in-flight messages have been applied.
+     * Returns whether corrections (deltas) are enough to keep the server's copy of the reported totals up to date. True
+     * from when a full space report starts to be sent, until a failed report or delta, a queue overflow or a loss of
+     * server state requires another.
      */
     boolean isInSync() {
         return inSync;
@@ -173,14 +175,14 @@ final class DeltaSender {
         return needsReport;
     }
 
-    /** Returns whether all queued changes have been sent. */
+    /** Returns whether no correction to the space report is waiting to be sent. Sent ones may still be unanswered. */
     boolean isSent() {
         return queue.isEmpty();
     }
 
     /**
-     * Returns the number of queued corrections to the last space report, plus the number of sent correction messages
-     * that are unanswered.
+     * Returns the number of unsent corrections to the last space report, with merged ones counted once, plus the number
+     * of sent correction messages that are unanswered.
      */
     int pending() {
         return queue.size() + requests.deltas();

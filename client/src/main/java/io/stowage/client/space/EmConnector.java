@@ -83,8 +83,8 @@ final class EmConnector {
     }
 
     /**
-     * Returns the log position of the last successful {@code ConnectEm}. Replies to later requests have a higher
-     * position.
+     * Returns the server's log position in the reply to the last successful {@code ConnectEm}, or 0 before the first.
+     * Replies to later requests have a higher position.
      */
     long connectedPosition() {
         return connectedPosition;
@@ -98,7 +98,10 @@ final class EmConnector {
         return thinBlockBytes;
     }
 
-    /** Returns the {@link OfferCode} for a request made while the state is not READY. */
+    /**
+     * Returns the {@link OfferCode} that rejects a request while the client is not ready: STOPPED after a permanent
+     * refusal, NOT_CONNECTED without a session, and otherwise NOT_READY.
+     */
     long codeWhileNotReady() {
         return switch (state) {
             case DISCONNECTED -> OfferCode.NOT_CONNECTED;
@@ -137,7 +140,11 @@ final class EmConnector {
         }
     }
 
-    /** Returns the server's refusal of this extent manager, or null if it was accepted or there is no reply yet. */
+    /**
+     * Returns the server's latest refusal of this extent manager: a refused session or registration, or a later reply
+     * that stopped the client, such as {@code FENCED}. Returns null if there was none, or a registration has succeeded
+     * since.
+     */
     @Nullable
     Refusal refusal() {
         return refusal;

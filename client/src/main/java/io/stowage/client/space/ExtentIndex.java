@@ -41,8 +41,8 @@ public final class ExtentIndex {
     private static final int ATTACHMENT = 2;
 
     /**
-     * Observes changes to records. It is called with sign -1 before a record is changed or removed, and with 1 after a
-     * record is changed or added.
+     * Observes changes to the index's extent records. It is called with sign -1 before a record is changed or removed,
+     * and with 1 after a record is changed or added.
      */
     @FunctionalInterface
     interface Observer {
@@ -178,7 +178,8 @@ public final class ExtentIndex {
     }
 
     /**
-     * Lists the next slice of extent ids. An extent that stays in the index during a whole scan is listed exactly once.
+     * Lists the next slice of extent ids. An extent that stays in the index during a whole scan is listed exactly once,
+     * plus once for each {@link #addAlternative alternative layout}.
      *
      * @param cursor 0 for the first slice, then the result of the previous call.
      * @param count the desired number of ids; a slice consists of whole buckets, so it may have more.
@@ -215,7 +216,7 @@ public final class ExtentIndex {
         resize(bucket, records[0] - (next - offset));
     }
 
-    /** {@return the heap memory used by the extent records, in bytes} */
+    /** {@return the heap memory allocated for the extent records, including spare capacity, in bytes} */
     public long memoryBytes() {
         return Arrays.stream(buckets)
                 .mapToLong(records -> (long) records.length * Integer.BYTES)
@@ -236,14 +237,17 @@ public final class ExtentIndex {
     }
 
     /**
-     * Stores {@code mark} in an extent's record, to show that a move to improve its spread was refused. The mark is
-     * cleared when the extent changes. An unknown id is ignored.
+     * Marks an extent whose move to improve spread was refused or failed. {@code mark} identifies the topology version
+     * at that time. It is cleared when the extent changes. An unknown id is ignored.
      */
     void mark(final long id, final char mark) {
         changeShape(id, MARK_MASK, mark << MARK_SHIFT);
     }
 
-    /** Marks an extent whose move to its attached node was refused. The mark is cleared when the extent changes. */
+    /**
+     * Marks an extent for which moving a replica to the node that uses its volume was refused, impossible or failed.
+     * The mark is cleared when the extent changes.
+     */
     void markLocalityRefused(final long id) {
         changeShape(id, LOCALITY_REFUSED, LOCALITY_REFUSED);
     }

@@ -155,7 +155,7 @@ public final class ExtentLedger {
      * Returns whether a version's changes have been merged into the base (the totals that a space report sends).
      *
      * @param version the space version; 0 for preloaded segments.
-     * @return false for an open or future version.
+     * @return true for a version below {@link #baseVersion}, and for any version before {@link #start}.
      */
     public boolean isCovered(final long version) {
         return !isStarted() || version < baseVersion;
@@ -223,7 +223,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Discards an unused prefetched segment. The next report releases its space.
+     * Subtracts one segment that was reserved for a future extent, but will not be used, from a chunk's prefetched
+     * total. The next space report releases it on the server.
      *
      * @param chunk the chunk id.
      * @param spaceClass the {@link SpaceClass} number.
@@ -249,7 +250,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Returns the size of the prefetched segments on a chunk, summed over all versions.
+     * Returns the current size of the segments of one space class that are reserved on a chunk for future extents,
+     * whether reported yet or not.
      *
      * @param chunk the chunk id.
      * @param spaceClass the {@link SpaceClass} number.
@@ -371,7 +373,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Returns the number of segments on a chunk, summed over all versions.
+     * Returns the current number of this extent manager's stored segments of one space class on a chunk, whether
+     * reported yet or not. Incoming copies and prefetched segments do not count.
      *
      * @param chunk the chunk id.
      * @param spaceClass the {@link SpaceClass} number.
@@ -382,7 +385,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Returns the size of the segments on a chunk, summed over all versions.
+     * Returns the current size of this extent manager's stored segments of one space class on a chunk, whether reported
+     * yet or not. Incoming copies and prefetched segments do not count.
      *
      * @param chunk the chunk id.
      * @param spaceClass the {@link SpaceClass} number.
@@ -393,7 +397,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Returns the number of incoming copies on a chunk, summed over all versions.
+     * Returns the current number of unfinished rebuilds and moves of one space class that have a chunk as their
+     * destination, whether reported yet or not.
      *
      * @param chunk the chunk id.
      * @param spaceClass the {@link SpaceClass} number.
@@ -404,8 +409,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Visits the current totals, summed over all versions. This allocates memory, so use it for checks and not in the
-     * duty cycle.
+     * Visits the current totals of stored segments and incoming copies for each chunk and space class, whether reported
+     * yet or not. This allocates memory, so use it for checks and not in the duty cycle.
      *
      * @param consumer receives each non-zero row.
      */
@@ -420,8 +425,9 @@ public final class ExtentLedger {
     }
 
     /**
-     * Visits the totals for each chunk and space class in the space report with version {@link #baseVersion}, with
-     * later corrections (deltas) applied.
+     * Visits the totals, by chunk and space class, of the segments that a space report with version
+     * {@link #baseVersion} covers, even if the server has not received it. Later changes to those segments are
+     * included, except those set aside while a report is in flight.
      *
      * @param consumer receives each non-zero row.
      */
@@ -430,7 +436,8 @@ public final class ExtentLedger {
     }
 
     /**
-     * Returns the number of changes made so far, which shows whether there is anything new to report.
+     * Returns how often the totals have been updated, not counting {@link #preload}. A new value means that there may
+     * be something new to report.
      *
      * @return a counter that never decreases.
      */
@@ -481,8 +488,9 @@ public final class ExtentLedger {
     }
 
     /**
-     * Throws if subtracting these amounts would leave a negative count, or bytes without segments, in any report that
-     * covers this version. {@code rxSegments} and {@code rxBytes} are those of incoming copies.
+     * Throws if subtracting these amounts would leave a negative total, bytes without segments or segments without
+     * bytes in any current or future space report that covers {@code version}. {@code rxSegments} and {@code rxBytes}
+     * are those of incoming copies.
      */
     private void requireHeld(
             final long version,

@@ -75,23 +75,25 @@ public interface ExtentListener {
     default void onMoves(final int chunk, final Tier tier, final long bytes) {}
 
     /**
-     * Called when a new balance plan cancels all earlier {@link #onMoves} requests. Discard their remaining bytes, and
-     * remove waiting balance moves from the queue. Running moves continue.
+     * Called when all earlier {@link #onMoves} requests are cancelled, because the server has a new balance plan or the
+     * application has turned balancing off. Discard their remaining bytes, and remove waiting balance moves from the
+     * queue. Running moves continue.
      */
     default void onMovesVoid() {}
 
     /**
      * Called when a move {@link Reposition#forBalance for balance}, spread or locality was refused and has left the
-     * queue. After {@link Reason#NOTHING_TO_BALANCE}, discard the remaining bytes requested for its chunk. After
-     * {@link Reason#SIBLINGS_IN_THE_WAY} or any other reason, try another segment.
+     * queue. After {@link Reason#NOTHING_TO_BALANCE}, discard the remaining bytes requested for its chunk. After any
+     * other reason, try another segment of that chunk.
      *
      * @param move the move, whose {@link Reposition#reason()} explains the refusal.
      */
     default void onMoveRefused(final Reposition move) {}
 
     /**
-     * Called each time a rebuild or move is refused because it {@link Reposition#lacksDestination lacks a destination}.
-     * It stays in the queue, and another segment of its extent may be moved meanwhile.
+     * Called each time a queued rebuild or move is refused because it
+     * {@link Reposition#lacksDestination lacks a destination}. It stays in the queue, and another segment of its extent
+     * may be moved meanwhile. Balance, spread and locality moves go to {@link #onMoveRefused} instead.
      *
      * @param reposition the waiting rebuild or move.
      */
@@ -165,8 +167,8 @@ public interface ExtentListener {
      * Called with the reply to {@link ExtentProtocol#queryPrefetch}.
      *
      * @param correlationId the id of the query.
-     * @param extents the number of placements that may be prefetched. Refill the stock up to this number, and release
-     *     the excess if the stock exceeds it by half.
+     * @param extents the total number of future extents for which placements may be held in advance. Reserve up to this
+     *     number, and release the excess when holding more than 1.5 times as many.
      */
     default void onPrefetchAllowance(final long correlationId, final long extents) {}
 
@@ -250,8 +252,9 @@ public interface ExtentListener {
             final long found) {}
 
     /**
-     * Called when a request's outcome is unknown, because it timed out or the session was lost. Requesting the space
-     * again is safe: the next report releases whatever the first attempt reserved. A late reply is dropped.
+     * Called when a request's outcome is unknown, because it timed out, the session was lost or, for a release, the
+     * leader changed. Requesting the space again is safe: the next report releases whatever the first attempt reserved.
+     * A late reply is dropped.
      *
      * @param correlationId the id of the request.
      */
@@ -342,8 +345,8 @@ public interface ExtentListener {
             final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {}
 
     /**
-     * Called after {@link #onModes} with the tier usage that caused a mode change. Not called if the event was lost and
-     * the new modes arrived in a heartbeat reply.
+     * Called with the tier usage in a mode change event from the server, after any {@link #onModes} call for that
+     * event. Not called if the event was lost and the new modes arrived in a heartbeat reply.
      *
      * @param capacityLoadPpm the usage of the CAPACITY tier in parts per million, which determines the migration mode.
      * @param performanceLoadPpm the usage of the PERFORMANCE tier in parts per million, which determines the sink and
@@ -378,8 +381,8 @@ public interface ExtentListener {
     default void onLeaderChange(final int memberId) {}
 
     /**
-     * Called with the raw frame of events about slots, chunk states, capabilities and lease owners, and of any message
-     * that has no callback of its own.
+     * Called with the raw frame of each server message that the client does not handle itself. Also called for events
+     * about free slots, chunk states, capabilities and lease owners, after the client has handled them.
      *
      * @param templateId the SBE template id of the message.
      * @param buffer the buffer that holds the frame; valid only during the call.

@@ -623,10 +623,11 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Asks which prefetched placements the server would no longer grant; {@link ExtentListener#onPlacementsChecked} gets the answer. Needs feature level 5.
+     * Asks which of the placements reserved for future extents the server would no longer grant. The result goes to
+     * {@link ExtentListener#onPlacementsChecked}. Needs feature level 5.
      *
-     * @param kind what they were reserved for.
-     * @param chunks the chunk ids of one placement after the other; at most {@link #maxCheckedSegments}.
+     * @param kind the request parameters with which they were reserved.
+     * @param chunks the chunk ids of all placements, concatenated; at most {@link #maxCheckedSegments}.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long checkPlacements(final PlacementKind kind, final int[] chunks) {
@@ -668,18 +669,19 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Sets the call to the application that {@code stowage health} reports as {@code CALLS_FAILING}, from the next
-     * heartbeat on.
+     * Reports in all following heartbeats that a call into application code keeps failing or hangs.
+     * {@code stowage health} shows it as {@code CALLS_FAILING}.
      *
-     * @param call one that keeps failing or hangs; {@code NONE} clears the finding.
-     * @param subject the id of its extent or chunk.
+     * @param call the kind of call; {@code NONE} clears the finding.
+     * @param subject the id of the extent or chunk for which it was made.
      */
     public void failingCall(final ApplicationCall call, final long subject) {
         heartbeat.failingCall(call, subject);
     }
 
     /**
-     * Sets what {@code stowage health} reports as {@code POLICY_NOT_APPLIED}, from the next heartbeat on.
+     * Reports in all following heartbeats that some extents cannot be converted or moved as their storage policies
+     * require. {@code stowage health} shows it as {@code POLICY_NOT_APPLIED}.
      *
      * @param obstacle why policies cannot be applied; {@code NONE} clears the finding.
      * @param extents the number of extents with that obstacle.
@@ -710,8 +712,8 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Sets whether any extent is missing a segment. The flag is sent with every heartbeat, and immediately when it
-     * changes.
+     * Sets whether the application knows of an extent that is missing a segment. Heartbeats report a need for recovery
+     * while this is set, or a rebuild is queued or running. A change makes the next heartbeat due immediately.
      *
      * @param needed true while any extent is missing a segment.
      */
@@ -730,7 +732,12 @@ public final class ExtentProtocol {
 
     // State accessors
 
-    /** {@return the server's refusal of this extent manager, or null if it was accepted or there is no reply yet} */
+    /**
+     * Returns the server's latest refusal of this extent manager: a refused session or registration, or a later reply
+     * that stopped the client, such as {@code FENCED}.
+     *
+     * @return the refusal; null if there was none, or a registration has succeeded since.
+     */
     public @Nullable Refusal refusal() {
         return connector.refusal();
     }
@@ -740,7 +747,12 @@ public final class ExtentProtocol {
         return connector.state();
     }
 
-    /** {@return whether the state is READY and the server has answered within {@code EM_SESSION_TIMEOUT_MS}} */
+    /**
+     * Returns whether the state is READY and, as of the last poll, the server has answered a registration, heartbeat or
+     * copy request that was sent within {@code EM_SESSION_TIMEOUT_MS}.
+     *
+     * @return true if both hold; with a server that announces no timeout, whether the state is READY.
+     */
     public boolean isServerReachable() {
         return connector.state() == ExtentState.READY && lease.isValid();
     }
@@ -760,7 +772,10 @@ public final class ExtentProtocol {
         return ledger;
     }
 
-    /** {@return the number of requests that have not ended, including those with a deferred reply} */
+    /**
+     * {@return the number of reservation and release requests that await a reply, or the application's deferred
+     * decision about it}
+     */
     public int requestsInFlight() {
         return requests.requests();
     }
@@ -783,7 +798,10 @@ public final class ExtentProtocol {
         return requests.held();
     }
 
-    /** {@return the total number of replies that were dropped because their request had already ended} */
+    /**
+     * {@return the total number of late or duplicate replies, which were dropped because no request was waiting for
+     * them}
+     */
     public long unmatchedReplies() {
         return replies.unmatched();
     }

@@ -102,8 +102,8 @@ public final class ExtentSettings {
     }
 
     /**
-     * Sets the initial delay before a refused registration or report is retried. It doubles after each failure, up to
-     * {@link #maxRetryDelayNs}.
+     * Sets the initial delay before a refused or unanswered registration or space report is retried. It doubles after
+     * each failure, up to {@link #maxRetryDelayNs}.
      *
      * @param delayNs the delay in nanoseconds.
      * @return these settings.
@@ -113,13 +113,16 @@ public final class ExtentSettings {
         return this;
     }
 
-    /** {@return the initial delay before a refused registration or report is retried, in nanoseconds} */
+    /**
+     * {@return the initial delay before a refused or unanswered registration or space report is retried, in
+     * nanoseconds}
+     */
     public long retryDelayNs() {
         return retryDelayNs;
     }
 
     /**
-     * Sets the maximum delay between retries.
+     * Sets the maximum delay between retries of a failed registration or space report.
      *
      * @param delayNs the delay in nanoseconds.
      * @return these settings.
@@ -129,13 +132,14 @@ public final class ExtentSettings {
         return this;
     }
 
-    /** {@return the maximum delay between retries, in nanoseconds} */
+    /** {@return the maximum delay between retries of a failed registration or space report, in nanoseconds} */
     public long maxRetryDelayNs() {
         return maxRetryDelayNs;
     }
 
     /**
-     * Sets the maximum number of outstanding requests, including those with a deferred reply.
+     * Sets how many reservation and release requests may await a reply, or the application's deferred decision about
+     * it.
      *
      * @param count the limit, from 1 to 1,048,576.
      * @return these settings.
@@ -145,7 +149,10 @@ public final class ExtentSettings {
         return this;
     }
 
-    /** {@return the maximum number of outstanding requests, including those with a deferred reply} */
+    /**
+     * {@return how many reservation and release requests may await a reply, or the application's deferred decision
+     * about it}
+     */
     public int maxRequestsInFlight() {
         return maxRequestsInFlight;
     }

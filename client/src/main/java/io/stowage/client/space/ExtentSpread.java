@@ -100,8 +100,9 @@ final class ExtentSpread {
     }
 
     /**
-     * Resets the grouping at one failure domain level, so that each of the first {@code copyCount} segments is alone in
-     * its domain. That is true at most levels of most extents, so only the other levels need grouping.
+     * Resets the scratch arrays for one failure domain level to their default: each of the first {@code copyCount}
+     * segments is alone in its domain. That is true at most levels of most extents, so only the other levels need
+     * grouping.
      */
     private void separate(final int level, final int copyCount) {
         for (int i = 0; i < copyCount; i++) {
@@ -127,7 +128,10 @@ final class ExtentSpread {
         return id;
     }
 
-    /** Returns the extent's pool id, or 0 if none of its chunks was listed. */
+    /**
+     * Returns the pool id of the first of the extent's chunks that the server has listed, or 0 if it has listed none of
+     * them.
+     */
     int pool() {
         return pool;
     }
@@ -140,7 +144,7 @@ final class ExtentSpread {
         return node != 0;
     }
 
-    /** Returns whether the extent has a current, reachable replica on its attached node. */
+    /** Returns whether the extent has an up-to-date, reachable replica on the node that uses its volume. */
     boolean isLocal() {
         return isLocal;
     }
@@ -216,11 +220,12 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns the ordinal of the chunk whose segment should move to improve spread, or {@link #NO_MOVE}.
+     * Returns the ordinal of the chunk whose segment should move to improve the extent's spread over failure domains.
+     * Returns {@link #NO_MOVE} if no move helps, or the extent is degraded, being drained or in several pools.
      *
-     * <p>Filling the preferred zone's share comes first. Otherwise, among the segments that could share a domain with
-     * fewer siblings, it picks the one in the most crowded domain, comparing from the zone down, because that move
-     * helps at the most levels. The local replica is chosen last.
+     * <p>A move into a preferred zone with too few segments comes first. Of the segments whose move helps, it picks the
+     * one that shares its domain with the most others, comparing from the zone down, because that helps at the most
+     * levels. A replica on the node that uses the volume is chosen last.
      */
     int bestMove() {
         if ((sharedLevels == 0 && zoneSurplus >= 0) || !isStable()) {
@@ -260,8 +265,8 @@ final class ExtentSpread {
     }
 
     /**
-     * Returns whether the extent's preferred zone has fewer of its readable segments than required, and also has a node
-     * that accepts segments and holds none of them.
+     * Returns whether the extent's preferred zone has too few of its readable segments, and also has a node that
+     * accepts segments and holds none of them. The zone should hold a majority of all segments, or one of two.
      */
     private boolean lacksZoneShare() {
         if (zoneSurplus >= 0) {

@@ -112,8 +112,8 @@ final class FleetView {
     }
 
     /**
-     * Returns the non-zero mark for extents whose move was refused. It depends on the topology version, so a topology
-     * change invalidates earlier marks.
+     * Returns the non-zero value to store in the index record of an extent whose move to improve spread was refused or
+     * failed. It is derived from the topology version, so earlier marks stop matching when the topology changes.
      */
     char refusalMark() {
         return refusalMark;
@@ -124,12 +124,15 @@ final class FleetView {
         return checks;
     }
 
-    /** Returns whether a chunk is reachable; false if it was not listed. */
+    /**
+     * Returns whether a chunk is HEALTHY or WARNING, and not REMOVED, in this snapshot; false if the snapshot does not
+     * contain it.
+     */
     boolean isReachable(final int ordinal) {
         return ordinal < flags.length && (flags[ordinal] & REACHABLE) != 0;
     }
 
-    /** Returns a chunk's pool id, or 0 if it was not listed. */
+    /** Returns a chunk's pool id, or 0 if this snapshot does not contain the chunk. */
     int pool(final int ordinal) {
         return ordinal < flags.length ? domain(ordinal, POOL) : 0;
     }
@@ -154,7 +157,10 @@ final class FleetView {
         return domains[ordinal * STRIDE + level];
     }
 
-    /** Returns the bit mask of the levels at which two chunks are in the same failure domain. */
+    /**
+     * Returns a mask with bit {@code 1 << level} set for each level, from chunk to zone, at which two chunks are in the
+     * same failure domain.
+     */
     int sharedLevels(final int ordinal, final int other) {
         int levels = 0;
         for (int level = CHUNK; level < LEVELS; level++) {
@@ -174,8 +180,9 @@ final class FleetView {
     }
 
     /**
-     * Returns how many direct subdomains of a chunk's domain at a level accept segments in its pool and this tier. At
-     * the chunk level, returns 1 if the chunk itself accepts them.
+     * Returns how many direct subdomains (the racks of a zone, for example) of a chunk's failure domain at
+     * {@code level} can accept new segments in its pool and {@code tier}. At the chunk level, returns 1 if the chunk
+     * itself can, and otherwise 0.
      */
     int openSubdomains(final int ordinal, final int tier, final int level) {
         return openSubdomains[(ordinal * TIERS + tier) * STRIDE + level];

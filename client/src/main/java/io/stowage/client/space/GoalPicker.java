@@ -34,7 +34,10 @@ final class GoalPicker {
     private static final long FIRST_SUSPENSION_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** An extent and the number of the alternative segment to try moving; see {@link ExtentSpread#move}. */
+    /**
+     * A pending attempt to improve an extent's spread by moving another of its segments, after the last choice was
+     * refused. {@code number} counts these retries from 1; see {@link ExtentSpread#move}.
+     */
     private record Attempt(long extent, int number) {}
 
     /**

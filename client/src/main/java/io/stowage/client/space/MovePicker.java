@@ -135,8 +135,8 @@ public final class MovePicker {
 
         /**
          * Ends a balance move. After a success, keeps the segment from moving again until balancing has finished; after
-         * several failures in a row, stops moves off its chunk until the next plan. A failed move's bytes still count
-         * as moved, because the server has counted them.
+         * several failures in a row, chooses no more moves off that tier of its chunk until the next plan. A failed
+         * move's bytes still count as moved, because the server has counted them.
          */
         @Override
         public void onEnded(final boolean succeeded) {

@@ -57,8 +57,9 @@ final class MoveQuotas {
 
     /**
      * Passes the bytes that a heartbeat reply wants moved off each chunk for balancing to the picker and the listener.
-     * A new plan number first cancels the earlier requests. If balancing is disabled, only cancels those. The moves
-     * must be the reply's next unread group; an older server sends none.
+     * A new plan number first cancels the earlier requests. If this extent manager does not take part in balancing,
+     * cancels them and ignores the new ones. The moves must be the reply's next unread group; an older server sends
+     * none.
      */
     void onReply(final EmHeartbeatReplyDecoder reply) {
         final long newest = takesMoves ? reply.plan() : 0;

@@ -7,8 +7,8 @@ import org.agrona.collections.IntHashSet;
 
 /**
  * Holds rebuilds and moves that are not worth retrying until one of their chunks changes state, because they have too
- * few sources or refer to something unknown to the server. They are requeued when such a change is reported, or may
- * have been missed.
+ * few sources, are invalid for the server, or would move a segment to a worse chunk. They are requeued when such a
+ * change is reported, or may have been missed.
  */
 final class ParkedRepositions {
     /**
@@ -48,8 +48,8 @@ final class ParkedRepositions {
 
     /**
      * Passes to {@code requeue} the blocked rebuilds and moves that depend on a chunk that has changed, or all of them
-     * after a disconnection. Every tenth call also passes the 16 oldest, in case an event was dropped. It runs once per
-     * retry round instead of once per event, so that a returning rack costs only one pass.
+     * after a disconnection. While any are blocked, every tenth call also passes the 16 oldest, in case an event was
+     * dropped. It runs once per retry round instead of once per event, so that a returning rack costs only one pass.
      */
     void wake(final Consumer<Reposition> requeue) {
         if (mayHaveMissedEvents || !changed.isEmpty()) {

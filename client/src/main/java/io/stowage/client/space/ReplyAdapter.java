@@ -93,7 +93,10 @@ final class ReplyAdapter {
         this.quotas = quotas;
     }
 
-    /** Returns the number of replies that were dropped because their request had already ended. */
+    /**
+     * Returns the total number of late or duplicate replies, which were dropped because no request was waiting for
+     * them.
+     */
     long unmatched() {
         return unmatched;
     }

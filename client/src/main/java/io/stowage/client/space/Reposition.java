@@ -34,7 +34,10 @@ public final class Reposition {
         RUNNING
     }
 
-    /** What a segment that was refused waits for. */
+    /**
+     * The resource that a refused rebuild or move is waiting for. Heartbeats report the number of rebuilds that wait
+     * for each.
+     */
     enum Wait {
         NOTHING,
         SLOT,
@@ -126,8 +129,8 @@ public final class Reposition {
 
     /**
      * Marks this as a balance move requested by {@link ExtentListener#onMoves}. It has the lowest priority, and is
-     * granted only towards a chunk that is below its target. If it is refused for any reason except a lack of slots, it
-     * leaves the queue and {@link ExtentListener#onMoveRefused} is called.
+     * granted only towards a chunk that holds less data than the server's balance plan intends. If it is refused for
+     * any reason except a lack of slots, it leaves the queue and {@link ExtentListener#onMoveRefused} is called.
      *
      * @return this reposition.
      * @throws IllegalStateException if this is not a {@link #move}, or is already queued.
@@ -328,21 +331,23 @@ public final class Reposition {
      * none, it is a negative local number. Persist it with the extent table, to pass it to
      * {@link ExtentProtocol#preloadReposition} after a restart.
      *
-     * @return the number, or 0 before the copy is granted.
+     * @return the number from the latest grant, even after that copy has ended; 0 if never granted.
      */
     public long number() {
         return number;
     }
 
     /**
-     * {@return the space version (which determines the space report that covers it) under which the destination was
-     * reserved, or 0 before the copy is granted}
+     * {@return the space version under which the destination was last reserved, or 0 if this request was never granted}
+     * Space reports with a higher version cover that reservation.
      */
     public long version() {
         return version;
     }
 
-    /** {@return the id of the chunk to write to, or 0 before the copy is granted} */
+    /**
+     * {@return the id of the chunk to write to, as last granted by the server, or 0 if this request was never granted}
+     */
     public int destination() {
         return destination;
     }
@@ -350,16 +355,18 @@ public final class Reposition {
     /**
      * Returns the chunks to read from: one for a replica, k to rebuild a shard, or the shard's own chunk to move it.
      *
-     * @return the chunk ids, best first.
+     * @return the chunk ids, best first, as last granted by the server; empty if this request was never granted.
      */
     public int[] readFrom() {
         return Arrays.copyOf(ranked, Math.min(ranked.length, Math.max(1, data)));
     }
 
     /**
-     * Returns why the server last refused this reposition.
+     * Returns the server's latest result for this rebuild or move since it was last added to the queue. A timeout or
+     * the refusal of a whole batch does not change it.
      *
-     * @return {@link ResultCode#NO_SLOT} or another refusal, or {@link ResultCode#OK} if it was not refused.
+     * @return {@link ResultCode#NO_SLOT} or another refusal; {@link ResultCode#OK} if it was granted or has no result
+     *     yet.
      */
     public ResultCode refusal() {
         return refusal;
@@ -369,7 +376,7 @@ public final class Reposition {
      * Returns the detailed reason for the {@link #refusal()}.
      *
      * @return the reason, such as {@link Reason#SOURCES_LOST} if the extent has lost its data; {@link Reason#NONE} if
-     *     the server gave none.
+     *     the server gave none, and after the application has ended or removed this reposition.
      */
     public Reason reason() {
         return reason;
@@ -381,8 +388,8 @@ public final class Reposition {
     }
 
     /**
-     * {@return whether the last refusal was because no chunk has enough free space, or none is in a separate failure
-     * domain from the other segments}
+     * {@return whether the server's latest result for this request is a refusal because no chunk has enough free space,
+     * or none is in a separate failure domain from the other segments}
      */
     public boolean lacksDestination() {
         return refusal == ResultCode.NO_SPACE || refusal == ResultCode.NO_DOMAIN;
@@ -417,8 +424,8 @@ public final class Reposition {
     }
 
     /**
-     * Returns whether this is a rebuild that has sources, does not keep failing, and was either not refused or refused
-     * only for lack of slots (concurrency permits). False for a move.
+     * Returns whether this is a rebuild that has sources, is not marked as failing repeatedly, and whose latest result,
+     * if any, is a grant or a refusal for lack of slots (concurrency permits). False for a move.
      */
     boolean canProgress() {
         return kind == RepositionKind.RECOVER
@@ -432,8 +439,8 @@ public final class Reposition {
     }
 
     /**
-     * Returns the number of slots (concurrency permits) that a rebuild needs: one at each source, and one at the
-     * destination.
+     * Returns the number of slots (concurrency permits) that a rebuild needs, one for each chunk that it reads or
+     * writes: 2 for a replica, and k + 1 for an erasure code with k data shards.
      */
     int slots() {
         return Math.max(1, data) + 1;
@@ -457,7 +464,10 @@ public final class Reposition {
         return chunks;
     }
 
-    /** Returns whether any of the given chunks is a source or the replaced chunk. */
+    /**
+     * Returns whether the given ids include the chunk of one of the extent's other segments, or the chunk whose segment
+     * this rebuild or move replaces.
+     */
     boolean dependsOnAny(final IntHashSet chunks) {
         for (final int source : sources) {
             if (chunks.contains(source)) {
@@ -468,7 +478,8 @@ public final class Reposition {
     }
 
     /**
-     * Marks this reposition as running, and copies its destination and sources from the reply. Consumes the whole item.
+     * Marks this rebuild or move as running, and stores the granted copy number, size, destination and sources.
+     * Advances the decoder to the end of {@code item}.
      */
     void granted(final long spaceVersion, final ReserveForRepositionReplyDecoder.ItemsDecoder item) {
         state = State.RUNNING;

@@ -59,8 +59,8 @@ public final class RepositionQueue {
     private record Freed(int chunk, int slots) {}
 
     /**
-     * The segments of an unanswered request, and the chunk whose free slots triggered it; chunk 0 for a request from
-     * the head of the queue.
+     * The rebuilds or moves in one unanswered request. {@code chunk} is the chunk whose newly free slots (concurrency
+     * permits) triggered it, or 0 for an ordinary request for the next segments in the queue.
      */
     private record InFlightBatch(List<Reposition> items, int chunk) {}
 
@@ -151,10 +151,10 @@ public final class RepositionQueue {
     }
 
     /**
-     * Sets how many refused segments are being rebuilt by moving their whole extent to the other tier. They stay in the
-     * queue and count as missing, but not as waiting for space.
+     * Sets how many queued rebuilds, refused by the server, the application is instead handling by moving the whole
+     * extent to the other tier. This affects only heartbeats, which count them as missing but not as waiting for space.
      *
-     * @param segments 0 by default.
+     * @param segments the number of such rebuilds; 0 by default.
      */
     public void rebuildingInOtherTier(final int segments) {
         inOtherTier = segments;
@@ -207,7 +207,10 @@ public final class RepositionQueue {
         return true;
     }
 
-    /** {@return the number of queued segments whose copies have not started, excluding postponed ones} */
+    /**
+     * {@return the number of queued rebuilds and moves that the server has not granted yet, including requested and
+     * refused ones, but not those passed to {@link #postpone}}
+     */
     public int size() {
         return ready.size()
                 + blocked.size()
@@ -226,8 +229,9 @@ public final class RepositionQueue {
     }
 
     /**
-     * Writes the numbers of missing segments, and of those waiting for slots or space, into a heartbeat. Moves do not
-     * count as missing.
+     * Writes the rebuild backlog into a heartbeat: the unfinished rebuilds by remaining redundancy, how many wait for
+     * slots (concurrency permits) or for anything else, and the slots that all of them need. Also writes the number of
+     * unrecoverable segments.
      */
     void encode(final EmHeartbeatEncoder heartbeat) {
         heartbeat
@@ -244,7 +248,7 @@ public final class RepositionQueue {
         return rebuilds;
     }
 
-    /** Returns whether any rebuild is queued or running. */
+    /** Returns whether any rebuild is queued, postponed or running. Moves do not count. */
     boolean isAnyMissing() {
         return missing[0] + missing[1] + missing[2] > 0;
     }
@@ -264,7 +268,10 @@ public final class RepositionQueue {
         segment.waitsFor = what;
     }
 
-    /** Updates the counts and notifies the picker after a reposition has finished or been removed. */
+    /**
+     * Makes a finished or removed rebuild or move idle, and subtracts it from the counts of running copies and of
+     * missing and unrecoverable segments. Notifies the picker that chose it, if any.
+     */
     void onEnd(final Reposition segment, final boolean succeeded) {
         activeCount -= segment.state == State.RUNNING ? 1 : 0;
         leave(segment, succeeded);
@@ -330,8 +337,8 @@ public final class RepositionQueue {
     }
 
     /**
-     * Returns the maximum number of segments for the next request, such that granting all of them stays within the
-     * concurrency limit.
+     * Returns the maximum number of segments for the next request: the batch size or, if lower, the
+     * {@link #maxRunning(int)} limit minus the running and requested copies. It can be 0 or negative.
      */
     private int batchLimit() {
         return Math.min(maxItems, maxRunning - activeCount);
@@ -404,8 +411,9 @@ public final class RepositionQueue {
     }
 
     /**
-     * Returns up to {@code count} segments from the head of a set, all equally urgent. If all extent managers start
-     * together, the server then sees the most urgent requests of each before any others.
+     * Returns up to {@code count} leading elements of a set without removing them, stopping at the first with a
+     * different priority class or remaining redundancy. If all extent managers start together, the server then sees the
+     * most urgent requests of each before any others.
      */
     private static List<Reposition> first(final Set<Reposition> from, final int count) {
         final List<Reposition> items = new ArrayList<>(Math.min(count, from.size()));
@@ -436,7 +444,10 @@ public final class RepositionQueue {
         return true;
     }
 
-    /** Removes a segment from whichever waiting set holds it. */
+    /**
+     * Removes a rebuild or move from the set in which it waits to be requested or retried, and from the counts of
+     * waiting rebuilds. Leaves its lifecycle state unchanged.
+     */
     private void take(final Reposition segment) {
         waitFor(segment, Wait.NOTHING);
         if (segment.state == State.WAITING) {

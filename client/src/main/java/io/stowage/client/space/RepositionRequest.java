@@ -48,8 +48,8 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * Starts encoding a request. Its copies take slots (concurrency permits), which is possible because the protocol
-     * reports when each one ends.
+     * Starts encoding a request, with the flag that asks the server to reserve slots (concurrency permits) for its
+     * copies. The flag requires the client to report the end of each copy, as this one does.
      */
     private void begin(final RepositionKind kind) {
         writer.wrap(buffer, 0, kind);
@@ -161,7 +161,7 @@ public final class RepositionRequest extends ItemizedRequest {
 
     /**
      * Marks the current item as a balance move requested by {@link ExtentListener#onMoves}. It is granted only towards
-     * a chunk that is below its target.
+     * a chunk that holds less data than the server's balance plan intends.
      *
      * @return this request.
      */

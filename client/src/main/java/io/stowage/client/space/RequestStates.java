@@ -101,7 +101,10 @@ final class RequestStates {
     // Sending
     // ----------------------------------------------------------------------------------------------------
 
-    /** Sends a reservation under the current version; returns its correlation id, or a negative code when it was not sent. */
+    /**
+     * Sends a request to reserve space for new extents or for copies, under the current space version. Returns its
+     * correlation id, or a negative {@link OfferCode} if it was not sent.
+     */
     long reserve(final RequestKind kind, final ItemizedRequest request, final long nowNs) {
         final long refusal = refusal(request.itemCount());
         if (refusal < 0) {

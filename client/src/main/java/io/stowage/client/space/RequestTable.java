@@ -78,7 +78,10 @@ final class RequestTable {
         Arrays.setAll(next, slot -> slot + 1 == capacity ? NONE : slot + 1);
     }
 
-    /** Returns whether the limit on outstanding requests is reached. Deltas have a separate limit. */
+    /**
+     * Returns whether the limit on outstanding reservation and release requests is reached. Corrections to a space
+     * report (deltas) have a separate limit.
+     */
     boolean isFull() {
         return size - deltas == maxRequests;
     }
@@ -188,7 +191,10 @@ final class RequestTable {
         putLast(slot);
     }
 
-    /** Returns the lowest log position that a valid reply to this request can have. */
+    /**
+     * Returns the lowest server log position that a valid reply to the request at table index {@code slot} can have. It
+     * is 0 unless the request was resent to a new leader; a reply below it belongs to an earlier attempt.
+     */
     long leastPosition(final int slot) {
         return leastPositions[slot];
     }
@@ -258,12 +264,17 @@ final class RequestTable {
         freeHead = slot;
     }
 
-    /** Returns the table index of the oldest request in flight, or {@link #NONE}. */
+    /**
+     * Returns the table index of the oldest unanswered request, including those waiting to be resent, or {@link #NONE}.
+     */
     int oldestInFlight() {
         return flightHead;
     }
 
-    /** Returns the table index of the next newer request in flight, or {@link #NONE}. */
+    /**
+     * Returns the table index of the unanswered request that was sent next after the one at index {@code slot}, or
+     * {@link #NONE}.
+     */
     int nextInFlight(final int slot) {
         return next[slot];
     }
@@ -273,8 +284,9 @@ final class RequestTable {
     }
 
     /**
-     * Returns whether any request with a lower space version is outstanding. Deltas do not count: the server applies
-     * them before a later report, which includes their changes anyway.
+     * Returns whether any request with a space version below {@code version} awaits a reply or the application's
+     * decision. Requests waiting to be resent do not count. Nor do corrections (deltas): the server applies them before
+     * a later space report, which includes their changes anyway.
      */
     boolean anyBelow(final long version) {
         return anyBelow(flightHead, version) || anyBelow(heldHead, version);

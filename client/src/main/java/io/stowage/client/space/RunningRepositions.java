@@ -34,7 +34,7 @@ final class RunningRepositions {
             + EndRepositionsEncoder.EndedEncoder.sbeHeaderSize();
     private static final int ENTRY_LENGTH = EndRepositionsEncoder.EndedEncoder.sbeBlockLength();
 
-    /** The number and reserved destination of one running copy. */
+    /** One running segment copy: its identifying number, and the space reserved at its destination. */
     static final class Running {
         private long number;
         private long version;
@@ -230,8 +230,8 @@ final class RunningRepositions {
     }
 
     /**
-     * Schedules a cleanup if, at the start of a session, the server counts more running copies than this client. The
-     * surplus may just be copies that ended recently.
+     * Schedules the release of orphaned copies (those that only the server considers running) if, at the start of a
+     * session, it counts more running copies than this client. The surplus may just be copies that ended recently.
      */
     void onConnected(final long serverCount) {
         if (serverCount != NOT_COUNTED && serverCount > counted) {
@@ -240,16 +240,17 @@ final class RunningRepositions {
     }
 
     /**
-     * Notes, as a heartbeat is sent, whether the server has acknowledged all ended copies. Only then can a higher count
-     * of running copies in its reply trigger a cleanup.
+     * Records, as a heartbeat is sent, whether the server has acknowledged the end of every finished copy. Only then
+     * can the reply's count of running copies be compared with this client's, to detect leaked ones.
      */
     void onHeartbeatSent() {
         isComparable = acknowledged == endedRanges.size();
     }
 
     /**
-     * Schedules a cleanup if a heartbeat reply counts more running copies than this client, although nothing changed
-     * meanwhile. That happens if a request reached the server twice.
+     * Schedules the release of orphaned copies if a heartbeat reply counts more running copies than this client, as
+     * when a request reached the server twice. Does nothing if a copy has started or ended since the heartbeat was
+     * sent, or an end was unacknowledged then.
      */
     void onHeartbeatReply(final long serverCount) {
         if (isComparable && serverCount != NOT_COUNTED && serverCount > counted) {

@@ -50,8 +50,9 @@ final class SlotLease {
     }
 
     /**
-     * Renews the lease on the slots (permits to run copies), because the server has answered a command that was sent at
-     * the given time. If the lease had already expired by then, first asks the listener to stop the running copies.
+     * Renews the lease on the slots (permits to run copies) from {@code sentNs}, the send time of a command that the
+     * server has answered, and allows moves between tiers again. If the lease had expired before {@code sentNs}, first
+     * asks the listener to stop the running copies.
      */
     void renew(final long sentNs) {
         poll(sentNs);
@@ -80,8 +81,8 @@ final class SlotLease {
     }
 
     /**
-     * Returns whether a heartbeat is needed now to keep the held slots (permits to run copies), regardless of the
-     * configured heartbeat interval.
+     * Returns whether a heartbeat is needed to keep the slots (permits to run copies): some are held, and a third of
+     * the session timeout has passed since the last renewal. Always false if the server has announced no timeout.
      */
     boolean needsRenewal(final long nowNs) {
         return timeoutNs != 0
@@ -90,7 +91,8 @@ final class SlotLease {
     }
 
     /**
-     * Returns the minimum time between heartbeats that are sent only to keep the slots (permits to run copies) valid.
+     * Returns a third of the session timeout, or 0 if none is known. This is the minimum time between heartbeats that
+     * are sent only to keep the slots (permits to run copies) valid.
      */
     long renewalIntervalNs() {
         return timeoutNs / HEARTBEATS_PER_TIMEOUT;

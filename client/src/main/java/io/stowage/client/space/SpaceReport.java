@@ -90,14 +90,17 @@ final class SpaceReport {
     }
 
     /**
-     * Returns whether a report from this client has been applied or is in flight, with no sign that the server's rows
-     * have diverged since.
+     * Returns whether a space report from this client has been applied or is being sent, and nothing since, such as a
+     * failed correction or a loss of server state, has put the server's totals in doubt.
      */
     boolean isInForce() {
         return deltas.isInSync();
     }
 
-    /** Returns the version of the last report that is known to have been applied, or 0 if there is none. */
+    /**
+     * Returns the version of the last space report that this object sent and the server confirmed, or 0 if there is
+     * none.
+     */
     long acceptedVersion() {
         return acceptedVersion;
     }
@@ -116,8 +119,8 @@ final class SpaceReport {
     }
 
     /**
-     * Returns the version for the next space report: one above the current version, or above the value passed to
-     * {@link #raiseFloor} if that is higher.
+     * Returns the version for the next space report: one above the current version, or above the highest value passed
+     * to {@link #raiseFloor} if that is higher.
      */
     long nextVersion() {
         return Math.max(ledger.version(), floor) + 1;
@@ -306,8 +309,8 @@ final class SpaceReport {
     }
 
     /**
-     * Unfreezes the ledger after a report failed or its outcome became unknown, if it was frozen for sending, and then
-     * suspends corrections (deltas) until the next report.
+     * Cleans up after a space report failed or its outcome became unknown: unfreezes the ledger, drops the queued
+     * corrections (deltas) and requests a new report. Does nothing if the ledger was not yet frozen for sending.
      */
     private void thawIfFolded() {
         if (ledger.isFrozen()) {

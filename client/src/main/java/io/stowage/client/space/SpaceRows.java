@@ -58,7 +58,11 @@ final class SpaceRows {
         add(offset + RX_BYTES_OFFSET, rxBytes);
     }
 
-    /** Changes a row's numbers of prefetched and stored segments by signed amounts, and their bytes accordingly. */
+    /**
+     * Adds the signed count {@code prefetched} to the segments reserved for future extents, and {@code stored} to the
+     * stored segments, of the chunk and space class in {@code key}. Their byte totals change by {@code segmentBytes}
+     * per segment.
+     */
     void changePrefetched(final long key, final long prefetched, final long stored, final long segmentBytes) {
         final int offset = offsetForChange(key);
         add(offset + PREFETCHED_SEGMENTS_OFFSET, prefetched);

@@ -46,8 +46,9 @@ final class SpreadCensus {
     }
 
     /**
-     * The extents that would become unreadable, depend on unverified disks, or lose all redundancy if a set of nodes
-     * stopped. Sent in {@code ReportSpread}.
+     * The predicted effect of stopping one set of nodes: how many of the readable extents with a segment there would
+     * become unreadable, depend on unverified disks, or lose all redundancy. An extent counts only in the first
+     * category that applies. Sent in {@code ReportSpread}.
      */
     static final class Answer {
         int unreadable;
@@ -179,7 +180,7 @@ final class SpreadCensus {
 
     /**
      * Returns whether stopping a checked set of nodes would still make extents unreadable, but the extent named as an
-     * example was repaired or deleted, so that a rescan must find another.
+     * example is no longer one of them, so that a rescan must find another.
      */
     boolean lacksExample() {
         for (final Answer answer : answers) {

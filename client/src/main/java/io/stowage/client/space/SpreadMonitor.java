@@ -153,7 +153,9 @@ final class SpreadMonitor implements ChunkListing.Listener {
         return fills;
     }
 
-    /** Returns whether a chunk is on the node to which an extent is attached. */
+    /**
+     * Returns whether a chunk is on the node that uses an extent's volume; false if the chunk or the extent is unknown.
+     */
     boolean isLocal(final long extent, final int chunkId) {
         final int offset = index.find(extent);
         final ChunkLocation chunk = chunks.get(chunkId);

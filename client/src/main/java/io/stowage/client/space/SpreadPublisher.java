@@ -172,8 +172,9 @@ final class SpreadPublisher {
     }
 
     /**
-     * Returns the number of unblocked rebuilds in the pool and tier of {@code row}. Returns 1 for every row if the
-     * application reports missing segments while the queue has no rebuild, because their pool is then unknown.
+     * Returns the number of queued or running rebuilds in the pool and tier of {@code row} that can make progress,
+     * including those that only wait for a concurrency permit. Returns 1 for every row if the application reports
+     * missing segments while the queue has no rebuild, because their pool is then unknown.
      */
     private int rebuilds(final SpreadCensus.Row row) {
         if (heartbeat.needsRecover() && !queue.isAnyMissing()) {

@@ -34,7 +34,8 @@ final class SpreadReporting {
     }
 
     /**
-     * Resets the listing and the spread state, because the session has ended or the extent manager must register again.
+     * Restarts the listing of chunks, and discards the counts of extents by fault tolerance and any unanswered report
+     * of them. Called when the session has ended or the extent manager must register again.
      */
     void onDisconnected() {
         listing.restart();

@@ -29,7 +29,9 @@ final class TieringBacklogs {
         return byPool.getOrDefault(pool, Backlog.none(pool));
     }
 
-    /** Returns the non-empty backlogs, ordered by pool id. */
+    /**
+     * Returns each pool's backlog of moves between tiers, ordered by pool id, omitting those whose values are all 0.
+     */
     Collection<Backlog> all() {
         return byPool.values();
     }

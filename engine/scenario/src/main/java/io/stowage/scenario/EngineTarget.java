@@ -52,7 +52,7 @@ public final class EngineTarget implements ScenarioHost {
     private long ticks;
 
     /**
-     * Creates an empty engine. Its log starts with the first entry or query.
+     * Creates an empty engine at the newest feature level. The log's ClusterStart entry is written on first use.
      *
      * @param verifies whether to recompute and check all sums after every entry, for tests.
      */
@@ -174,7 +174,10 @@ public final class EngineTarget implements ScenarioHost {
         return engine.clusterLow();
     }
 
-    /** Returns the live log of all entries so far. The caller must not modify it. */
+    /**
+     * Returns the engine's log itself, not a copy; the caller must not modify it. It has all entries so far, or none
+     * once its size limit is exceeded.
+     */
     public EntryLog log() {
         return log;
     }

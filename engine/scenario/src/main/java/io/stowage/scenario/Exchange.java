@@ -67,8 +67,9 @@ final class Exchange {
     }
 
     /**
-     * Prepares for a command: selects its session and advances the clock by its {@code after} field. If {@code resend}
-     * is true, the command is a resend and reuses the previous correlation ID.
+     * Prepares for a scenario line's command: selects the session in its {@code session} field, and advances the clock
+     * by the milliseconds in its {@code after} field. If {@code resend} is true, the command reuses the previous
+     * correlation ID.
      */
     void begin(final Fields fields, final boolean resend) {
         isResend = resend;
@@ -119,8 +120,8 @@ final class Exchange {
     }
 
     /**
-     * Writes the command header. Role, sender and incarnation follow from the message type, unless {@code fields}
-     * overrides them.
+     * Writes the command header. The role follows from the message type, the sender from the line's extent manager or
+     * chunk, and the incarnation (restart counter) from that sender's earlier lines. {@code fields} may override each.
      */
     private void writeHeader(final int templateId, final Fields fields) {
         final Role role = Sender.of(templateId).role();
@@ -174,7 +175,10 @@ final class Exchange {
         return reader.read(host.exchange(0, buffer, length));
     }
 
-    /** Returns a synthetic OK reply for a line that has no real reply. */
+    /**
+     * Returns an OK reply with the current log position, for a scenario line that the engine does not answer, such as a
+     * tick or a restart.
+     */
     static ObjectNode syntheticReply(final ScenarioTarget target) {
         return JsonNodeFactory.instance.objectNode().put("result", "OK").put("position", target.position());
     }

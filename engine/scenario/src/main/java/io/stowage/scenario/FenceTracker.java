@@ -23,7 +23,10 @@ final class FenceTracker implements ReplySink, AutoCloseable {
     private long chunk;
     private boolean isBroken;
 
-    /** Returns the log position that the chunk's latest keepalive reply gave it to echo, or {@code NO_FENCE}. */
+    /**
+     * Returns the log position to echo from the reply to the chunk's latest accepted keepalive, or {@code NO_FENCE} if
+     * there is none.
+     */
     long fence(final long id) {
         return fences.getOrDefault(id, ScenarioState.NO_FENCE);
     }

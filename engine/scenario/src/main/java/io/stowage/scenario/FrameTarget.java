@@ -16,8 +16,8 @@ public interface FrameTarget {
     DirectBuffer exchange(MutableDirectBuffer frame, int length);
 
     /**
-     * Called when a filter has dropped this many bytes of the last reply, so that they no longer count as memory in
-     * use.
+     * Called after a row filter was applied to the last page of a listing. {@code bytes} is the encoded size of the
+     * removed rows, which the target need no longer count as memory in use.
      */
     default void onRowsDropped(final int bytes) {}
 

@@ -53,8 +53,8 @@ final class ReplyReader {
     }
 
     /**
-     * Returns the offending value ({@code found}) of the last reply, which the JSON includes only if the reply has a
-     * reason code.
+     * Returns the last reply's {@code found} field, the value that caused a refusal; 0 if it has none. The JSON reply
+     * includes it only if there is a reason code.
      */
     long lastFound() {
         return lastFound;

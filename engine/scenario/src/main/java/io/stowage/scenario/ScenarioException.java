@@ -28,7 +28,7 @@ public final class ScenarioException extends RuntimeException {
         return field;
     }
 
-    /** Returns the 1-based line number in the scenario. */
+    /** Returns the 1-based number of the scenario line that failed; 1 for a standalone request. */
     public int line() {
         return line;
     }

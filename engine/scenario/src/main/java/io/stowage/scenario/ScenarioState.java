@@ -4,8 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Remembers values from earlier scenario lines, so that later lines may omit them: the log position that each chunk
- * echoes (its fence), restart counters (incarnations), and the last extent manager.
+ * Remembers values from earlier scenario lines, so that later lines need not repeat them: the log position that each
+ * chunk echoes (its fence), the restart counters (incarnations) of chunks and extent managers, and the extent manager
+ * that connected last.
  */
 final class ScenarioState {
     static final long NO_FENCE = -1;
@@ -25,7 +26,10 @@ final class ScenarioState {
         lastEm = em;
     }
 
-    /** Returns the log position that the chunk's latest keepalive reply gave it to echo, or {@code NO_FENCE}. */
+    /**
+     * Returns the log position to echo from the reply to the chunk's latest accepted keepalive, or {@code NO_FENCE} if
+     * there is none.
+     */
     long fence(final int chunk) {
         return fences.getOrDefault(chunk, NO_FENCE);
     }
@@ -40,7 +44,7 @@ final class ScenarioState {
         return emIncarnations.getOrDefault(em, 1L);
     }
 
-    /** Returns the ID of the extent manager that connected last, or 0 if none has. */
+    /** Returns the ID of the extent manager in the last successful {@code connectEm} line, or 0 if there is none. */
     int lastEm() {
         return lastEm;
     }

@@ -5,14 +5,17 @@ public interface ScenarioTarget extends FrameTarget, AutoCloseable {
     /**
      * Advances time by {@code millis}; with a real server, waits that long.
      *
-     * @param stepMs the interval between tick entries in the log.
+     * @param stepMs the interval between tick entries in the log; ignored with a real server.
      */
     void tick(long millis, long stepMs);
 
-    /** Returns the log position after the latest known entry, in bytes. */
+    /** Returns the position after the last entry of the target's log, in bytes. A running server is queried for it. */
     long position();
 
-    /** Returns the time of the log's clock, in epoch milliseconds. */
+    /**
+     * Returns the target's current time in epoch milliseconds: simulated for an in-process engine, queried from a
+     * running server.
+     */
     long timestampMs();
 
     @Override

@@ -6,7 +6,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Collects the named JSON Schemas, and describes the values that look the same in requests and replies. */
+/**
+ * Collects the named JSON Schemas, and builds the schemas of the scalar, enum and list types that requests and replies
+ * share.
+ */
 final class SchemaComponents {
     private final Map<String, ObjectNode> named = new TreeMap<>();
 

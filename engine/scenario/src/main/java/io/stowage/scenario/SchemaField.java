@@ -40,7 +40,7 @@ record SchemaField(
         Map<String, Long> values,
         Map<String, String> meanings,
         List<SchemaField> members) {
-    /** The JSON representation of a field. */
+    /** The kinds of JSON value that can represent a field. */
     enum Kind {
         NUMBER,
         TEXT,

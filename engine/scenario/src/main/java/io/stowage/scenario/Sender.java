@@ -7,7 +7,10 @@ import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
 import io.stowage.codecs.wire.Templates;
 
-/** The kind of client that sends a message, unless the scenario line specifies a role. */
+/**
+ * The kind of client that normally sends a message type. It determines the role in the command header, unless the
+ * scenario line specifies one.
+ */
 enum Sender {
     OPERATOR(Role.OPERATOR),
     EXTENT_MANAGER(Role.EXTENT_MANAGER),

@@ -125,7 +125,10 @@ final class Shorthand {
         return ONE_IF_LEFT_OUT.contains(name) ? 1 : 0;
     }
 
-    /** Returns the sort key of a field within its JSON object. */
+    /**
+     * Returns the sort key of a field within its JSON object: identifying fields come first, in a fixed order, and all
+     * others share the highest key.
+     */
     static int rank(final String name) {
         final int place = FIRST.indexOf(name);
         return place < 0 ? FIRST.size() : place;
@@ -210,7 +213,9 @@ final class Shorthand {
         return tiers;
     }
 
-    /** Returns the schema's field name for a priority, such as thinUsedNormal for NORMAL. */
+    /**
+     * Returns the name of the keepalive field with a priority's measured thin bytes, such as thinUsedNormal for NORMAL.
+     */
     private static String thinUsed(final String priority) {
         return THIN_USED + priority.charAt(0) + priority.substring(1).toLowerCase(Locale.ROOT);
     }

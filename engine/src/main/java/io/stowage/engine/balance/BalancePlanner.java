@@ -189,8 +189,9 @@ public final class BalancePlanner {
     }
 
     /**
-     * Stops counting old unconfirmed moves off the pool's chunks, and marks the recent ones as old, or drops them as
-     * well if {@code recentToo}. They must expire because failed moves are not reported.
+     * Expires moves off the pool's chunks that were granted before the previous call and are still not reported as
+     * finished. If {@code recentToo}, later ones expire as well. This is needed because failed moves are never
+     * reported.
      */
     private void expireUnconfirmed(final int pool, final int tier, final boolean recentToo) {
         final TopologyOrder order = index.order();

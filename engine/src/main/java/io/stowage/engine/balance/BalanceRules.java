@@ -96,7 +96,10 @@ public final class BalanceRules {
                 || idleMs(pool, tier) >= confirmationMs();
     }
 
-    /** Returns whether balance is waiting for more urgent copies in this state. */
+    /**
+     * Returns whether {@code state} means that rebalancing waits for more urgent copies: rebuilds, or moves that
+     * improve fault tolerance or locality.
+     */
     public static boolean isYielding(final BalanceState state) {
         return state == BalanceState.WAITS_FOR_RECOVERY
                 || state == BalanceState.WAITS_FOR_SPREAD
@@ -137,16 +140,16 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns whether the topology has been unchanged for long enough. A rack joins node by node, and data moved to its
-     * first node would have to move again.
+     * Returns whether the topology has been unchanged for {@code TOPOLOGY_STABLE_MS}. A rack joins node by node, and
+     * data moved to its first node would have to move again.
      */
     private boolean isTopologyStable(final long nowMs) {
         return cluster.isTopologyStable(nowMs, config);
     }
 
     /**
-     * Returns whether the pool has rebuilds and rebalancing is configured to wait for them, since they change the loads
-     * that a plan relies on. Always false below feature level 4.
+     * Returns whether the pool has rebuilds that can make progress and rebalancing is configured to wait for them,
+     * since they change the loads that a plan relies on. Always false below feature level 4.
      */
     boolean waitsForRecovery(final int pool, final long nowMs) {
         return cluster.level() >= FeatureLevel.V0_4
@@ -185,8 +188,8 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns the extra time that rebalancing may need regardless of copy speed: unfinished work waits for the next
-     * plan, and a move whose grant was lost must expire first.
+     * Returns the time that rebalancing may need in addition to copying: a move whose grant was lost must first expire,
+     * and then wait for the next plan.
      */
     public long tailMs() {
         return 2 * confirmationMs() + config.value(Setting.BALANCE_PERIOD_MS);

@@ -112,8 +112,9 @@ final class BalanceSearch {
     }
 
     /**
-     * Returns whether the current loads should be accepted as the targets, because {@code state} shows that the
-     * fallback search, or rebalancing of thin data, has finished with the healthy chunks.
+     * Returns whether the chunks' loads should now be accepted as their targets. That is so if {@code state} ends the
+     * fallback search, or shows that rebalancing of thin data has finished or has stalled with the healthy chunks near
+     * their targets.
      */
     boolean endsIn(final BalanceState state) {
         final TargetCorrections corrections = targets.corrections();
@@ -126,8 +127,9 @@ final class BalanceSearch {
     }
 
     /**
-     * Accepts each chunk's current load as its rebalancing target, and ends any fallback search. {@code activeMs} is
-     * the current time, from which these targets age.
+     * Accepts the loads that the chunks will have after running moves as their rebalancing targets, by storing offsets
+     * from the computed targets, and ends any fallback search. {@code activeMs} is the current time, from which the
+     * offsets age.
      */
     void settle(final long activeMs) {
         for (int position = targets.start(); position < targets.end(); position++) {
@@ -171,8 +173,8 @@ final class BalanceSearch {
     }
 
     /**
-     * Records a refusal if a plan written during the fallback search moves data off no chunk, so that the search can
-     * end.
+     * Treats a plan of the fallback search that has nothing to move like a refused move, because repeated refusals end
+     * the search. Does nothing outside the search.
      */
     void onPlanWritten(final boolean hasAnySource) {
         if (targets.corrections().isSearching() && !hasAnySource) {

@@ -123,7 +123,7 @@ public final class BalanceTargets {
         recompute();
     }
 
-    /** Recomputes the targets from the inputs already read, after their corrections have changed. */
+    /** Computes the chunks' target loads from the cached inputs, applying the latest {@link TargetCorrections}. */
     void recompute() {
         overflow = 0;
         isAnyBoundBroken = false;
@@ -169,8 +169,9 @@ public final class BalanceTargets {
     }
 
     /**
-     * Sets {@code overflow} to the bytes by which bricks, racks and zones must exceed their maximum share to take all
-     * drained and rebuilt data. Leaves it at 0 if the data fits anyway, or cannot fit on the nodes at all.
+     * Sets {@code overflow} to the fewest bytes by which each brick, rack and zone must be allowed to exceed its
+     * maximum share, so that all drained and rebuilt data fits. Leaves it at 0 if the data fits anyway, or cannot fit
+     * on the nodes at all.
      */
     private void findOverflow() {
         double amount = (double) sum(stayingLoad, start, end);
@@ -269,8 +270,9 @@ public final class BalanceTargets {
     }
 
     /**
-     * Returns whether any chunk in the position range takes part in rebalancing or keeps reported segments. An emptied
-     * disk may still measure a few thin bytes, which must not count. Always true below feature level 4.
+     * Returns whether any chunk in the position range is to be filled evenly with the others, or is to keep some of its
+     * reported segments. An emptied disk may still measure a few thin bytes, which must not count. Always true below
+     * feature level 4.
      */
     private boolean mayHoldSegments(final int from, final int to) {
         boolean may = cluster.level() < FeatureLevel.V0_4 || sum(sharingCapacity, from, to) > 0;
@@ -380,14 +382,18 @@ public final class BalanceTargets {
         return widths.inUse(pool, tier);
     }
 
-    /** Returns whether the tier stores thin data, whose load changes without any move or allocation. */
+    /**
+     * Returns whether the pool's tier holds written thin-provisioned data, whose space usage changes without any move
+     * or allocation.
+     */
     boolean hasThinData() {
         return inputs.hasThinData();
     }
 
     /**
-     * Returns whether any domain holds more or less than well-spread extents would put there. If so, the bounds of the
-     * other domains may be too tight.
+     * Returns whether any failure domain holds more or less data, by over one extent, than it could if every extent
+     * were spread evenly over the domains. Data to be evacuated or rebuilt is excluded. If so, the computed limits of
+     * the other domains may be too tight.
      */
     boolean isAnyBoundBroken() {
         return isAnyBoundBroken;
@@ -433,8 +439,8 @@ public final class BalanceTargets {
     }
 
     /**
-     * Returns the chunk's load in bytes, as defined by {@link ChunkLoads}. It excludes the unwritten parts of thin
-     * segments.
+     * Returns the estimated bytes that the chunk will store once all running moves finish, excluding the unwritten
+     * parts of thin segments; see {@link ChunkLoads}.
      */
     public long load(final int position) {
         return inputs.load(position);
@@ -452,7 +458,10 @@ public final class BalanceTargets {
         return targets[position];
     }
 
-    /** Returns the load in bytes up to which the chunk may be filled to preserve spread. */
+    /**
+     * Returns the bytes that the chunk would hold at the highest fill ratio to which moves may fill chunks: the
+     * high-water mark, or more if the pool's data does not fit below it.
+     */
     public long highestLoad(final int position) {
         return Math.round(highestLevel * capacity(position));
     }
@@ -461,7 +470,10 @@ public final class BalanceTargets {
         return roles[position];
     }
 
-    /** Returns whether balance may move data to or from the chunk. */
+    /**
+     * Returns whether the chunk takes part in rebalancing, even if it is temporarily unavailable. Lost, draining and
+     * excluded chunks do not; one with a degraded disk does only if its target differs from its load.
+     */
     public boolean takesPart(final int position) {
         return roles[position] == BalanceRole.SHARES
                 || roles[position] == BalanceRole.BOUND
@@ -481,7 +493,7 @@ public final class BalanceTargets {
         return cluster.level() >= FeatureLevel.V0_4 && isFailingSource(position);
     }
 
-    /** Returns the unwritten share of the pool's nominal thin bytes. */
+    /** Returns the unwritten share of the thin segments in the pool's tier, in parts per million of their full size. */
     long thinSparsePpm() {
         return inputs.thinSparsePpm();
     }

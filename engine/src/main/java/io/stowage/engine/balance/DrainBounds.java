@@ -114,8 +114,9 @@ public final class DrainBounds {
     }
 
     /**
-     * Returns the bytes that the drain certainly lacks: those that do not fit even without rebuilds or, if all fit,
-     * those that it would take from rebuilds. Zero or less means that no shortage is proven.
+     * Returns a lower bound on the bytes of space that the drain lacks. This is the shortage if nothing is rebuilt or,
+     * if there is none, the shortage that the drain adds when lost chunks are rebuilt too. Zero or less means that no
+     * shortage is proven.
      */
     private long provenMissingBytes() {
         final long withoutRebuilds = unplacedBytes(true, false);
@@ -126,12 +127,12 @@ public final class DrainBounds {
     }
 
     /**
-     * Estimates the bytes of the pool's tier that do not fit even in the best arrangement. A segment being copied
+     * Estimates the bytes of the pool's tier that would not fit even in the best arrangement. A segment being copied
      * counts once.
      *
      * @param withLost whether data may stay on lost chunks.
-     * @param withLeaving whether data may stay on draining chunks. If so, the result is an upper bound, otherwise a
-     *     lower bound.
+     * @param withLeaving if true, data may stay on draining chunks and the worst mix of extent widths is assumed,
+     *     giving an upper bound. If false, it must leave them and the best mix is assumed, giving a lower bound.
      */
     private long unplacedBytes(final boolean withLost, final boolean withLeaving) {
         long outside = 0;
@@ -151,8 +152,8 @@ public final class DrainBounds {
     }
 
     /**
-     * Returns the minimum free space that the last evaluated drain lacks. If its feasibility is unknown, returns the
-     * additional space that would guarantee it.
+     * Returns the free space that the last evaluated drain lacks: 0 if it is feasible, a lower bound (possibly 0) if it
+     * is infeasible, and enough to guarantee it if its feasibility is unknown.
      */
     public long missingBytes() {
         return missingBytes;

@@ -118,7 +118,8 @@ final class FailingSources {
     }
 
     /**
-     * Sums the nominal bytes of each domain of a level. Returns the number of domains that retain capacity, at least 1.
+     * Stores the reported bytes of each failure domain of a topology level in {@code held}, and returns the number of
+     * domains with capacity, at least 1. Both ignore lost and draining chunks.
      */
     private int sumDomains(final BalanceTargets pool, final int level) {
         int domains = 0;

@@ -13,8 +13,8 @@ import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 
 /**
- * Summarizes how far the chunks of a pool's tier are from their {@link BalanceTargets}. Sizes are stored (not nominal)
- * bytes.
+ * Summarizes how far the chunks of a pool's tier will be from their {@link BalanceTargets} once running moves finish.
+ * Sizes are bytes, excluding the unwritten parts of thin segments.
  */
 public final class Imbalance {
     /**
@@ -70,7 +70,7 @@ public final class Imbalance {
         plan = tables.plan;
     }
 
-    /** Computes the summary for the most recently computed targets. */
+    /** Recomputes how far the chunks' loads are from {@code targets}, which must already be computed. */
     public void measure(final BalanceTargets targets) {
         surplus = usableSurplus = usableDeficit = evacuationBytes = inFlightBytes = largestDeficit = held = 0;
         segments = targets.inputs().segments();
@@ -150,8 +150,9 @@ public final class Imbalance {
     }
 
     /**
-     * Updates the flags that start and end rebalancing with one chunk's deviation from its target load. A deficit
-     * counts only up to the other chunks' surplus; drains and rebuilds supply the rest.
+     * Updates the flags that start and end rebalancing with one chunk's deviation from its target load. A shortfall is
+     * capped at the total that other chunks hold above their targets, because only drains and rebuilds can supply the
+     * rest.
      */
     private void classify(final BalanceTargets targets, final int position) {
         final long over = targets.load(position) - targets.target(position);
@@ -197,7 +198,10 @@ public final class Imbalance {
                 && (target == 0 || targets.load(position) - target >= config.value(Setting.EXTENT_BYTES));
     }
 
-    /** Returns whether any chunk deviates enough for balance to start. */
+    /**
+     * Returns whether rebalancing should start, because a chunk is far from its target load or a failing chunk has a
+     * segment to evacuate.
+     */
     boolean isUneven() {
         return isUneven;
     }
@@ -208,8 +212,8 @@ public final class Imbalance {
     }
 
     /**
-     * Returns whether a pool with thin data, whose loads were accepted as balanced, now deviates enough to restart
-     * balance if the deviation persists.
+     * Returns whether a chunk in a pool with thin data has drifted moderately from the load that was accepted as
+     * balanced. This may be fluctuation, so it restarts rebalancing only if it persists.
      */
     boolean isTentativelyUneven() {
         return isTentativelyUneven;
@@ -228,17 +232,27 @@ public final class Imbalance {
         return maySearch;
     }
 
-    /** Returns whether a {@link BalanceSearch} is running, or must run before the pool counts as even. */
+    /**
+     * Returns whether {@link BalanceSearch}, which moves data to any emptier chunk, is allowed and either running or
+     * worth trying. It is worth trying if estimated failure domain limits, which may be too tight, leave the chunks
+     * unevenly filled.
+     */
     boolean needsSearch() {
         return needsSearch;
     }
 
-    /** Returns whether all thin segments have been measured, so that none counts twice. */
+    /**
+     * Returns whether the usage measurements of the chunks being rebalanced are known to include all their thin
+     * segments. Until then, a new segment may count twice: as an estimate and in the measurement.
+     */
     boolean isAllMeasured() {
         return isAllMeasured;
     }
 
-    /** Returns the fill ratio of the emptiest chunk with a healthy disk. */
+    /**
+     * Returns the lowest fill ratio, once running moves finish, among the chunks that have healthy disks and take part
+     * in rebalancing, or {@link Integer#MAX_VALUE} if there are none.
+     */
     long lowestLevelPpm() {
         return lowestLevelPpm;
     }
@@ -249,8 +263,9 @@ public final class Imbalance {
     }
 
     /**
-     * Returns the load below which a chunk with this target may receive another segment. Normally this is the target
-     * itself, which the last segment overshoots.
+     * Returns the load in bytes below which a chunk with this target load may receive another segment. Normally this is
+     * {@code target}. It is about one segment less if overshooting would leave another chunk short, and slightly more
+     * if the last surplus may have to pass through other chunks.
      */
     long receiveLimit(final long target) {
         final long endPpm = config.value(Setting.BALANCE_END_PPM);
@@ -273,29 +288,29 @@ public final class Imbalance {
     }
 
     /**
-     * Returns the bytes that participating chunks hold above their targets, which is the minimum that balance must
-     * move.
+     * Returns the total bytes by which the chunks being rebalanced will exceed their target loads once running moves
+     * finish. This is the minimum that remains to be moved.
      */
     public long surplus() {
         return surplus;
     }
 
-    /** Returns the bytes of unconfirmed moves off participating chunks. */
+    /** Returns the bytes of moves off the chunks being rebalanced that are granted but not yet reported as finished. */
     public long inFlightBytes() {
         return inFlightBytes;
     }
 
     /**
-     * Estimates the bytes that the busiest chunk must read and write, including drains and rebuilds. Reads spread over
-     * all chunks, because any sibling can be the source.
+     * Estimates the bytes that the busiest chunk must still read and write until rebalancing, drains and rebuilds
+     * finish. Reads spread over all chunks, because any segment of an extent can be the source.
      */
     public long busiestChunkBytes() {
         return Math.max(largestDeficit, 2 * (surplus + evacuationBytes) / Math.max(1, takingPart));
     }
 
     /**
-     * Returns how many successive rounds of copies the busiest chunk needs when it uses all its move slots, or 0 if
-     * moves have no slots.
+     * Estimates how many successive batches of concurrent copies the busiest chunk needs until rebalancing, drains and
+     * rebuilds finish. Returns 0 if the limit on concurrent moves is 0.
      */
     public long rounds() {
         final int share = FreeSlots.moveLimit(config);
@@ -330,7 +345,10 @@ public final class Imbalance {
         return emptiestAfterPpm;
     }
 
-    /** Returns the largest deviation of any chunk from its target, as a share of its capacity. */
+    /**
+     * Returns the largest distance of any chunk being rebalanced from its target load once running moves finish, in
+     * parts per million of its capacity. A shortfall counts only as far as other chunks have a surplus.
+     */
     public long deviationPpm() {
         return deviationPpm;
     }

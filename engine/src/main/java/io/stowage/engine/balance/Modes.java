@@ -117,15 +117,16 @@ public final class Modes {
     }
 
     /**
-     * Returns a counter that increases when a pool's data movement modes change, or 0 while there are no per-pool
-     * modes.
+     * Returns a cluster-wide counter that increases when any pool's data movement modes change. It is 0 until per-pool
+     * modes are first set, at feature level 4 or later.
      */
     public long version() {
         return steering.get(Field.MODES_VERSION);
     }
 
     /**
-     * Writes a pool's data movement modes to its reply row, or the cluster-wide ones while there are no per-pool modes.
+     * Writes a pool's data movement modes to its reply row. Writes the cluster-wide ones until per-pool modes are first
+     * set, at feature level 4 or later.
      */
     public void encode(final int pool, final PoolsReplyEncoder.RowsEncoder row) {
         if (version() == 0) {

@@ -89,8 +89,8 @@ public final class MoveAccounting {
     }
 
     /**
-     * Returns whether the planned moves off the chunk free space for a drain. Such moves have a drain's limits and
-     * ignore a pause.
+     * Returns whether the planned moves off the chunk free space on it for data from another, draining chunk. Such
+     * moves have a drain's limits and continue while rebalancing is paused.
      */
     public boolean freesSpace(final int chunk, final int tier) {
         return plan.get(chunk, tier, PlanTable.Correction.FREES_SPACE) != 0;
@@ -111,7 +111,10 @@ public final class MoveAccounting {
         }
     }
 
-    /** Records that a segment of a draining chunk found no destination, so that the next plan can free space for it. */
+    /**
+     * Records that a segment of a draining chunk found no destination, so that the next plan can free space for it.
+     * Only the largest such size is kept per pool and tier. Does nothing below feature level 4.
+     */
     public void onUnplaced(final int chunk, final int tier, final long bytes) {
         if (cluster.level() >= FeatureLevel.V0_4 && chunks.isRemoving(chunk)) {
             final int pool = chunks.pool(chunk);
@@ -171,12 +174,12 @@ public final class MoveAccounting {
     }
 
     /**
-     * Treats a reported decrease in a chunk's nominal bytes as finished moves off it, and updates drain and rebalancing
+     * Treats a decrease in a chunk's reported bytes as finished moves off it, and updates drain and rebalancing
      * progress. Reports do not distinguish moved from deleted segments.
      *
      * @param growthBytes the net change, negative for a decrease.
-     * @param arrivedBytes reserved bytes that have arrived. From feature level 4 on they are discounted, so that
-     *     arrivals do not mask departures.
+     * @param arrivedBytes reserved bytes that have arrived. From feature level 4 on they are subtracted from the net
+     *     change, so that arrivals do not mask departures.
      */
     public void onSettled(final int chunk, final int tier, final long growthBytes, final long arrivedBytes) {
         final long bytes = (cluster.level() >= FeatureLevel.V0_4 ? arrivedBytes : 0) - growthBytes;

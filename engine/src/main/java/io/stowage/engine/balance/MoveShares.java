@@ -47,7 +47,10 @@ public final class MoveShares {
         chunks = tables.chunks;
     }
 
-    /** Returns the number of the current plan, to which the moves in a reply belong. */
+    /**
+     * Returns the sequence number of the latest fully computed rebalancing plan, to which the moves in a heartbeat
+     * reply belong.
+     */
     public long plan() {
         return steering.get(Field.PLAN);
     }

@@ -131,8 +131,9 @@ final class PlanInputs {
     }
 
     /**
-     * Estimates the chunk's stored bytes, using the unwritten share of the pool's thin segments. A lost chunk sends no
-     * measurements, so its estimate comes from the space reports.
+     * Estimates the bytes that the chunk will store once running moves finish, assuming that unmeasured thin segments
+     * are as full as the pool's average. For a lost chunk, it estimates the data last reported there, with all thin
+     * segments at that average.
      */
     private long weightedLoad(final int position) {
         final int chunk = order.chunk(position);
@@ -150,12 +151,18 @@ final class PlanInputs {
         return values[position * FIELDS + LOAD];
     }
 
-    /** Returns the chunk's thin bytes that no measurement covers yet; see {@link ChunkLoads#unmeasured}. */
+    /**
+     * Returns the full size in bytes of the chunk's thin segments that are reserved, incoming, or too new to be
+     * certainly included in its last usage measurement.
+     */
     long unmeasured(final int position) {
         return values[position * FIELDS + UNMEASURED];
     }
 
-    /** Returns the nominal bytes that extent managers report on the chunk; see {@link ChunkLoads#reported}. */
+    /**
+     * Returns the size in bytes, as if fully written, of the segments that extent managers have reported on the chunk.
+     * Excludes reservations and incoming copies.
+     */
     long reported(final int position) {
         return values[position * FIELDS + REPORTED];
     }
@@ -164,12 +171,12 @@ final class PlanInputs {
         return values[position * FIELDS + SPARSE_PPM];
     }
 
-    /** Returns the stored bytes of unconfirmed moves off the chunk. */
+    /** Returns the estimated written bytes of moves off the chunk that are granted but not yet reported as finished. */
     long inFlightBytes(final int position) {
         return values[position * FIELDS + UNDER_WAY];
     }
 
-    /** Returns the stored bytes of the chunk's replicas whose volumes are attached to its node. */
+    /** Returns the estimated written bytes of the chunk's replicas whose volumes are attached to its node. */
     long local(final int position) {
         return values[position * FIELDS + LOCAL];
     }
@@ -194,12 +201,12 @@ final class PlanInputs {
         return thinUsed > 0;
     }
 
-    /** Returns the total number of segments in the pool's tier. */
+    /** Returns the number of segments reported in the pool's tier, including incoming copies. */
     long segments() {
         return segments;
     }
 
-    /** Returns whether any chunk has space reserved for an incoming copy. */
+    /** Returns whether any chunk of the pool's tier has space reserved for an incoming rebuild or move. */
     boolean hasCopies() {
         return hasCopies;
     }

@@ -81,7 +81,8 @@ public final class PoolLoads {
 
     /**
      * Returns the capacity in bytes that data can actually fill, against which tier usage is measured; see
-     * {@link UsableTierSize}. Below feature level 5, returns the whole capacity.
+     * {@link UsableTierSize}. Below feature level 5, returns the whole capacity of the chunks that are neither lost nor
+     * draining.
      */
     public long usable(final int pool, final int tier) {
         return usable[pool * SpaceClass.TIERS + tier];
@@ -91,7 +92,10 @@ public final class PoolLoads {
         return allocated[pool * SpaceClass.TIERS + tier];
     }
 
-    /** Returns the prioritized bytes allocated on the pool's PERFORMANCE tier. */
+    /**
+     * Returns the bytes allocated to data that is pinned to the pool's PERFORMANCE tier, excluding prefetched
+     * placements and lost or draining chunks.
+     */
     public long pinned(final int pool) {
         return pinned[pool];
     }

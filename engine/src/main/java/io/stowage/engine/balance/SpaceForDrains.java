@@ -82,9 +82,9 @@ final class SpaceForDrains {
     }
 
     /**
-     * Returns whether an eligible chunk holds data and has too little free space for the drain's stuck segment. From
-     * feature level 5 on it needs space for two, because space for one may be too little to take a segment from a full
-     * chunk.
+     * Returns whether the chunk's state allows new segments, but its data leaves too little space for the largest
+     * segment that a drain could not place, even after running moves. From feature level 5 on it needs space for two,
+     * because space for one may be too little to take a segment from a full chunk.
      */
     private boolean isFull(final int position) {
         final int segments = cluster.level() >= FeatureLevel.V0_5 ? MIN_SEGMENTS : 1;

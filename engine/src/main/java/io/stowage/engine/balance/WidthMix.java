@@ -70,8 +70,8 @@ final class WidthMix {
 
     /**
      * Returns an upper bound on how many of {@code totalBytes} cannot be stored on a group of {@code hosts} hosts,
-     * because a host holds at most one segment of an extent. It assumes that every extent has the fewest or the most
-     * segments in use.
+     * because a host holds at most one segment of an extent. It assumes the worst mix: only the narrowest and widest
+     * extents in use, or only the widest if the mean segment count is unknown.
      */
     long maxBytesOutside(final int hosts, final long totalBytes) {
         return isKnown() && totalBytes < layerBytes * widest()

@@ -122,8 +122,8 @@ public final class CandidateIndex {
     }
 
     /**
-     * Updates the calculation of the free space kept for rebuilds, after the space reserved for copies to a chunk has
-     * changed. Does nothing if the index is stale.
+     * Recomputes how much of a chunk's data counts against the pool's limit on new data, after the space reserved for
+     * copies to that chunk has changed. Does nothing if the index is stale.
      */
     public void copiesChanged(final int chunk, final int tier) {
         if (!isStale) {
@@ -145,7 +145,10 @@ public final class CandidateIndex {
         return true;
     }
 
-    /** Adds segments of one extent to the index after they were written to the tables. */
+    /**
+     * Adds the sizes of one extent's segments to the indexed usage of their chunks and pool, after they were written to
+     * the tables.
+     */
     public void count(final PlacedSegments segments, final int from, final int to) {
         final int tier = SpaceClass.tier(segments.spaceClass());
         final long bytes = segments.bytes();
@@ -185,8 +188,9 @@ public final class CandidateIndex {
     }
 
     /**
-     * Returns the most by which a change can bring a chunk closer to any space limit, in MiB. On PERFORMANCE it is
-     * never negative, because freeing other data adds nothing to the prioritized share.
+     * Returns the most MiB by which a change of {@code delta} allocated and {@code nominalDelta} provisioned bytes
+     * brings a chunk closer to any space limit. Freeing space can give a negative result, except on PERFORMANCE, where
+     * it may free nothing under the limit on prioritized data.
      */
     private static long slackUsedMib(final int tier, final long delta, final long nominalDelta) {
         final long most = Math.max(delta, nominalDelta);

@@ -110,8 +110,9 @@ public final class CandidateViews {
     }
 
     /**
-     * Updates a chunk's allocated space after a change that brings it {@code taken} MiB closer to its space limits.
-     * Returns false if the chunk was or now is near a limit.
+     * Rereads a chunk's allocated space after a change that brings it {@code taken} MiB closer to its space limits.
+     * Returns true if it certainly was and remains in all of the tier's candidate sets; otherwise recomputes its sets
+     * and returns false.
      */
     boolean filled(final int chunk, final int tier, final int position, final long taken) {
         final int lane = blocks.lane(position, tier);
@@ -257,8 +258,8 @@ public final class CandidateViews {
     }
 
     /**
-     * {@return the free bytes of chunks without space for a whole extent, by {@link CandidateView#limitSet}; 0 for all
-     * other chunks}
+     * {@return the free bytes of each eligible chunk that lacks space for a whole extent, with one tree per
+     * {@link CandidateView#limitSet}; 0 for all other chunks}
      */
     public MaxTree nearlyFull() {
         return nearlyFull;

@@ -10,9 +10,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
 
 /**
- * Indexes each chunk's free share in topology order, to find the destination of a move. Each tier has four variants of
- * the index (planes): all eligible chunks with healthy disks or only those below their balance target, each optionally
- * limited to chunks that can run another move.
+ * Finds the destinations of moves by indexing, in topology order, the share of each chunk's capacity that will be free
+ * once running moves finish. Each tier has four variants of the index (planes): all eligible chunks with healthy disks
+ * or only those below their balance target, each optionally limited to chunks that can run another move.
  *
  * <p>To keep allocations fast, the index is built when a move needs it, and is not updated when a chunk fills up. A
  * value may therefore be too high, but never too low. Callers pass the maximum to {@link #refresh} and search again
@@ -51,8 +51,9 @@ public final class EmptiestChunks {
     }
 
     /**
-     * Returns the tree of each chunk's free share by topology position, building it if necessary. The candidate index
-     * must be prepared.
+     * Returns, by topology position, the share of each chunk's capacity that will be free once running moves finish.
+     * Builds the tree if necessary; a value may be too high until {@link #refresh}. The candidate index must be
+     * prepared.
      */
     public MaxTree open() {
         if (!isOpen) {
@@ -105,8 +106,8 @@ public final class EmptiestChunks {
     }
 
     /**
-     * Recomputes the free share of the chunk at a position, and returns true if its value in the index variant
-     * {@code plane} was too high.
+     * Recomputes the share of a chunk's capacity that will be free once running moves finish. Returns true if its old
+     * value in the index variant {@code plane} was too high.
      */
     public boolean refresh(final int plane, final int position) {
         final long before = tree.value(plane, position);

@@ -78,9 +78,12 @@ public final class HeadroomMeasure {
         }
 
         /**
-         * Keeps the failure domain that starts at {@code position} if its loss would leave the most bytes impossible to
-         * rebuild so far. Ties go to the one with more data; empty domains are ignored. It holds {@code held} bytes,
-         * and {@code beyond} bytes would not fit in the pool without it.
+         * Records the failure domain that starts at {@code position} as the worst if its loss would leave more of its
+         * data impossible to rebuild than that of any so far. Ties go to the one with more data; empty domains are
+         * ignored.
+         *
+         * @param held the bytes in the domain.
+         * @param beyond the bytes of the whole pool's data that would not fit without the domain.
          */
         void consider(final int position, final long held, final long beyond) {
             final long rebuilt = held - Math.clamp(beyond, 0, held);
@@ -153,8 +156,8 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Excludes each chunk's remainder that is too small for an extent from the space for new data. If that is the
-     * tighter limit, no space counts as kept for rebuilds.
+     * Caps {@code newBytes}, the space for new data, at what fits when each chunk's free space is rounded down to whole
+     * extents. If that lowers it, the space reported as kept for rebuilds becomes 0.
      */
     private void excludeFragments(final int pool, final int tier, final int width) {
         final long whole = wholeExtentSpace.find(
@@ -166,8 +169,9 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Returns the largest extent width (segments per extent) in use that can be placed now, or 0 if there is none.
-     * Assumes a default if no width is in use.
+     * Returns the largest extent width (segments per extent) in use for which there are enough eligible hosts,
+     * regardless of free space, or 0 if there is none. With no width in use, returns the default capped at the number
+     * of hosts. Below feature level 3, both fallbacks are 1.
      */
     private int placeableWidth(final int pool, final int tier) {
         final int hosts = eligibleDomains[RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE + 1 : 0];
@@ -198,8 +202,9 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Returns the free bytes that new extents of {@code width} segments can use, excluding space on one node that the
-     * others cannot match. Returns 0 if some space is excluded and less than one such extent remains.
+     * Returns the free bytes that new extents of {@code width} segments can use, before the rebuild headroom is
+     * subtracted. Excludes space on a node if other nodes lack space for the sibling segments. Returns 0 if any is
+     * excluded and less than one extent fits.
      */
     private long unstrandedBytes(final int pool, final int tier, final int width) {
         final long bytes =
@@ -217,8 +222,8 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Returns the bytes that a chunk can hold after a rebuild: only its current data if it is ineligible, and 0 if it
-     * is disconnected, lost or assumed removed.
+     * Returns the bytes that a chunk can hold after a rebuild: its current data plus, if it is eligible, the free space
+     * that rebuilds may use. Returns 0 if it is disconnected, lost or assumed removed.
      */
     private long sizeAt(final int position, final int tier) {
         final int chunk = order.chunk(position);
@@ -321,7 +326,10 @@ public final class HeadroomMeasure {
         return fitting >= heldBytes && hosts >= Math.max(1, widest);
     }
 
-    /** Returns the total size of one segment of every extent, which is the most that one host can hold. */
+    /**
+     * Estimates the most bytes of the existing data that one host may hold, which is one segment of every extent.
+     * Assumes that all extents have as many segments as the widest.
+     */
     private long maxBytesPerHost() {
         final int width = Math.max(1, widest);
         return (heldBytes + width - 1) / width;
@@ -345,7 +353,10 @@ public final class HeadroomMeasure {
         }
     }
 
-    /** Returns the number of hosts (nodes or chunks) that hold or can take segments. */
+    /**
+     * Returns the number of hosts (nodes or chunks) that hold data or have free space for rebuilds, ignoring chunks
+     * that are disconnected, lost or assumed removed.
+     */
     private int hosts(final int pool, final int tier, final boolean nodesApart) {
         int hosts = 0;
         int end;
@@ -372,7 +383,10 @@ public final class HeadroomMeasure {
         return fitting;
     }
 
-    /** Returns how many fewer bytes fit in the pool if the chunks of a position range are lost. */
+    /**
+     * Returns by how many bytes the pool's space for its existing data would shrink if the chunks of a position range
+     * were lost. Each host counts for at most one segment of every extent.
+     */
     private long fittingOn(final int from, final int to, final int tier, final boolean nodesApart) {
         long fitting = 0;
         int end;
@@ -393,7 +407,10 @@ public final class HeadroomMeasure {
         return size;
     }
 
-    /** Returns the bytes held in a position range, excluding chunks that are disconnected, lost or assumed removed. */
+    /**
+     * Returns the allocated bytes of the chunks in a position range, without incoming copies and data beyond capacity.
+     * Skips chunks that are disconnected, lost or assumed removed.
+     */
     private long held(final int from, final int to, final int tier) {
         long held = 0;
         for (int position = from; position < to; position++) {
@@ -411,7 +428,10 @@ public final class HeadroomMeasure {
         return index.isEligible(chunk) && chunks.offers(chunk, tier) && !isAssumedRemoved.test(chunk);
     }
 
-    /** {@return the configured kind of domain whose loss is measured, or CHUNK if the setting is NONE} */
+    /**
+     * {@return the kind of failure domain whose loss the last measurement assumed: the {@code REBUILD_HEADROOM}
+     * setting, or CHUNK if that is NONE}
+     */
     public RebuildHeadroom.Level level() {
         return worst.level;
     }
@@ -430,23 +450,32 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * {@return the estimated bytes that could be rebuilt elsewhere after the loss of the {@link #worst} failure domain}
+     * {@return the estimated bytes of the {@link #worst} failure domain's data that could be rebuilt elsewhere if it
+     * were lost}
      */
     public long worstRebuiltBytes() {
         return worst.rebuiltBytes;
     }
 
-    /** {@return the estimated additional space needed on other nodes to rebuild all of the {@link #worst} domain} */
+    /**
+     * {@return the estimated bytes that the remaining chunks would lack for a full rebuild if the {@link #worst}
+     * failure domain were lost, including any existing shortfall}
+     */
     public long worstMissingBytes() {
         return worst.missingBytes;
     }
 
-    /** {@return the estimated additional space needed to rebuild the chunks that are already gone} */
+    /**
+     * {@return the estimated bytes that the pool lacks to rebuild the data of chunks that are disconnected, lost or
+     * assumed removed; 0 if it all fits}
+     */
     public long missingBytes() {
         return missingBytes;
     }
 
-    /** {@return the most segments that any extent has, or 0 if unknown} */
+    /**
+     * {@return the largest number of segments per extent recorded for the last measured pool and tier, or 0 if none is}
+     */
     public int widest() {
         return widest;
     }
@@ -462,28 +491,35 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Returns the bytes that new data can still use, allowing for the space kept for rebuilds, each chunk's limit, and
-     * free space that other nodes cannot match. Never negative.
+     * Returns the bytes that new data can still use in the last measured tier, assuming the widest extents in use that
+     * have enough hosts. Excludes space that is kept for rebuilds, is beyond a chunk's limit, or is unusable because
+     * other nodes are too full. Never negative.
      */
     public long newBytes() {
         return newBytes;
     }
 
-    /** Returns how many more replicated extents of the configured size fit without using the rebuild headroom. */
+    /**
+     * Returns how many more replicated extents of the configured size fit without using the space kept for rebuilds.
+     * The pool and tier must be those last measured.
+     */
     public long extents(final int pool, final int tier, final int replicas) {
         final long left = Math.max(0, left(pool, tier, replicas));
         return Math.min(freeSpace.extents(replicas), left / (replicas * config.value(Setting.EXTENT_BYTES)));
     }
 
     /**
-     * {@return the last measured tier's free space, split into the usable part and the part that other nodes cannot
-     * match}
+     * {@return the last measured tier's free space, and how much of it the widest extents cannot use because other
+     * nodes lack space for their sibling segments}
      */
     public UsableFreeSpace freeSpace() {
         return freeSpace;
     }
 
-    /** {@return the free bytes available to rebuilds and temporary replicas} */
+    /**
+     * {@return the free bytes that rebuilds and temporary replicas may use on the last measured tier's eligible chunks,
+     * including those that new data may also use}
+     */
     public long freeBytes() {
         return freeBytes;
     }
@@ -507,7 +543,8 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Returns how many of a level's largest domains can be lost one after another and still be rebuilt.
+     * Returns how many failure domains of a level could be lost, largest first, with enough space and hosts left to
+     * rebuild all data.
      *
      * @param at 0 for chunks, or a {@link TopologyOrder} level plus one.
      */

@@ -25,13 +25,14 @@ public interface LegacyLimit extends NewDataLimit {
     void changed(int chunk, int tier, int position, boolean takesSegments, long delta);
 
     /**
-     * Adds {@code delta} allocated bytes on eligible chunks that are far from all limits before and after the change.
+     * Adds {@code delta} bytes to the allocated total of a pool's tier. It is a cheap substitute for {@link #changed},
+     * valid only if the affected chunks are eligible and stay far from all space limits.
      */
     void filled(int pool, int tier, long delta);
 
     /**
-     * Records how many segments the extents about to be placed have, so that the limit allows for this from the first
-     * of them on.
+     * Extends the tier's recorded range of segments per extent to include {@code width}, before such extents are
+     * placed, because the limit on new data depends on that range. {@link #rollBack} undoes it.
      */
     void begin(int pool, int tier, int width);
 
@@ -42,8 +43,8 @@ public interface LegacyLimit extends NewDataLimit {
     void rollBack();
 
     /**
-     * Estimates the bytes of new data that fit at feature level 2 if spread over all chunks. This can exceed
-     * {@link #left}, which holds for any choice of chunks.
+     * Estimates the bytes of new data that the limit of feature level 2 still allows, assuming that they are spread
+     * over all chunks. This can exceed {@link #left}, which is guaranteed whichever chunks receive them.
      */
     long fillable(int pool, int tier);
 

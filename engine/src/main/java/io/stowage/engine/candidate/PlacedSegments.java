@@ -48,7 +48,7 @@ public final class PlacedSegments {
         return spaceClass;
     }
 
-    /** {@return the nominal size of each segment} */
+    /** {@return the size of each segment when fully written} */
     public long bytes() {
         return bytes;
     }

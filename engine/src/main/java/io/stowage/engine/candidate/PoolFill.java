@@ -42,8 +42,8 @@ public final class PoolFill {
     }
 
     /**
-     * Advances {@link #churnBytes}, the upper bound on changes in free space, after the allocated space of
-     * {@code count} chunks has changed by {@code bytes} each. Adds one extent per chunk to allow for rounding.
+     * Advances the {@link #churnBytes} counter after {@code count} chunks have each allocated or freed {@code bytes}.
+     * Adds one more extent per chunk, so that the counter also bounds changes in free space rounded to whole extents.
      */
     void addChurn(final int pool, final int tier, final int count, final long bytes) {
         churnBytes[pool * SpaceClass.TIERS + tier] += count * (Math.abs(bytes) + extentBytes);
@@ -58,8 +58,9 @@ public final class PoolFill {
     }
 
     /**
-     * Returns an increasing byte counter that bounds changes in free space. Between two readings, no total of free
-     * space, counted in whole extents, has changed by more than their difference.
+     * Returns a running total of the bytes allocated or freed in a pool's tier, plus one extent per change for
+     * rounding. While {@link #stateChanges} is constant, free space counted in whole extents changes by no more than
+     * this total grows.
      *
      * @param poolTier the pool's row times {@link SpaceClass#TIERS}, plus the tier.
      */

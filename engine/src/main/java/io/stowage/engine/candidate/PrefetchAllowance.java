@@ -48,8 +48,9 @@ public final class PrefetchAllowance {
     }
 
     /**
-     * Returns for how many future extents of {@code width} segments one extent manager may reserve space in advance: a
-     * share of those that still fit, or 0 shortly after a {@link #recall}. May scan every chunk of the pool.
+     * Returns for how many future extents of {@code width} segments one extent manager may reserve space in advance: an
+     * eighth of those that still fit after a safety margin, or 0 shortly after a {@link #recall}. May scan every chunk
+     * of the pool.
      */
     public long extents(
             final int pool, final int spaceClass, final long segmentBytes, final int width, final long nowMs) {
@@ -76,8 +77,8 @@ public final class PrefetchAllowance {
     }
 
     /**
-     * Temporarily disallows advance reservations in the pool's whole tier if any chunk that holds some has no space for
-     * the segment. Called when a rebuild or evacuation finds no destination.
+     * Temporarily disallows advance reservations in the pool's whole tier if any chunk that holds such reservations has
+     * no space for the segment. Called when a rebuild or evacuation finds no destination.
      */
     public void recallIfBlocking(final int pool, final int spaceClass, final long segmentBytes, final long nowMs) {
         final int tier = SpaceClass.tier(spaceClass);

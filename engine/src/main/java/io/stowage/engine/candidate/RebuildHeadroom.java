@@ -167,9 +167,9 @@ public final class RebuildHeadroom implements NewDataLimit {
     }
 
     /**
-     * Returns the tier size in bytes at which the default rebuild headroom would give the current limit on new data, or
-     * {@link Long#MAX_VALUE} if headroom is disabled. The usage thresholds for moving data between tiers assume the
-     * default headroom.
+     * Returns the size in bytes of a hypothetical tier whose limit on new data, with the default 10% kept for rebuilds,
+     * equals this tier's actual limit. The usage thresholds for moving data between tiers assume that default. Returns
+     * {@link Long#MAX_VALUE} if no space is kept.
      */
     long effectiveSize(final int pool, final int tier, final int width) {
         if (level == Level.NONE) {
@@ -214,9 +214,12 @@ public final class RebuildHeadroom implements NewDataLimit {
     }
 
     /**
-     * Returns the most bytes that extents of {@code width} segments can fill on one failure domain plus
-     * {@code width - 1} other hosts, or {@code found}, the limit so far, if that is larger. So small a pool could not
-     * rebuild the domain and would keep no space for it, and adding nodes must not lower the limit on new data.
+     * Returns a floor for the limit on new data, so that adding nodes never lowers it. The floor is the most bytes that
+     * would fit if the pool had only one of its failure domains and {@code width - 1} other hosts: such a pool could
+     * not rebuild that domain, and would keep no space for it.
+     *
+     * @param width the segments per extent.
+     * @param found the limit so far, which is returned if it is larger.
      */
     private long minimalPoolLimit(
             final int pool, final int tier, final boolean nodesApart, final int width, final long found) {

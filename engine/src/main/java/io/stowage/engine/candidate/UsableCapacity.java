@@ -74,7 +74,8 @@ public final class UsableCapacity {
     }
 
     /**
-     * Returns the capacity in bytes, usable or not, that remained without the largest domain in the last {@link #find}.
+     * Returns the tier's capacity in bytes, usable or not, minus that of its largest failure domain of the level passed
+     * to the last {@link #find}. Nothing is subtracted for level {@code NONE}.
      */
     public long remainingBytes() {
         return remainingBytes;

@@ -3,8 +3,8 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Computes how many extents fit in a pool's free space, and how much of it is <i>stranded</i> because one node has more
- * than the others can match. It scans every chunk, so it is used only for queries.
+ * Computes how many extents fit in a pool's free space, and how much of that space is <i>stranded</i>: unusable on one
+ * node because the others lack space for the sibling segments. It scans every chunk, so it is used only for queries.
  */
 public final class UsableFreeSpace {
     private final TopologyOrder order;
@@ -88,8 +88,8 @@ public final class UsableFreeSpace {
     }
 
     /**
-     * {@return the first topology position of the node with the most free space that other nodes cannot match, or
-     * {@link RowTable#NONE}}
+     * {@return the first topology position of the node with the most free space that is unusable because other nodes
+     * lack space for the sibling segments, or {@link RowTable#NONE}}
      */
     public int strandedNode() {
         return strandedNode;
@@ -104,8 +104,8 @@ public final class UsableFreeSpace {
     }
 
     /**
-     * {@return the additional free bytes that other nodes need before extents can use all free space of the node that
-     * has the most}
+     * {@return the total free bytes that other nodes would have to gain before extents could use all free space on
+     * {@link #strandedNode}, or 0 if there is no such node}
      */
     public long missingBytes() {
         return missingBytes;

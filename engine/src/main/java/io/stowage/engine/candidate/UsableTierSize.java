@@ -42,10 +42,10 @@ public final class UsableTierSize {
     }
 
     /**
-     * Returns how many of the tier's {@code sizeBytes} extents can fill: {@code allocatedBytes} plus the free space
-     * that other nodes can match, reduced if more than the default space is kept for rebuilds. Returns
-     * {@code sizeBytes} if the tier has no extents, or too few hosts for any of them. All sizes exclude lost and
-     * draining chunks.
+     * Returns the usable size of a tier whose raw size is {@code sizeBytes}: {@code allocatedBytes} plus the free space
+     * that extents can fill with each segment on a different host. It is reduced if more than the default space is kept
+     * for rebuilds. Returns {@code sizeBytes} if the tier has no extents, or too few hosts for any of them. Both
+     * arguments exclude lost and draining chunks.
      */
     public long bytes(final int pool, final int tier, final long sizeBytes, final long allocatedBytes) {
         final int hosts = widths.inUse(pool, tier) == 0 ? 0 : measure(pool, tier);
@@ -59,7 +59,10 @@ public final class UsableTierSize {
         return Math.min(usableBytes, index.headroom().effectiveSize(pool, tier, width));
     }
 
-    /** Sums the free space of each host into {@code freeByHost}, and returns the number of hosts. */
+    /**
+     * Sums the free space of each host into {@code freeByHost}, and returns the number of hosts. Ignores chunks that
+     * are lost, draining or without capacity, and counts prefetched placements as free space.
+     */
     private int measure(final int pool, final int tier) {
         index.prepare();
         for (int i = order.poolStart(pool); i < order.poolEnd(pool); i++) {

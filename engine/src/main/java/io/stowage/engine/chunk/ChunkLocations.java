@@ -39,7 +39,10 @@ public final class ChunkLocations {
         this.isolation = isolation;
     }
 
-    /** Adds a chunk to its node's list, and applies the node's maintenance and network isolation to it. */
+    /**
+     * Adds a chunk to its node's list of chunks. If the node is in maintenance or isolated for a degraded network,
+     * isolates the chunk for the same reason.
+     */
     void join(final CommandContext command, final int chunk) {
         final int node = chunks.node(chunk);
         final int first = nodes.firstChunk(node);
@@ -117,7 +120,7 @@ public final class ChunkLocations {
 
     /**
      * Makes chunk daemons register again before their keepalives are accepted, because disks may have moved since the
-     * restored backup was taken. Affects chunks whose disk stores its ID, and those that never sent a keepalive. An
+     * restored backup was taken. Skips chunks that have sent a keepalive and whose disk does not store their ID. An
      * affected chunk that was sending keepalives becomes DISCONNECTED.
      */
     public void revokeAllClaims(final CommandContext command) {
@@ -134,8 +137,8 @@ public final class ChunkLocations {
     }
 
     /**
-     * Forces the daemons that registered as sole owners of a node's chunks to register again, after the node's address
-     * has changed. They may still be running at the old address.
+     * Refuses the keepalives of a node's chunks until their daemons register again, because the node's address has
+     * changed and they may still run at the old one. Skips chunks whose disk does not store their ID.
      */
     public void revokeClaims(final int node) {
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {

@@ -25,8 +25,9 @@ final class DiskFailures {
     }
 
     /**
-     * Ends an evaluation period for the chunk's disk, and returns the warning bits that mean it is failing, or 0.
-     * Earlier I/O errors and SMART failures are carried over until a new measurement refutes them.
+     * Ends an evaluation period for the chunk's disk, and returns the bits of its I/O error and SMART warnings, or 0 if
+     * it is not failing. Heat or wear alone does not count. Earlier warnings are carried over until a new measurement
+     * refutes them.
      */
     int endPeriod(final int chunk) {
         final int warnings = disks.get(chunk, Field.WARNINGS);
@@ -56,8 +57,8 @@ final class DiskFailures {
     }
 
     /**
-     * Returns whether the only warning is explained by wear. Many NVMe models report degraded reliability as soon as
-     * their rated endurance is used up.
+     * Returns whether the only warning is degraded reliability, on a disk that has used up its rated endurance but has
+     * no media errors and nearly all its spare blocks. Many NVMe models raise that warning for wear alone.
      */
     private boolean isOnlyWorn(final int chunk, final int warnings) {
         return warnings == RELIABILITY_WARNING

@@ -87,7 +87,10 @@ final class DiskIdentity {
         return isBoundToAddress(known) ? Verdict.SECOND_DISK : Verdict.KNOWN;
     }
 
-    /** Returns the chunk table row of the disk that {@link #identify} last found to be {@link Verdict#KNOWN}. */
+    /**
+     * Returns the row of the existing chunk that the last {@link #identify} call matched, even if it refused the disk;
+     * {@link RowTable#NONE} if none matched.
+     */
     int chunk() {
         return known;
     }
@@ -106,9 +109,9 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns the ID for a new chunk: the one that the disk sent if it is free and may be reused, or else the next
-     * unused one. Reuse matters after the state was reset or restored, because extent managers know the disk by that
-     * ID.
+     * Assigns the ID for a new chunk: the one that the disk sent if no chunk has it, or else the next unused one.
+     * Extent managers still know the disk by the sent ID after the state was reset or restored. Below feature level 3,
+     * that ID is honoured only after {@code StartAfresh}.
      */
     int newId(final CommandContext command) {
         final int sentId = (int) command.header().sender();
@@ -152,8 +155,8 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns whether this registration is a duplicate. It must come from the daemon process that already owns the
-     * chunk, and either precede the chunk's first keepalive or arrive on an older session.
+     * Returns whether this registration is a duplicate: it comes from the daemon process that already owns the chunk,
+     * and the chunk has sent no keepalive yet or sent its latest on a newer session.
      */
     private boolean isRepeated(final CommandContext command, final int chunk) {
         return hasClaimed(command, chunk)
@@ -161,9 +164,9 @@ final class DiskIdentity {
     }
 
     /**
-     * Returns whether the chunk may not be registered at another address, because it is neither DISCONNECTED nor LOST.
-     * Exception: it may if it never sent a keepalive and the new daemon stores the ID on its disk, which locks out the
-     * earlier registrant.
+     * Returns whether registering the chunk at another address must be refused. It is allowed only if the chunk is
+     * DISCONNECTED or LOST, or if it never sent a keepalive and the new daemon stores the ID on its disk, which locks
+     * out the earlier registrant.
      */
     private boolean isBoundToAddress(final int chunk) {
         return chunks.isPresent(chunk) && !(hasNoKeepAlive(chunk) && keepsId);

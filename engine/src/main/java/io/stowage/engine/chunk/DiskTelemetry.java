@@ -85,9 +85,9 @@ final class DiskTelemetry {
     }
 
     /**
-     * Handles a change of the disk's media error count by {@code errorDelta}. A rise of one saves the remaining penalty
-     * time, and a drop of one directly after it restores that, as when a pending sector proves readable. Earlier errors
-     * still count.
+     * Lets a disk retract one media error, as when a pending sector proves readable. A new error lowers its health
+     * score for a day. If the error count rises by one and its next change is a drop of one, only the time left for
+     * earlier errors remains.
      */
     private void trackSingleError(final int chunk, final int errorDelta) {
         final int periods = disks.get(chunk, Field.ERROR_PERIODS);

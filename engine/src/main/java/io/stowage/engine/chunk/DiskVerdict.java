@@ -87,8 +87,8 @@ final class DiskVerdict {
     }
 
     /**
-     * Returns whether the disk's health score is lowered, and this period showed either no fault or one that is both
-     * different and less severe.
+     * Returns whether the disk's computed health score is lowered, and this period showed either no fault, or a
+     * different and less severe one than that which lowered it.
      */
     private boolean isMilder(final int chunk) {
         return fault.value() != disks.get(chunk, Field.FAULT)
@@ -106,10 +106,10 @@ final class DiskVerdict {
     }
 
     /**
-     * Returns whether possible slowness should keep the disk's health score from rising: it is at least twice as slow
-     * as its peers last were, and its score is below {@code SUSPECT_SCORE}. If either latency is unknown, returns
-     * whether {@code previousFault} is SLOW. The peers' last known latency is used because a disk being emptied may
-     * have no equally busy peers.
+     * Returns whether possible slowness should keep the disk's computed health score from rising: the disk is at least
+     * twice as slow as its peers last were, and that score is below {@code SUSPECT_SCORE}. If either latency is
+     * unknown, returns whether {@code previousFault} is SLOW. The peers' last known latency is used because a disk
+     * being emptied may have no equally busy peers.
      */
     private boolean mayBeSlow(final int chunk, final int previousFault) {
         final long micros = disks.get(chunk, Field.LATENCY_MICROS);

@@ -17,11 +17,11 @@ import java.util.Arrays;
 
 /**
  * Maintains each chunk's health score. {@link DiskVerdict} computes the scores, and a budget limits how many are
- * actually lowered. Otherwise a common cause, such as a heat wave or an ageing fleet, would shift all load to a few
- * disks. The worst disks come first; ties go to those already lowered, to avoid flapping.
+ * actually lowered; the rest stay at 100. Otherwise a common cause, such as a heat wave or an ageing fleet, would shift
+ * all load to a few disks. The worst disks come first; ties go to those already lowered, to avoid flapping.
  *
- * <p>From feature level 4 on, the budget holds back only worn and hot disks. All others get their score, and the
- * planner limits how many are emptied.
+ * <p>From feature level 4 on, a nonzero budget applies only to worn and hot disks. All others get their computed score,
+ * and the planner limits how many are emptied.
  */
 public final class DiskWatch {
     private static final int PERIOD_MS = 10_000;
@@ -104,7 +104,8 @@ public final class DiskWatch {
 
     /**
      * Divides the number of health scores that may be lowered among the severity ranks, worst first. From feature level
-     * 4 on, a nonzero limit restricts only the mildest faults. Returns whether any score may be lowered.
+     * 4 on, a nonzero limit restricts only worn and hot disks, which get what worse faults leave of it. Returns whether
+     * any disk is to have a lowered score.
      */
     private boolean shareBudget() {
         final long budget = DiskTable.budget(config, chunks.count());

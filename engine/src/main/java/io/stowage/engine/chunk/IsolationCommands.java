@@ -58,7 +58,8 @@ public final class IsolationCommands {
 
     /**
      * Turns maintenance on or off for the node in table row {@code node} and all its chunks. From feature level 4 on,
-     * notifies operators and service managers of a change. {@code untilMs} is when maintenance expires.
+     * notifies operators and service managers of a change. {@code untilMs} is the log time at which maintenance
+     * expires, or 0 for never.
      */
     public void maintenance(final CommandContext command, final int node, final boolean on, final long untilMs) {
         final boolean isChange = on != nodes.inMaintenance(node) || (on && untilMs != nodes.maintenanceUntilMs(node));

@@ -37,8 +37,8 @@ public final class LossDelay {
     }
 
     /**
-     * Caches how many DISCONNECTED chunks are in maintenance, and whether the others span several nodes. Call it once
-     * before a series of calls to {@link #hold}.
+     * Caches how many DISCONNECTED chunks are in maintenance, and whether the other DISCONNECTED chunks span several
+     * nodes. Call it once before a series of calls to {@link #hold}.
      */
     public void scan() {
         inMaintenance = 0;
@@ -100,9 +100,9 @@ public final class LossDelay {
     }
 
     /**
-     * Returns whether a network or power outage is likely: at least two chunks, and more than the configured share, are
-     * DISCONNECTED outside maintenance. From feature level 3 on, they must also span several nodes. Below that level,
-     * too many unresponsive chunks on {@code node} alone also suffice.
+     * Returns whether a network or power outage is likely: at least two chunks, and more than the configured share of
+     * all chunks, are DISCONNECTED outside maintenance. From feature level 3 on, they must also span several nodes.
+     * Below that level, too many unresponsive chunks on {@code node} alone also suffice.
      */
     private boolean isMassFailure(final int node) {
         final long unresponsive = (long) cluster.count(Count.DISCONNECTED) - inMaintenance;

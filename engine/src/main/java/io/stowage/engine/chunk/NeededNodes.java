@@ -36,8 +36,8 @@ final class NeededNodes {
     }
 
     /**
-     * Returns whether, without this node, one of its pools would have too few failure domains for its widest extents.
-     * Ignores whether the node is already isolated for a degraded network.
+     * Returns whether, without this node, one of its pools would lose a usable failure domain and be left with too few
+     * of that level for its widest extents. Ignores whether the node is already isolated for a degraded network.
      */
     boolean isNeeded(final int node) {
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {

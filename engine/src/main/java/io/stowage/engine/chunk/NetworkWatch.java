@@ -151,8 +151,9 @@ public final class NetworkWatch {
     }
 
     /**
-     * Sums, for each node, the credibility of the peers that probe it, and of those that report a degraded path to it.
-     * First discards reports that have expired by {@code activeMs}, which is log time minus server pauses.
+     * Sums, for each node, the weights of the peers that probe it, and of those that report a degraded path to it. A
+     * peer that reports many degraded paths weighs less. First discards reports that have expired by {@code activeMs},
+     * which is log time minus server pauses.
      */
     private void tallyReports(final long activeMs) {
         rings.prepare();
@@ -206,8 +207,9 @@ public final class NetworkWatch {
     }
 
     /**
-     * Assumes a faulty uplink for each rack in which most nodes, and at least two, are due for network isolation, and
-     * flags its nodes. Removes them from the {@code found} isolation candidates, and returns how many remain.
+     * Assumes a faulty uplink for each rack in which most responsive nodes, and at least two, are about to be isolated
+     * for a degraded network, and flags all its responsive nodes. Removes them from the {@code found} isolation
+     * candidates, and returns how many candidates remain.
      */
     private int excludeUplinkFaults(final int found) {
         for (int node = 0; node < nodes.highWater(); node++) {

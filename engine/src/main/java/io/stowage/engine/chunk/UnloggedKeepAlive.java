@@ -105,8 +105,8 @@ public final class UnloggedKeepAlive {
     }
 
     /**
-     * Returns whether there are no reports of bad network paths, either stored or in this keepalive. Even a repeated
-     * report must be logged, because its time matters.
+     * Returns whether the chunk has no reports of bad network paths, either stored or in its current keepalive. Even a
+     * repeated report must be logged, because its time matters.
      */
     private boolean hasNoPathReports(final int chunk) {
         final int node = chunks.node(chunk);

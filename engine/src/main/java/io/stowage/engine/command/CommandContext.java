@@ -69,12 +69,15 @@ public final class CommandContext {
         return Frame.version(frame, 0);
     }
 
-    /** Returns the log position after the command, in bytes. */
+    /**
+     * Returns the log position after the command, in bytes. For a query or unlogged keepalive, it is that of the last
+     * applied entry.
+     */
     public long position() {
         return position;
     }
 
-    /** Returns the entry's log time. */
+    /** Returns the command's log time. For a query or unlogged keepalive, it is that of the last applied entry. */
     public long timestampMs() {
         return timestampMs;
     }

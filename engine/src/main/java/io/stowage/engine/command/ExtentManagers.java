@@ -26,7 +26,7 @@ public final class ExtentManagers {
     /**
      * Returns the table row of the extent manager that sent the command. Sends a refusal and returns
      * {@link RowTable#NONE} if it is unknown, has since restarted or opened a newer session, or has not connected yet
-     * on this session. A command on an older session is delayed, or comes from a second process with the same
+     * on this session. A command on an older session either arrived late, or comes from a second process with the same
      * incarnation (restart counter).
      */
     public int identify(final CommandContext command) {
@@ -49,10 +49,12 @@ public final class ExtentManagers {
     }
 
     /**
-     * Sends a refusal and returns true if the extent manager itself sent the command, a connected session is on record,
-     * and the command's session or incarnation (restart counter) is newer. This can happen if it was removed and then
-     * connected again on another session, even by an older incarnation. The sender would otherwise release space that
-     * no longer exists, at the expense of newer reservations.
+     * Sends a refusal and returns true if the extent manager must connect first: it sent the command itself, with a
+     * session or incarnation (restart counter) newer than that of its recorded connection. False if no session is
+     * recorded.
+     *
+     * <p>It may have been removed and then connected on another session, even by an older incarnation. The sender would
+     * then release space that no longer exists, at the expense of newer reservations.
      */
     private boolean isUnconnected(final CommandContext command, final int em) {
         final long connected = ems.session(em);

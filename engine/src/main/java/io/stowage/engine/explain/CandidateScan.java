@@ -126,7 +126,7 @@ final class CandidateScan {
 
     /**
      * Returns how many segment copies each responsive chunk in {@code sourceIds} is running, and the limit per chunk.
-     * Destinations are not counted.
+     * The counts of possible destinations are left as {@code NOT_ASKED}.
      */
     Explanation.Slots slots(final List<Integer> sourceIds) {
         return new Explanation.Slots(
@@ -139,10 +139,10 @@ final class CandidateScan {
     }
 
     /**
-     * Returns how many segment copies each responsive source chunk is running. Also counts the chunks that could take
-     * the segment and run another copy, and those of them that a source can reach.
+     * Returns how many segment copies each responsive source chunk is running. Also counts the pool's chunks that could
+     * take the segment and run another copy, and those of them with a good network path from a source.
      *
-     * @param protects true for a rebuild or temporary replica, which may fill a chunk further.
+     * @param protects whether the segment may use space that new data must leave free, as in a rebuild or drain.
      */
     Explanation.Slots slots(
             final List<Integer> sourceIds,

@@ -218,8 +218,8 @@ public final class Explainer implements PlacementTrace, ReplySink {
         }
 
         /**
-         * Captures the location and load of the chunk that placement already chose, without visiting the other
-         * candidates.
+         * Stores the location and load of the chunk that placement already chose in {@code chosen}. It makes no choice
+         * itself.
          */
         private void choose() {
             final int position = index.order().position(chosenChunk);

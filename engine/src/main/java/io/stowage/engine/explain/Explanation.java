@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param position the entry's log position.
  * @param timestampMs the entry's log time.
  * @param em the requesting extent manager's ID.
- * @param reposition the kind of reposition, or null for an allocation.
+ * @param version its report counter in the request.
+ * @param reposition whether segments are rebuilt or moved; null for an allocation.
  * @param result the result of the whole request.
  * @param expected the limit or expected value that details the reason.
  * @param found the actual value that details the reason.
@@ -56,14 +57,14 @@ public record Explanation(
     }
 
     /**
-     * The cluster settings in effect for the reservation.
+     * The cluster settings in effect for the reservation. Shares are in parts per million.
      *
      * @param nodesApart whether an extent's segments must be on different nodes.
      * @param highWaterPpm the usage above which a chunk is only a last resort.
      * @param localityPpm the highest load at which a preferred chunk is chosen.
-     * @param choices the number of candidates drawn per segment.
-     * @param headroomPpm the share of a chunk that new data must leave free.
-     * @param protectPpm the share of a chunk that rebuilds and temporary replicas must leave free.
+     * @param choices the number of candidates drawn at random per segment.
+     * @param headroomPpm the share of a chunk's capacity that new data must leave free.
+     * @param protectPpm the share of it that rebuilds and temporary replicas must leave free.
      */
     public record Rules(
             long extentBytes,
@@ -116,7 +117,7 @@ public record Explanation(
             List<Integer> existing,
             List<Integer> unknown,
             int replace) {
-        /** Returns the number of segments per extent. */
+        /** Returns the number of replicas, or of data plus parity shards, that the request specifies per extent. */
         public int segments() {
             return replicas + data + parity;
         }
@@ -181,15 +182,16 @@ public record Explanation(
             boolean isSubHealth) {}
 
     /**
-     * The rebuild headroom before an item was placed.
+     * The free space that a pool's tier keeps for rebuilding after a hypothetical failure, measured before a request
+     * item was placed.
      *
-     * @param level the kind of domain for whose rebuild space is kept, or NONE.
+     * @param level the kind of failure domain assumed to fail, or NONE if no space is kept.
      * @param keptBytes the free space that new data must leave.
      * @param leftBytes the space still available to new data.
      * @param heldBytes the data in the domain whose loss would be worst.
      * @param rebuiltBytes the estimated part of that data that could be rebuilt.
-     * @param missingBytes the estimated additional space that other nodes need to rebuild all of it.
-     * @param largest a chunk of that domain.
+     * @param missingBytes the estimated additional space that other nodes would need to rebuild all of it.
+     * @param largest a chunk that identifies that domain.
      */
     public record Headroom(
             RebuildHeadroom.Level level,
@@ -201,13 +203,13 @@ public record Explanation(
             @Nullable Place largest) {}
 
     /**
-     * A chunk with its location and usage.
+     * A chunk with its location, and its usage of the requested tier.
      *
      * @param nodeName the node's name, which may be empty.
      * @param ip the node's address.
      * @param brick the brick's name, or empty if there is none.
-     * @param capacityBytes the tier's valid capacity.
-     * @param allocatedBytes the tier's allocated space before the segment was placed.
+     * @param capacityBytes the chunk's capacity in the tier, without failed space.
+     * @param allocatedBytes its allocated space there before the segment was placed.
      * @param score the health score: the percentage of the capacity that counts for random draws and load.
      */
     public record Place(
@@ -224,23 +226,24 @@ public record Explanation(
             int score) {}
 
     /**
-     * A chunk that could have been chosen.
+     * A chunk that was considered for a segment, whether chosen or not.
      *
-     * @param load the load used for comparison, including the new segment.
+     * @param load the load used for comparison, as if it held the new segment.
      * @param roomBytes the size of the largest segment that it could take.
-     * @param running the number of commands running on it.
-     * @param prioritizedShare the used share of its prioritized limit, including the new segment; 0 if that limit does
-     *     not apply.
+     * @param running the estimated number of rebuilds, moves and tier changes running on it.
+     * @param prioritizedShare the share of its limit on pinned data that it would use with the new segment; 0 if that
+     *     limit does not apply.
      */
     public record Candidate(Place place, double load, long roomBytes, int running, double prioritizedShare) {}
 
     /**
-     * One step of the placement preferences that was tried.
+     * One set of candidate chunks that placement tried for a segment.
      *
      * @param scope a scope constant of {@link io.stowage.engine.placement.PlacementTrace}.
      * @param group a group constant of {@link io.stowage.engine.placement.PlacementTrace}.
-     * @param level a {@link io.stowage.engine.candidate.TopologyOrder} level.
-     * @param weight the weight of the step's candidates, or 0 if it had none.
+     * @param level the {@link io.stowage.engine.candidate.TopologyOrder} level at which the segment would have a
+     *     failure domain to itself.
+     * @param weight the candidates' weight for random draws, or 0 if there were none.
      */
     public record Step(int scope, int group, int level, long weight) {}
 
@@ -265,10 +268,10 @@ public record Explanation(
     /**
      * Describes how one extent was placed.
      *
-     * @param lowestLevel the lowest {@link io.stowage.engine.candidate.TopologyOrder} level that strict spread allows
-     *     for the last segment.
-     * @param segmentsApart the number of segments that each need their own domain of that level.
-     * @param segments the segments in order; if placement failed, the last one has no chunk.
+     * @param lowestLevel the {@link io.stowage.engine.candidate.TopologyOrder} level at which the last segment needed
+     *     its own failure domain; above NODE only with strict spread.
+     * @param segmentsApart the number of new segments that each need their own domain of that level.
+     * @param segments the segments in order; if no chunk was found, the last one has none.
      */
     public record Extent(int lowestLevel, int segmentsApart, List<Segment> segments) {}
 
@@ -300,8 +303,8 @@ public record Explanation(
      * The copy slots (permits for concurrent copies) and network paths available to a refused rebuild or move.
      *
      * @param limit the number of slots per chunk.
-     * @param free the number of candidates with a free slot, or {@link #NOT_ASKED} if no source had one and no
-     *     destination was sought.
+     * @param free the number of possible destinations with a free slot, or {@link #NOT_ASKED} if the copy was refused
+     *     before a destination was sought.
      * @param reachable how many of those have a good path from a source.
      * @param sources the slot usage of each responsive source.
      */

@@ -4,8 +4,8 @@ import io.stowage.engine.Limits;
 import java.util.Arrays;
 
 /**
- * Keeps a pool's hosts with the largest values, so that the largest ones outside a given domain can be found without a
- * full scan.
+ * Keeps the hosts of a pool that rank highest by one byte count, such as free or used space, so that the top hosts
+ * outside a given failure domain can be found without a full scan.
  */
 final class LargestHosts {
     /** The number of hosts kept: enough for the widest extent after excluding the nodes of a typical rack. */
@@ -19,7 +19,10 @@ final class LargestHosts {
         count = 0;
     }
 
-    /** Keeps a host if its value is among the largest. Ties go to the one added first. */
+    /**
+     * Keeps the host at this topology position if its byte count {@code value} is among the {@link #KEPT} largest so
+     * far. Ties go to the one added first.
+     */
     void add(final int position, final long value) {
         if (count == KEPT && value <= values[KEPT - 1]) {
             return;
@@ -35,9 +38,11 @@ final class LargestHosts {
     }
 
     /**
-     * Copies the largest values in descending order, padded with zeros.
+     * Copies the largest byte counts of the hosts outside a range of topology positions to {@code target}, in
+     * descending order and padded with zeros.
      *
-     * @param from the start of the position range to skip.
+     * @param from the first position to skip.
+     * @param to the exclusive end of that range.
      * @param wanted the number of values; at most {@link #KEPT} minus the number of skipped hosts.
      */
     void copyWithout(final int from, final int to, final long[] target, final int wanted) {

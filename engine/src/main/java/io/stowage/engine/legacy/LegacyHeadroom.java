@@ -154,8 +154,8 @@ public final class LegacyHeadroom implements LegacyLimit, RebuildSpace.ChunkSpac
     }
 
     /**
-     * Adds {@code delta} bytes to the pool's allocated total. The chunks concerned are far from their limits, so no
-     * per-chunk figure needs updating.
+     * Adds {@code delta} bytes to the cached allocated total of the pool's tier, if rebuild headroom is enabled. Call
+     * it only for chunks that are far from full, whose own cached figures need no update.
      */
     @Override
     public void filled(final int pool, final int tier, final long delta) {
@@ -237,8 +237,8 @@ public final class LegacyHeadroom implements LegacyLimit, RebuildSpace.ChunkSpac
     }
 
     /**
-     * Returns the first topology position of the chunk's failure domain, of the kind for whose rebuild space is kept.
-     * Returns {@code position} itself if that kind is a chunk, or none.
+     * Returns the first topology position of the chunk's failure domain at the level set by {@code REBUILD_HEADROOM},
+     * such as its node or rack. Returns {@code position} itself if that level is a chunk, or none.
      */
     private int domainAt(final int position) {
         return level == Level.NONE || level == Level.CHUNK ? position : order.start(position, level.ordinal() - 2);

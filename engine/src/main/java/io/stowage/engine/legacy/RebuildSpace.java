@@ -46,9 +46,14 @@ final class RebuildSpace {
     private int totalEligible;
     private int totalHosts;
 
-    /** Supplies the per-chunk values for the calculation. */
+    /**
+     * Supplies each chunk's free and occupied space, real or hypothetical, for calculating whether a loss could be
+     * rebuilt.
+     */
     interface ChunkSpace {
-        /** Returns whether the chunk is eligible and offers the tier. */
+        /**
+         * Returns whether the chunk offers the tier and its state allows new segments, regardless of its free space.
+         */
         boolean takes(int chunk, int tier);
 
         /** Returns the bytes that an eligible chunk can still take for rebuilds, rounded down to whole extents. */
@@ -66,15 +71,16 @@ final class RebuildSpace {
     }
 
     /**
-     * Marks or unmarks the chunks of a position range as lost for the what-if calculation in {@link #left}. Their real
-     * state does not change.
+     * Sets whether {@link #left} assumes that the chunks in a range of topology positions have failed. Their real state
+     * does not change.
      */
     void markLost(final int from, final int to, final boolean isGone) {
         Arrays.fill(isLost, from, to, isGone);
     }
 
     /**
-     * Computes the pool's totals with no chunk lost, so that {@link #leftWithout} need not scan all chunks.
+     * Caches the pool's totals of free space, data and hosts without assuming any failure, so that {@link #leftWithout}
+     * need not scan all chunks.
      *
      * @param nodesApart whether an extent's segments must be on different nodes.
      */
@@ -106,11 +112,12 @@ final class RebuildSpace {
     }
 
     /**
-     * Returns how much new data fits while the failure domain at positions {@code from} to {@code to} could still be
-     * rebuilt if lost. Needs the totals from {@link #sum}, so that it normally scans only that domain.
+     * Returns the free space that would remain for new data, in the worst case, if the failure domain at positions
+     * {@code from} to {@code to} (exclusive) failed and were rebuilt. Needs the totals from {@link #sum}, so that it
+     * normally scans only that domain.
      *
      * @param nodesApart whether an extent's segments must be on different nodes.
-     * @return bytes, negative if not everything can be rebuilt, or {@link #TOO_FEW_HOSTS}.
+     * @return bytes, negative if the rebuild might not fit, or {@link #TOO_FEW_HOSTS}.
      */
     long leftWithout(final int from, final int to, final int pool, final int tier, final boolean nodesApart) {
         final int width = Math.max(1, pools.width(pool, tier));
@@ -164,10 +171,11 @@ final class RebuildSpace {
     }
 
     /**
-     * Returns how much new data fits while the chunks marked as lost can still be rebuilt.
+     * Returns the free space that would remain for new data, in the worst case, if the chunks selected with
+     * {@link #markLost} failed and were rebuilt. The failure is hypothetical.
      *
      * @param nodesApart whether an extent's segments must be on different nodes.
-     * @return bytes, negative if not everything can be rebuilt, or {@link #TOO_FEW_HOSTS}.
+     * @return bytes, negative if the rebuild might not fit, or {@link #TOO_FEW_HOSTS}.
      */
     long left(final int pool, final int tier, final boolean nodesApart) {
         final int width = Math.max(1, pools.width(pool, tier));
@@ -244,8 +252,8 @@ final class RebuildSpace {
     }
 
     /**
-     * Returns the pool's free bytes without its w - 1 emptiest hosts, as of the last calculation, where w is the most
-     * segments per extent.
+     * Returns the pool's free bytes outside the w - 1 hosts with the most free space, where w is the most segments per
+     * extent. It comes from the last calculation that had enough hosts, and excludes the chunks that it assumed lost.
      */
     long freeOutside() {
         return freeOutside;

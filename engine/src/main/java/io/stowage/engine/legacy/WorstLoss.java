@@ -77,8 +77,9 @@ final class WorstLoss {
     }
 
     /**
-     * Returns a lower bound on the bytes that new data can still use, from the cache, or {@link Long#MIN_VALUE} if the
-     * cache is invalid.
+     * Returns a lower bound on the bytes that new data can use while leaving space to rebuild one failure domain: the
+     * cached result, less the worst effect of later space changes. Returns {@link Long#MIN_VALUE} if the cache is
+     * invalid.
      *
      * @param sum the pool's row times {@link SpaceClass#TIERS}, plus the tier.
      */
@@ -92,7 +93,8 @@ final class WorstLoss {
     }
 
     /**
-     * Returns the bytes that new data can still use, like {@link #find}, but from the cache if nothing has changed.
+     * Returns the bytes that new data can use while leaving space to rebuild one failure domain, like {@link #find},
+     * but from the cache if nothing has changed.
      *
      * @param nodesApart whether an extent's segments must be on different nodes.
      */

@@ -182,8 +182,9 @@ final class CriticalNodes {
     }
 
     /**
-     * Returns whether the node at a position is critical, or would be without its prefetched placements and
-     * reservations. It may then have been critical when one of them was granted. Call {@link #find} first.
+     * Returns whether the node at a position has so much free space that every extent must use it, if its prefetched
+     * placements and reservations count as free. Placement may then have been forced to use it for one of them. Call
+     * {@link #find} first.
      */
     boolean mayHaveBeenCritical(final int position) {
         final int tier = SpaceClass.tier(request.spaceClass());

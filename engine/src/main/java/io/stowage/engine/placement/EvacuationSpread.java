@@ -126,8 +126,9 @@ final class EvacuationSpread {
     }
 
     /**
-     * Returns the row of the best allowed chunk that can take the segment now, or {@code NONE}, and records whether a
-     * temporarily unavailable one could. If {@code isBelowHighWater}, the chunk must stay below the high-water mark.
+     * Returns the row of the best allowed, non-degraded chunk that can take the segment, even if it is busy with other
+     * copies, or {@code NONE}. Also records whether a temporarily unavailable chunk could take it. If
+     * {@code isBelowHighWater}, the chunk must stay below the high-water mark.
      */
     private int scan(final boolean isBelowHighWater) {
         isAnyAwaited = false;

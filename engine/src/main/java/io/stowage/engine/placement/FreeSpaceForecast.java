@@ -147,8 +147,8 @@ final class FreeSpaceForecast {
     }
 
     /**
-     * Returns the bytes that may be only temporarily counted as used ({@link UnsettledSpace}), on chunks that are
-     * eligible or expected to return.
+     * Returns an upper bound on the allocated bytes that upcoming reports and keepalives will free in the last scanned
+     * tier. Counts the chunks that are eligible or merely disconnected.
      */
     long unsettledBytes() {
         return unsettledBytes;

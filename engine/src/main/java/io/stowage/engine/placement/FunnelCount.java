@@ -95,8 +95,8 @@ public final class FunnelCount {
 
     /**
      * Returns whether the refused request lacks failure domains rather than space. That is so in two cases: the tier
-     * has eligible chunks, but each is excluded or too close to a placed segment; or a chunk with space is ruled out
-     * only by the request's strict spread.
+     * has eligible chunks, but each is excluded or in a failure domain that the extent may not use twice; or a chunk
+     * with space is ruled out only by the request's strict spread.
      */
     public boolean lacksDomain() {
         return (tier > 0 && !isSeparable) || sharing > 0;

@@ -68,8 +68,8 @@ final class Load {
     }
 
     /**
-     * Returns whether a preferred chunk may be used: its disk is not degraded, and the segment leaves it within
-     * {@code LOCALITY_LOAD_PPM}.
+     * Returns whether a preferred chunk may be used: its disk is not degraded, and its allocated space with the new
+     * segment is at most {@code LOCALITY_LOAD_PPM} of its capacity.
      */
     boolean allowsLocality(final int chunk) {
         final double filled = space.allocated(chunk, tier) + segmentBytes;
@@ -77,7 +77,10 @@ final class Load {
                 && filled / space.capacity(chunk, tier) * 1_000_000 <= config.value(Setting.LOCALITY_LOAD_PPM);
     }
 
-    /** Returns whether the load is just allocated space divided by capacity. */
+    /**
+     * Returns whether the current request compares chunks only by allocated space divided by health-weighted capacity,
+     * and not also by running copies, prioritized data or oversubscription.
+     */
     boolean isPlain() {
         return !weighsRunning && !isPrioritized && !weighsNominal;
     }
@@ -115,8 +118,9 @@ final class Load {
     }
 
     /**
-     * Returns the fill ratio of the chunk at a position, including the new segment. For a thin segment in a tier that
-     * is short of space, returns the used share of the chunk's oversubscription limit if that is larger.
+     * Returns the chunk's allocated space, including the new segment, divided by its health-weighted capacity. For a
+     * thin segment in a tier fuller than {@code THIN_AMPLE_PPM}, returns the used share of the chunk's oversubscription
+     * limit if that is larger.
      */
     double of(final int position) {
         final double filled = views.filledShare(position, tier, segmentMib);

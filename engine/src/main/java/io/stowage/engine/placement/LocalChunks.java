@@ -41,8 +41,9 @@ public final class LocalChunks {
     }
 
     /**
-     * Returns the chunk usage below which balance leaves replicas on the node where their volume is attached. The gap
-     * to {@code LOCALITY_LOAD_PPM} prevents fluctuating usage from moving replicas back and forth.
+     * Returns the chunk usage, in parts per million, below which balance leaves replicas on the node where their volume
+     * is attached. It exceeds {@code LOCALITY_LOAD_PPM}, the limit for placing them there, so that fluctuating usage
+     * does not move them back and forth.
      */
     public static long keptPpm(final ConfigTable config) {
         return config.value(Setting.LOCALITY_LOAD_PPM) + config.value(Setting.BALANCE_START_PPM);
@@ -67,9 +68,9 @@ public final class LocalChunks {
     }
 
     /**
-     * Returns the row of the node's emptiest eligible, non-degraded chunk that stays within {@code LOCALITY_LOAD_PPM}
-     * with the new segment. Returns {@link RowTable#NONE} if there is none, or if the node already has a segment of the
-     * extent.
+     * Returns the row of the node's emptiest eligible, non-degraded chunk whose usage, with the new segment and after
+     * running moves finish, is at most {@code LOCALITY_LOAD_PPM}. Returns {@link RowTable#NONE} if there is none, or if
+     * the node already has a segment of the extent.
      */
     public int emptiest(final PlacementRequest request, final int node) {
         if (node == RowTable.NONE || hasSegment(request, node)) {

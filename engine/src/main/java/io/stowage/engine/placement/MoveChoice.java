@@ -206,8 +206,9 @@ public final class MoveChoice {
     }
 
     /**
-     * Returns whether balance may move a replica away from the node where its volume is attached: the chunk's disk is
-     * degraded, or it remains too full for the replica to be moved back.
+     * Returns whether balance may move a replica off chunk {@code from}, which is on the node where its volume is
+     * attached. It may if the disk is degraded, or if after this and all running moves the chunk would still be too
+     * full for the replica to be moved back.
      */
     public boolean mayEvict(final PlacementRequest newRequest, final int from) {
         final int inTier = SpaceClass.tier(newRequest.spaceClass());
@@ -219,9 +220,9 @@ public final class MoveChoice {
 
     /**
      * Returns the destination row for a segment that leaves the full chunk {@code from} to free space for a drain, or
-     * {@code NONE} if the move is refused or must wait. Among the chunks with more free space, it picks the best by
-     * spread, then disk health, then free space. Worse spread or a degraded disk is accepted only after a plan made no
-     * progress.
+     * {@code NONE} if the move is refused or must wait. The destination needs more free space than the source will have
+     * without the segment, counting running moves as finished. Chunks rank by preserved spread, then disk health, then
+     * free space. Worse spread or a degraded disk is accepted only after a plan made no progress.
      */
     public int chooseToFreeSpace(final PlacementRequest newRequest, final int from) {
         begin(newRequest, from, MovePurpose.BALANCE);
@@ -272,7 +273,10 @@ public final class MoveChoice {
         return awaited;
     }
 
-    /** {@return why the last move was refused, or {@link Reason#NONE}} */
+    /**
+     * {@return the refusal reason recorded during the last choice, or {@link Reason#NONE}} It is meaningful only if
+     * that choice returned no destination and has none to wait for.
+     */
     public Reason refusal() {
         return refusal;
     }
@@ -308,8 +312,9 @@ public final class MoveChoice {
     }
 
     /**
-     * Searches the current set of equally well-spread chunks for a destination, and returns its row or {@code NONE}.
-     * Waiting for a busy chunk that serves the move's purpose is preferred to using another chunk.
+     * Searches the current set of equally well-spread chunks for a destination, and returns its row or {@code NONE}. If
+     * only a chunk that is busy with other copies serves the move's purpose, it sets {@code awaited} to that chunk and
+     * returns {@code NONE}.
      */
     private int searchStep() {
         final int free = emptiestThatTakes(request.takesSlot());
@@ -328,9 +333,10 @@ public final class MoveChoice {
     }
 
     /**
-     * Returns the row of the emptiest chunk that has space for the segment and, if {@code needsSlot}, can run another
-     * copy. Returns {@code NONE} if a limited number of tries finds none. Several are needed, because the index
-     * accounts for neither the segment's size nor clients waiting for copy slots.
+     * Returns the row of the chunk in the current region that will be emptiest after running moves, has space for the
+     * segment and, if {@code needsSlot}, can run another copy. For balance and evacuation it must be below its balance
+     * target. Returns {@code NONE} after a few failed tries; a try can fail because the index ignores the segment's
+     * size and clients waiting for copy slots.
      */
     private int emptiestThatTakes(final boolean needsSlot) {
         for (int i = 0; i < RegionChoice.MAX_DRAWS / 2; i++) {
@@ -360,9 +366,9 @@ public final class MoveChoice {
     }
 
     /**
-     * Refuses a balance move and returns {@code NONE}. The recorded reason is {@code SIBLINGS_IN_THE_WAY} if the pool
-     * has an emptier chunk below its target load, so that another segment is worth trying, or else
-     * {@code NOTHING_TO_BALANCE}.
+     * Refuses a balance move and returns {@code NONE}. The recorded reason is {@code SIBLINGS_IN_THE_WAY} if the pool's
+     * emptiest chunk below its balance target would be no fuller than the source after the move, so that another
+     * segment is worth trying, or else {@code NOTHING_TO_BALANCE}.
      */
     private int refuseBalance() {
         whole.reset(request.pool(), order.poolStart(request.pool()), order.poolEnd(request.pool()));
@@ -402,7 +408,12 @@ public final class MoveChoice {
         return RowTable.NONE;
     }
 
-    /** Returns whether a destination serves the move's purpose. It must already be known to preserve the spread. */
+    /**
+     * Returns whether a destination, already known to preserve the spread over failure domains, is worth moving to. For
+     * an evacuation it always is. For a move to improve the spread it must stay below the high-water mark. Otherwise it
+     * must end up no fuller than the source or, for an extent manager's own move, improve the spread and stay below
+     * that mark.
+     */
     private boolean isBeneficial(final int chunk) {
         if (isForSpread) {
             return staysBelowHighWater(chunk);
@@ -434,8 +445,9 @@ public final class MoveChoice {
     }
 
     /**
-     * Returns whether the chunk will be no fuller than the source after the move. A balance move made during the
-     * fallback search for unreachable targets must leave it emptier by a margin.
+     * Returns whether the chunk will be no fuller than the source after this move and all running moves. For a balance
+     * move it must be emptier by the pool's margin, which is nonzero only while balance accepts moves to any emptier
+     * chunk.
      */
     private boolean isDownhill(final int chunk) {
         final long weight = loads.ofSegment(source, request.spaceClass(), request.segmentBytes());
@@ -446,7 +458,7 @@ public final class MoveChoice {
 
     /**
      * Returns whether the chunk is more than {@code BALANCE_START_PPM} fuller than the source, so that balance would
-     * undo the move. Smaller differences are left to the extent manager.
+     * undo a move to it. Running moves count as finished; the proposed move does not count.
      */
     private boolean isUphill(final int chunk) {
         final double ppm = (fill(chunk, 0) - fill(source, 0)) * ChunkLoads.WHOLE_PPM;

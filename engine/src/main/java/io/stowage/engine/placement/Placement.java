@@ -105,7 +105,11 @@ public final class Placement {
         allowed.begin(newRequest);
     }
 
-    /** Returns the level of the domains that an extent's segments must not share, provided that there are enough. */
+    /**
+     * Returns the level of the failure domains that an extent's segments must not share while there are enough. With
+     * strict spread it is ZONE, or RACK if a zone is preferred. Otherwise it is NODE, or the chunk level if nodes may
+     * be shared.
+     */
     private int separationLevel() {
         if (request.strictSpread()) {
             return request.preferredZone() == RowTable.NONE ? TopologyOrder.ZONE : TopologyOrder.RACK;
@@ -307,8 +311,9 @@ public final class Placement {
     }
 
     /**
-     * Returns the position of a chunk on a node that the extent must still use to avoid stranding free space, or
-     * {@code NONE} to let the preferences decide. A preferred chunk goes first if enough segments remain.
+     * Chooses a chunk on a node that the extent must still use to avoid stranding free space, and returns its position.
+     * Returns {@code NONE} to let normal placement choose: if no such node can take the segment, if a segment can be
+     * spared for the preferred chunk, or after restricting all remaining segments to such nodes.
      */
     private int nextCritical() {
         if (!mayHaveCriticalNodes) {
@@ -353,8 +358,10 @@ public final class Placement {
     }
 
     /**
-     * Chooses a chunk within a part of the pool ({@code scope}) and a free-space class ({@code group}). Returns its
-     * topology position, or {@link RowTable#NONE}.
+     * Chooses a chunk for the next segment, and returns its topology position or {@link RowTable#NONE}.
+     *
+     * @param scope the zones to search, as a {@link PlacementTrace} constant.
+     * @param group the chunks to consider: below the high-water mark, with space for a whole extent, or nearly full.
      */
     private int choose(final int scope, final int group) {
         if ((exhausted & 1 << (scope * GROUPS + group)) != 0) {
@@ -367,8 +374,10 @@ public final class Placement {
     }
 
     /**
-     * Chooses a chunk of the free-space class {@code group} among those currently allowed, which must already match
-     * {@code scope}. Returns its topology position, or {@link RowTable#NONE}.
+     * Chooses one of the currently allowed chunks, and returns its topology position or {@link RowTable#NONE}.
+     *
+     * @param scope the part of the pool to which the caller has already limited them.
+     * @param group the chunks to consider: below the high-water mark, with space for a whole extent, or nearly full.
      */
     private int chooseIn(final int scope, final int group) {
         if (group == PlacementTrace.GROUP_TIGHT) {
@@ -440,14 +449,17 @@ public final class Placement {
     }
 
     /**
-     * Returns whether a suitable chunk was rejected only because it is at its limit of concurrent copies, so that
-     * waiting may help.
+     * Returns whether any suitable chunk tried for the current extent was at its limit of concurrent copies. If no
+     * other chunk was chosen, waiting may help.
      */
     public boolean lacksSlot() {
         return choice.busyCount() > 0;
     }
 
-    /** {@return the number of suitable chunks found that were at their limit of concurrent copies} */
+    /**
+     * {@return how many suitable chunks tried for the current extent were at their limit of concurrent copies, up to
+     * eight}
+     */
     public int busyCount() {
         return choice.busyCount();
     }
@@ -466,7 +478,10 @@ public final class Placement {
         return choice;
     }
 
-    /** {@return the position of the chunk last chosen by {@link #next}; valid until the topology changes} */
+    /**
+     * {@return the topology position of the chunk last chosen by {@link #next} or for a move, or {@link RowTable#NONE}
+     * if that choice failed or none was made for this extent}
+     */
     public int position() {
         return lastPosition;
     }
@@ -485,16 +500,17 @@ public final class Placement {
     }
 
     /**
-     * {@return the {@link TopologyOrder} level at which the last segment needed its own failure domain; above NODE only
-     * if the request demands strict spread}
+     * {@return the {@link TopologyOrder} level at which the segment last attempted, placed or not, needed its own
+     * failure domain} Without strict spread it is always NODE, even if nodes may be shared.
      */
     public int lowestLevel() {
         return lowestLevel;
     }
 
     /**
-     * Returns how many of the current extent's new segments each need their own domain of the {@link #lowestLevel}: all
-     * of them or, with strict spread, as many as the pool's domains allow.
+     * Returns how many of the current extent's new segments, placed or not, each need their own failure domain of the
+     * {@link #lowestLevel}. At NODE level that is all of them; above it, at most those already placed plus the pool's
+     * unused domains.
      */
     public int segmentsApart() {
         if (lowestLevel == TopologyOrder.NODE) {

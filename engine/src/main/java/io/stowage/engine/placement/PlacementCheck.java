@@ -102,8 +102,10 @@ public final class PlacementCheck {
     }
 
     /**
-     * Returns whether the placement would still be granted. The array holds the chunk row of each segment, or
-     * {@link RowTable#NONE} for an unknown chunk.
+     * Returns whether the chunks reserved in advance for an extent still meet the placement rules, and placement would
+     * prefer no others except by load or chance.
+     *
+     * @param placement the chunk row of each segment, or {@link RowTable#NONE} for an unknown chunk.
      */
     public boolean accepts(final int[] placement) {
         boolean hasLocalSegment = false;
@@ -203,8 +205,9 @@ public final class PlacementCheck {
     }
 
     /**
-     * Returns whether the current region has a candidate whose disk score exceeds {@code aboveScore}. For a segment on
-     * a host that may have been critical, only candidates on that host count.
+     * Returns whether the current region has a chunk that could take the segment now at {@code position}, and whose
+     * disk health score exceeds {@code aboveScore}. If placement may have been forced to use the segment's host to
+     * avoid stranding free space, only chunks on that host count.
      */
     private boolean hasAlternative(final int position, final boolean belowHighWater, final int aboveScore) {
         if (region.weigh() == 0) {
@@ -244,7 +247,9 @@ public final class PlacementCheck {
                 && (!belowHighWater || limits.staysBelowHighWater(chunk, tier, request.segmentBytes()));
     }
 
-    /** Each chunk counts as a host if segments may share a node. */
+    /**
+     * Returns whether two topology positions are on the same node or, if segments may share a node, are the same chunk.
+     */
     private boolean isSameHost(final int position, final int other) {
         return areNodesApart
                 ? chunks.node(order.chunk(position)) == chunks.node(order.chunk(other))

@@ -150,7 +150,10 @@ public final class PlacementRequest {
         return spaceClass;
     }
 
-    /** Returns the space class whose allocation limits apply; see {@link #limitAsThick}. */
+    /**
+     * Returns the space class whose allocation limits apply: the segments' own, or its thick equivalent after
+     * {@link #limitAsThick}.
+     */
     int limitedClass() {
         return limitedClass;
     }
@@ -231,7 +234,7 @@ public final class PlacementRequest {
         return existing[i];
     }
 
-    /** {@return the nominal size of one segment} */
+    /** {@return the size of one segment when fully written} */
     public long bytes() {
         return segmentBytes;
     }

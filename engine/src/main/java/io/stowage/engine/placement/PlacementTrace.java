@@ -60,13 +60,14 @@ public interface PlacementTrace {
     void onExtent(PlacementRequest request);
 
     /**
-     * Called for each preference step tried for the next segment.
+     * Called for each set of chunks searched for the next segment, from most to least preferred.
      *
      * @param scope a {@code SCOPE_} constant.
      * @param group a {@code GROUP_} constant.
-     * @param level the highest {@link io.stowage.engine.candidate.TopologyOrder} level at which the segment has a
-     *     domain to itself; below NODE if it shares its node.
-     * @param weight the weight of the step's candidates; if 0, the next step is tried.
+     * @param level the highest {@link io.stowage.engine.candidate.TopologyOrder} level at which the segment would have
+     *     a domain to itself; below NODE if it would share its node.
+     * @param weight the candidates' total sampling weight, 1 if a chunk is chosen without a random draw, or 0 if there
+     *     is none.
      */
     void onStep(int scope, int group, int level, long weight);
 

@@ -146,8 +146,9 @@ public final class RefusalReason {
     }
 
     /**
-     * Returns whether the extents fit under an assumption. Strict spread also needs a segment in each unused zone, rack
-     * and brick, while segments remain.
+     * Returns whether the refused extents would fit on the chunks under an assumption, ignoring the space kept for
+     * rebuilds. With strict spread, each extent must also use as many different racks and bricks as possible, and zones
+     * unless one is preferred.
      */
     private boolean fits(final Assumption assumed) {
         if (!fitsApart(assumed, RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE : CHUNKS)) {
@@ -194,7 +195,10 @@ public final class RefusalReason {
         return Math.min(extents, segments);
     }
 
-    /** Marks or unmarks the domains that hold existing segments, and returns how many changed. */
+    /**
+     * Sets {@code isTaken} to {@code mark} for each failure domain of a level that holds an existing segment of the
+     * request's extent. Returns how many flags changed.
+     */
     private int markTaken(final int level, final boolean mark) {
         int changed = 0;
         for (int i = 0; i < request.existingCount(); i++) {

@@ -82,8 +82,8 @@ public final class RegionChoice {
     }
 
     /**
-     * Returns whether the last choice found chunks with space for the segment, but all were at their limit of
-     * concurrent copies.
+     * Returns whether the last search chose no chunk, although one with space was found at its limit of concurrent
+     * copies, so that waiting may help.
      */
     boolean lacksSlot() {
         return lacksSlot;
@@ -118,7 +118,10 @@ public final class RegionChoice {
         return isTraced;
     }
 
-    /** Returns whether the segment is larger than an extent, so that a drawn chunk may lack space for it. */
+    /**
+     * Returns whether the segment is larger than the configured extent size, which is all the free space that a
+     * randomly drawn chunk is guaranteed to have.
+     */
     boolean isOversize() {
         return isOversize;
     }
@@ -291,8 +294,9 @@ public final class RegionChoice {
     }
 
     /**
-     * Chooses among the chunks without space for a whole extent: the preferred one if suitable, or else the emptiest.
-     * Returns its position, or {@link RowTable#NONE} if it lacks space or a slot.
+     * Chooses among the region's chunks without space for a whole extent: the preferred one if suitable, or else the
+     * one with the most free bytes. Returns its position, or {@link RowTable#NONE} if the segment does not fit or that
+     * chunk is busy with other copies.
      */
     int emptiest() {
         final int limitSet = CandidateView.limitSet(request.limitedClass(), request.protects());
@@ -346,7 +350,10 @@ public final class RegionChoice {
         }
     }
 
-    /** Returns the load of the chunk at a position, as measured for the current request. */
+    /**
+     * Returns how full the chunk at a topology position would be with the current request's segment, as the ratio by
+     * which candidates are compared.
+     */
     public double loadAt(final int position) {
         return load.of(position);
     }

@@ -28,8 +28,8 @@ public final class Speculation {
     }
 
     /**
-     * Makes a granted request the one whose placement is precomputed while the engine is idle. A request that names
-     * specific chunks or a zone is ignored.
+     * Predicts that a granted request will be repeated, so that its placement is precomputed while the engine is idle.
+     * A request that names specific chunks or a zone leaves the previous prediction in place.
      */
     public void expect(final PlacementRequest granted) {
         if (granted.isUnconstrained() && !(isExpecting && expected.isEquivalentTo(granted))) {

@@ -309,7 +309,10 @@ final class Spread {
         return true;
     }
 
-    /** Returns the last level to try, which is the chunk level instead of NODE if nodes may be shared. */
+    /**
+     * Returns the lowest topology level at which to seek an unused failure domain: {@code lowestLevel}, except that
+     * NODE becomes the chunk level if segments may share a node.
+     */
     private int lowest(final int lowestLevel) {
         return lowestLevel == TopologyOrder.NODE && !separateNodes ? CHUNK : lowestLevel;
     }
@@ -344,8 +347,8 @@ final class Spread {
     }
 
     /**
-     * For each segment added since the last call, excludes its failure domain at the current search level from the
-     * region. Excludes the enclosing domain instead if that holds more than {@code bound} segments.
+     * Removes from the region the failure domain, at the current search level, of each segment that the region does not
+     * reflect yet. Removes the enclosing domain instead if that holds more than {@code bound} of the extent's segments.
      */
     private void excludeOccupied() {
         if (level != TopologyOrder.ZONE) {

@@ -54,8 +54,9 @@ final class UnsettledSpace {
     }
 
     /**
-     * Prepares the estimates of soon-to-be-freed space for a pool's tier, allowing for extent managers that have
-     * restarted or are overdue.
+     * Prepares the estimates of soon-to-be-freed space for a pool's tier. Reservations from before an extent manager's
+     * restart count as such space, but those whose report is overdue and the prefetched placements of an unresponsive
+     * extent manager do not.
      *
      * @param reporter the row of an extent manager known to be responsive, which never counts as overdue, or
      *     {@link RowTable#NONE}.
@@ -108,19 +109,26 @@ final class UnsettledSpace {
         }
     }
 
-    /** Returns the allocated bytes that may become free on the chunk at a position. */
+    /**
+     * Returns an upper bound on the allocated bytes that upcoming reports and keepalives will free on the chunk at a
+     * topology position.
+     */
     long allocated(final int position) {
         return allocated[position] + transientBytes(position, 0) + transientBytes(position, SpaceClass.PRIORITIZED);
     }
 
-    /** Returns the prioritized bytes that may become free on the chunk at a position. */
+    /**
+     * Returns an upper bound on the bytes of prioritized data that upcoming reports and keepalives will free on the
+     * chunk at a topology position.
+     */
     long prioritized(final int position) {
         return prioritized[position] + transientBytes(position, SpaceClass.PRIORITIZED);
     }
 
     /**
-     * Returns the bytes counted towards the chunk's oversubscription that may become free. Measurements do not reduce
-     * these.
+     * Returns the bytes counted against the chunk's oversubscription limit that may soon be released: prefetched
+     * placements, and reservations from before an extent manager's restart. Measuring thin segments releases none,
+     * because this limit counts their full size.
      */
     long nominal(final int position) {
         return nominal[position] + space.term(order.chunk(position), tier, Term.PREFETCHED);

@@ -13,11 +13,13 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 
 /**
- * An upper bound on the fill of the fullest chunk after a drain, wherever the siblings of its segments are. It is the lower of two:
+ * Computes an upper bound on the fill that the fullest chunk will have after a drain, without knowing which chunks
+ * share extents. It takes the lower of two bounds:
  *
  * <ul>
  *   <li>A chunk holds at most one segment of each extent.
- *   <li>Balance never raises the highest fill. A segment from a draining, lost, unresponsive or degraded chunk raises it by at most its share of the smallest chunk.
+ *   <li>Balance never raises the highest fill. A segment from a draining, lost, unresponsive or degraded chunk raises
+ *       it by at most its size divided by the smallest remaining chunk's capacity.
  * </ul>
  *
  * Thin segments that move count at their nominal size. New data, spread repair and locality moves are not covered.

@@ -38,8 +38,8 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * Answers drain queries: whether a set of chunks can be emptied, the progress so far, and the pool's state afterwards.
- * No chunk of the set counts as a destination.
+ * Answers drain queries: whether a set of chunks can be emptied, the progress so far, and the pool's projected state
+ * afterwards. Neither the set nor any chunk that is already REMOVING counts as a destination.
  */
 final class DrainQueries {
     private static final int CHUNK = 0;
@@ -268,8 +268,9 @@ final class DrainQueries {
     }
 
     /**
-     * Returns the additional free bytes that the drain needs to keep extents spread over zones and racks. Returns 0
-     * below feature level 4, or if it is less than half an extent, which is rounding error.
+     * Estimates the additional free bytes that the drain would need to keep extents spread over zones or over racks,
+     * whichever is more. Returns 0 below feature level 4, or if the estimate is less than half an extent, which is
+     * rounding error.
      */
     private long spreadMissingBytes() {
         if (cluster.level() < FeatureLevel.V0_4) {
@@ -301,8 +302,8 @@ final class DrainQueries {
     }
 
     /**
-     * Returns true if the chunks to drain are empty ({@code heldBytes} is 0), or the last evaluation found the drain
-     * certain to succeed.
+     * Returns true if the chunks to drain are empty ({@code heldBytes} is 0), or the last {@link #evaluate} call
+     * answered YES: their data fits on the remaining chunks.
      */
     private boolean isFeasible(final long heldBytes) {
         return heldBytes == 0 || feasibility == Feasibility.YES;
@@ -313,8 +314,8 @@ final class DrainQueries {
     }
 
     /**
-     * Returns whether the failure domains of this topology level that remain after the drain are fewer than both those
-     * that hold data now and the segments of the widest extent.
+     * Returns whether the drain would reduce spread at this topology level: fewer failure domains would remain than
+     * hold data now, and too few to give each segment of the widest extent its own.
      */
     private boolean losesDomainsAt(final int level) {
         int now = 0;

@@ -32,8 +32,8 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
 /**
- * Answers queries for the list of extent managers and for their open reservations, grouped by space version (their
- * report counter).
+ * Answers queries for the list of extent managers, and for one extent manager's totals of open reservations per space
+ * version (its report counter).
  */
 final class ExtentManagerQueries {
     private final Replies replies;
@@ -160,8 +160,8 @@ final class ExtentManagerQueries {
     }
 
     /**
-     * Returns the most sinks or elevates (moves between tiers) that the extent manager can be running under the quotas
-     * granted to it. From feature level 3 on, each quota is capped at the larger of the configured limit and the number
+     * Returns the sum of the extent manager's quotas for one kind of move between tiers: the most that it can be
+     * running. From feature level 3 on, each quota is capped at the larger of the configured limit and the number
      * reported as running.
      */
     private int quotasOf(final int em, final CommandKind kind) {
@@ -187,8 +187,9 @@ final class ExtentManagerQueries {
     }
 
     /**
-     * Returns a lower bound on the total number of segments of any extent that the extent manager has on this chunk; 0
-     * if it has none or the number is unknown. Extent widths are tracked only per pool and tier.
+     * Returns a lower bound on the width (segments per extent) of the extent manager's extents that have a segment or
+     * reservation on this chunk; 0 if there are none or it is unknown. It is only a bound because widths are tracked
+     * per pool and tier.
      */
     private int narrowestOn(final int em, final int chunk) {
         long all = 0;

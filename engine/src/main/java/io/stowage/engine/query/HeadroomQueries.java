@@ -93,8 +93,8 @@ final class HeadroomQueries {
     }
 
     /**
-     * Marks in {@code hasCapacity} the pool and tier combinations that have capacity. Returns the total number of
-     * combinations, marked or not.
+     * Marks in {@code hasCapacity} each pool's tiers in which a chunk has capacity, free or not. Returns the number of
+     * array entries to scan, marked or not.
      */
     private int findCapacity() {
         final int rowCount = pools.highWater() * SpaceClass.TIERS;

@@ -21,9 +21,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Answers queries for how many placements an extent manager may reserve in advance (prefetch), and which of them it
- * must release. For a kind of extent that cannot be granted, the number is 0; only a reservation request returns the
- * reason.
+ * Answers queries for how many extents an extent manager may reserve in advance (prefetch), and which prefetched
+ * placements are no longer acceptable and must be released. If the described extents cannot be granted, the number is 0
+ * and no reason is given.
  */
 final class PrefetchQueries {
     private static final int DEFAULT_POOL_ROW = 0;

@@ -27,7 +27,8 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * Answers queries for the failures that each pool's data survives, and whether current reports cover all of that data.
+ * Answers queries for how many of each pool's extents would survive the loss of chunks, nodes, bricks, racks or zones,
+ * and whether the extent managers' current reports cover all of its data.
  */
 final class SpreadQueries {
     private final Tables tables;
@@ -109,9 +110,9 @@ final class SpreadQueries {
     }
 
     /**
-     * Flags in {@code isUnreported} the pool tiers in which the extent manager has recorded extent widths, and all with
-     * capacity if its space report is missing. Returns true if every tier with capacity is then flagged, so that its
-     * data need not be scanned.
+     * Flags in {@code isUnreported} the pool tiers where an extent manager without a current spread report may have
+     * data: those with extent widths recorded for it, and all with capacity if its space report is missing too. Returns
+     * true if every tier with capacity is then flagged, so that its data need not be scanned.
      */
     private boolean markKnownTiers(final int em) {
         boolean isAllMarked = true;

@@ -92,8 +92,9 @@ final class SpreadShortfall {
     }
 
     /**
-     * Returns whether a drain can count on the chunk's free space: false only if it reports a warning or is isolated
-     * for a reason other than maintenance. A drain waits for a chunk that is unresponsive or in maintenance.
+     * Returns whether a drain can count on the chunk as a destination, now or later: false only if its health is
+     * WARNING or it is isolated for a reason other than maintenance. A drain waits for a chunk that is unresponsive or
+     * in maintenance.
      */
     private boolean isUsableEventually(final int chunk) {
         return chunks.health(chunk) != Health.WARNING.value()
@@ -101,8 +102,9 @@ final class SpreadShortfall {
     }
 
     /**
-     * Returns the failure domain with the largest product of stored and spare bytes, skipping the {@code count} domains
-     * already in {@code blocking}; {@link RowTable#NONE} if no other has both.
+     * Returns the failure domain whose free space is most blocked by segments of the same extents: that with the
+     * largest positive product of stored and spare bytes, or {@link RowTable#NONE}. Skips the {@code count} domains
+     * already in {@code blocking}.
      */
     private int mostBlocked(final int count) {
         int most = RowTable.NONE;
@@ -122,8 +124,8 @@ final class SpreadShortfall {
     }
 
     /**
-     * Estimates the drained bytes that do not fit in their own failure domain, and cannot go to any of the first
-     * {@code count} domains in {@code blocking} because their extent has a segment in each. {@code width} is the
+     * Estimates the bytes to be drained that would not fit in their own failure domain, and could not go to any of the
+     * first {@code count} domains in {@code blocking} because their extent has a segment in each. {@code width} is the
      * segments per extent, and {@code total} the bytes stored in all domains.
      */
     private long overflow(final int count, final int width, final long total) {

@@ -30,11 +30,12 @@ final class TimeLeft {
     }
 
     /**
-     * Sets the shortest and longest expected time to move {@code leftBytes}, given that {@code movedBytes} took
-     * {@code runningMs}. Both are 0 if nothing is left or there is no basis for an estimate.
+     * Sets {@code soonestMs} and {@code latestMs}, the range of time expected to move {@code leftBytes}, from past copy
+     * times and from the {@code movedBytes} moved in {@code runningMs}. Both are 0 if nothing is left or there is no
+     * basis for an estimate.
      *
      * @param rounds the successive rounds of copies that the busiest chunk still needs.
-     * @param waitMs a fixed delay added to the longest time.
+     * @param waitMs a fixed delay added to {@code latestMs}.
      */
     void estimate(
             final long leftBytes, final long movedBytes, final long runningMs, final long rounds, final long waitMs) {

@@ -9,8 +9,8 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Computes how long an extent manager has been unresponsive, and when its slots (permits to run copies) expire. As for
- * chunks, Stowage's own pauses do not count.
+ * Computes how long an extent manager has been unresponsive, and when its slots (permits to run copies) expire. From
+ * feature level 3 on, time during which Stowage itself was paused does not count.
  */
 public final class ExtentManagerLiveness {
     /** Means that an unresponsive extent manager's copy permits never expire, as below feature level 3. */

@@ -145,7 +145,8 @@ final class QuotaDivision {
 
     /**
      * Returns the quota row, in the list starting at {@code first}, whose running and waiting commands most exceed what
-     * it is allowed, or {@link #NO_ROW} if none does. Ties go to the oldest timestamp.
+     * it is allowed, or {@link #NO_ROW} if none does. Ties go to the row that has waited for, or held, its permits
+     * longest.
      */
     private int largestDemand(final int first) {
         int largestDemand = NO_ROW;

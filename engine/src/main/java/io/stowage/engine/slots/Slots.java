@@ -64,7 +64,10 @@ public final class Slots {
         return cluster.level() >= FeatureLevel.V0_3 ? Math.max(MIN_REBUILD_URGENCY, urgency) : urgency;
     }
 
-    /** Returns a move's urgency, which is lower than that of any rebuild. */
+    /**
+     * Returns a move's priority when it waits for a chunk to run another copy. Higher values go first, and every
+     * rebuild ranks above every move.
+     */
     public static int urgency(final MovePurpose purpose) {
         return purpose.ordinal();
     }
@@ -120,8 +123,8 @@ public final class Slots {
     }
 
     /**
-     * Ends one segment copy, so that its chunks can run another. Does nothing if it is unknown or belongs to another
-     * extent manager.
+     * Records that a segment copy has ended, and notifies extent managers waiting to run one on its chunks. Does
+     * nothing if the copy is unknown or belongs to another extent manager.
      */
     public void end(final CommandContext command, final int em, final long number) {
         final int row = running.find(number);
@@ -212,7 +215,10 @@ public final class Slots {
         }
     }
 
-    /** Clears the wait queue of a removed chunk, which must hold no slots. */
+    /**
+     * Drops the extent managers waiting to run a copy on a removed chunk, without notifying them. The chunk must have
+     * no running copies.
+     */
     public void chunkRemoved(final int chunk) {
         waiters.clearRow(chunk);
     }

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the snapshot format, which is little-endian. Each field is preceded by its byte offset.
+ * Defines the snapshot format, which is little-endian. The numbers below are byte offsets.
  *
  * <pre>
  *  header, 64 bytes

@@ -93,8 +93,8 @@ public final class AllocationItem extends ReservationItem {
     /**
      * Prepares for the items of a new allocation command.
      *
-     * @param reporter the extent manager's row if it sent the command itself, so that its reports do not count as
-     *     overdue when a refusal is explained, or else {@link RowTable#NONE}.
+     * @param reporter the row of the extent manager that sent it, or {@link RowTable#NONE} if another role did. That
+     *     extent manager's space reports never count as overdue when the reason for a refusal is determined.
      */
     void begin(final int reporter, final long timestampMs) {
         refusal.begin(reporter, timestampMs);
@@ -272,9 +272,9 @@ public final class AllocationItem extends ReservationItem {
     }
 
     /**
-     * Determines in detail why {@code wantedExtents} extents do not fit, and suspends advance reservations if space
-     * that may soon be freed would suffice. For compatibility, the reply header carries the reason only if waiting
-     * helps and the feature level is at least 3.
+     * Stores the detailed reason why {@code wantedExtents} extents do not fit. If space that may soon be freed would
+     * suffice, temporarily stops extent managers from reserving in advance in the pool's tier. For compatibility, the
+     * reply header carries the reason only if waiting helps and the feature level is at least 3.
      */
     private void findReason(final int wantedExtents) {
         if (result() != ResultCode.BUSY && reason() != Reason.ELEVATE_LOAD_EXCEEDED) {

@@ -30,8 +30,9 @@ final class ConversionLimits {
     }
 
     /**
-     * Returns the bytes that the pool's PERFORMANCE tier can take within {@code ELEVATE_LOAD_PPM}. It is unlimited if
-     * the pool lacks the tier, so that placement reports that reason instead.
+     * Returns how many more bytes can move up to the pool's PERFORMANCE tier before its fill exceeds
+     * {@code ELEVATE_LOAD_PPM}. Returns {@code Long.MAX_VALUE} if the pool lacks the tier, so that placement reports
+     * that reason instead.
      */
     long elevateBytes(final int pool) {
         index.prepare();
@@ -43,8 +44,9 @@ final class ConversionLimits {
     }
 
     /**
-     * Returns why a segment cannot be reserved in another class on its current chunk, or {@link Reason#NONE}. It counts
-     * twice until the old class is released, so it may use the space that new data must leave free.
+     * Returns why a segment cannot be reserved on its current chunk with another tier, provision or priority, or
+     * {@link Reason#NONE}. The segment counts twice until its old space is released, so it may use the space that new
+     * data must leave free.
      */
     Reason checkReclassify(final int chunk, final int pool, final int spaceClass, final long bytes) {
         if (chunks.pool(chunk) != pool || !index.isEligible(chunk)) {

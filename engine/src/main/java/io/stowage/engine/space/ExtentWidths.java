@@ -42,8 +42,8 @@ public final class ExtentWidths {
 
     /**
      * Records that an extent manager was granted extents of {@code width} segments in a pool's tier, which determines
-     * the space kept for rebuilds. {@code slot} is the index of the grant's space version (report counter). If the
-     * table is full this is ignored, which can affect only requests for the pool's last free space.
+     * the space kept for rebuilds. {@code slot} is the index of the grant's space version (report counter). Does
+     * nothing if the width table has no row for it, which matters only when the pool is nearly full.
      */
     void granted(final int em, final int slot, final int pool, final int tier, final int width) {
         final int found = widths.find(em, pool, tier);

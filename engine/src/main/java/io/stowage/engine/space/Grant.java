@@ -80,7 +80,9 @@ public final class Grant {
         return segments;
     }
 
-    /** Returns the number of granted segments. */
+    /**
+     * Returns the number of segments granted to the current request item, whether or not they are in the tables yet.
+     */
     int size() {
         return granted;
     }
@@ -94,8 +96,8 @@ public final class Grant {
     }
 
     /**
-     * Returns whether the reservation table has rows for {@code more} segments. If in doubt it first writes the pending
-     * ones, which may need a row each or none.
+     * Returns whether the reservation table has {@code more} free rows beyond those that pending grants need. If in
+     * doubt it first writes those grants, because they may share rows.
      */
     boolean hasRowsFor(final int more) {
         if (!reservations.hasRowsFor(granted - written + more)) {
@@ -145,8 +147,8 @@ public final class Grant {
     }
 
     /**
-     * Adds the last granted extent to the candidate index, if not yet done, so that the next choice accounts for it.
-     * Also writes pending grants to the tables if the index cannot be updated without them.
+     * Adds the last granted extent's space to its chunks' usage in the candidate index, if not yet done, so that the
+     * next choice accounts for it. If that update must read the tables, first writes pending grants to them.
      */
     private void count() {
         if (counted < granted) {

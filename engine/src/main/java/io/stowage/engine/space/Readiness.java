@@ -75,8 +75,8 @@ public final class Readiness {
     }
 
     /**
-     * If reservations are already blocked until extent managers report, makes them wait for this new extent manager's
-     * report too, because it may also hold space.
+     * If reservations are waiting for space reports after a state loss ({@code StartAfresh}), makes them wait for this
+     * new extent manager's report too, because it may also hold space.
      */
     public void onNew(final int em) {
         if (cluster.reportsOwed() > 0) {
@@ -93,8 +93,9 @@ public final class Readiness {
     }
 
     /**
-     * Makes reservations wait for an extent manager's first space report if that begins soon after a backup was
-     * restored, because it may have stored data that the backup does not show.
+     * Makes reservations wait until this space report completes, if it is the extent manager's first and begins within
+     * the waiting period after a backup was restored. The extent manager may have stored data that the backup does not
+     * show.
      */
     void onReportBegin(final int em, final long nowMs) {
         if (ems.lastVersion(em) == 0 && restoreWait.isOpen(nowMs)) {

@@ -24,7 +24,7 @@ final class RemovedThickBytes {
 
     /**
      * Returns how many bytes on the chunk may have changed from thick to thin since the last report: the thick bytes
-     * that disappeared in this tier and priority, limited to between 0 and {@code thinBytes}.
+     * that disappeared in this tier and priority, clamped between 0 and the newly reported {@code thinBytes}.
      */
     long madeThin(final int chunk, final int spaceClass, final long thinBytes) {
         return Math.min(thinBytes, Math.max(0, bytes[group(chunk, spaceClass)]));

@@ -160,8 +160,8 @@ public final class ReportCommands {
     }
 
     /**
-     * Returns a report row's bytes of replicas on the node where their volume is attached, capped at the row's total; 0
-     * below feature level 4. Clients count them separately, so they may be ahead of that total.
+     * Returns how many of a report row's bytes are replicas on the node where their volume is attached; 0 below feature
+     * level 4. It is capped at the row's total bytes, because clients count the two separately.
      */
     private long localBytes(final ReportSpaceRowsDecoder.RowsDecoder row) {
         return cluster.level() < FeatureLevel.V0_4 ? 0 : Math.clamp(row.localBytes(), 0, row.bytes());
@@ -223,8 +223,8 @@ public final class ReportCommands {
     }
 
     /**
-     * Records a refused report as a fault, except for {@code LIMIT_REACHED}, which is normal when concurrent reports
-     * take turns.
+     * Adds a refused space report to the faults that operators can query, except for {@code LIMIT_REACHED}, which is
+     * normal when concurrent reports fill the staging table.
      */
     private void recordRefusal(
             final CommandContext command, final int em, final Reason fault, final long expected, final long found) {

@@ -9,8 +9,8 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Decides which incoming report to evict when the staging table is full, from feature level 2 on. Until then, reports
- * use as many rows as they need.
+ * Decides which incoming space report to evict when the staging table is full, from feature level 2 on. While it is not
+ * full, reports use as many rows as they need.
  *
  * <p>The report that began last is refused, but keeps its queue position for the retry, so the first one always
  * completes. A report open for longer than {@link #TURN_MS} is evicted first and loses its position. A client that
@@ -31,8 +31,8 @@ final class ReportQueue {
     }
 
     /**
-     * Records a space report's start time and its position in the queue that decides which report is evicted when the
-     * staging table is full. It goes last, unless the extent manager still has a position from an earlier attempt.
+     * Records a space report's start time and puts it at the back of the queue, from where reports are evicted when the
+     * staging table is full. An extent manager that still has a position from an earlier attempt keeps it.
      */
     void begin(final CommandContext command, final int em) {
         open.begunAtMs(em, command.timestampMs());

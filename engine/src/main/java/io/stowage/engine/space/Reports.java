@@ -80,7 +80,10 @@ public final class Reports implements Reservations.DropListener {
         }
     }
 
-    /** Returns whether the space row table can hold all rows of the staged report. */
+    /**
+     * Returns whether the space row table has enough free rows for those that the extent manager's received report
+     * would add. Rows that the report would remove do not count as free.
+     */
     boolean hasRowsFor(final int em) {
         int created = 0;
         for (int row = reports.firstStaged(em); row != RowTable.NONE; row = staged.next(row)) {
@@ -132,9 +135,9 @@ public final class Reports implements Reservations.DropListener {
     }
 
     /**
-     * Adds a dropped reservation, which the report now covers, to the matching space row for {@link #replace} to
-     * account for. If there is no such row, the chunk's space counters are updated at once. {@code bytes} were reserved
-     * for new segments, and {@code rxBytes} for incoming copies.
+     * Notes a reservation that the report being applied covers in the row of reported totals for its chunk and space
+     * class, for {@link #replace} to account for. If there is no such row, the chunk's space counters are updated at
+     * once. {@code bytes} were reserved for new segments, and {@code rxBytes} for incoming copies.
      */
     @Override
     public void onDropped(final int em, final int chunk, final int spaceClass, final long bytes, final long rxBytes) {

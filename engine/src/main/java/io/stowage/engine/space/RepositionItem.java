@@ -319,8 +319,9 @@ public final class RepositionItem extends ReservationItem {
     }
 
     /**
-     * Returns whether balance must leave the segment in place because it is the only replica on the node where its
-     * volume is attached. A full or degraded chunk, or freeing space for a drain, overrides this.
+     * Returns whether balance must leave the segment in place because it is its extent's only replica on the node where
+     * the volume is attached. False if its current chunk is degraded or would be too full even without it, or if the
+     * move frees space for a drain.
      */
     private boolean staysLocal() {
         return chunks.node(replace) == localNode
@@ -330,8 +331,8 @@ public final class RepositionItem extends ReservationItem {
     }
 
     /**
-     * Refuses the item for lack of sources. The data counts as lost only if there would be too few even after
-     * unresponsive chunks return.
+     * Refuses the rebuild or move because too few chunks can be read. Reports the data as lost only if the segment
+     * itself is gone, and too few of the extent's other segments are on chunks that are not LOST.
      */
     private void refuseForSources(final int em, final long timestampMs) {
         if (mayStillExist || survivingCount >= neededCount) {
@@ -466,7 +467,10 @@ public final class RepositionItem extends ReservationItem {
         }
     }
 
-    /** Returns the number of source chunks listed in the reply, or 0 if the copy was refused. */
+    /**
+     * Returns the number of possible source chunks that the reply lists for this copy, read or not; 0 if the copy was
+     * refused.
+     */
     int rankedSources() {
         return destination == RowTable.NONE ? 0 : sourceCount;
     }

@@ -92,7 +92,7 @@ abstract class ReservationItem {
         return result == ResultCode.OK;
     }
 
-    /** Ends placement after the command's last item. */
+    /** Closes placement's temporary free-space index. Call it once per command, after the last item. */
     final void end() {
         placement.end();
     }
@@ -105,7 +105,7 @@ abstract class ReservationItem {
         return reason;
     }
 
-    /** Replaces the reason and keeps the result code. */
+    /** Replaces the reason for the item's refusal, and keeps its result code. */
     final void reason(final Reason why) {
         reason = why;
     }

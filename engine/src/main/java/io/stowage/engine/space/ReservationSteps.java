@@ -11,9 +11,9 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.table.RowTable;
 
 /**
- * The steps common to all reservation commands: checking the sender and its space version, and combining the items'
- * results. The command's result is that of the first item not fully granted, or PARTIAL if anything was granted
- * besides.
+ * The steps common to all reservation commands: checking the sender and its space version (report counter), and
+ * combining the items' results. The command's result is OK if everything was granted, PARTIAL if only some of it, or
+ * else the first item's refusal.
  */
 public final class ReservationSteps {
     private final Replies replies;
@@ -42,8 +42,9 @@ public final class ReservationSteps {
     }
 
     /**
-     * Returns whether the sender may reserve: it is a connected extent manager, its space version (report counter) is
-     * current, and no reports are awaited. Otherwise it also sends a refusal.
+     * Returns whether the sender may reserve: it is a connected extent manager, its report counter {@code version} is
+     * not below that of its last space report, and no reports are awaited after a state loss or restore. Otherwise it
+     * also sends a refusal.
      */
     boolean accepts(final CommandContext command, final long version) {
         em = senders.identify(command);
@@ -100,7 +101,10 @@ public final class ReservationSteps {
         Replies.fill(header, command, isPartial ? ResultCode.PARTIAL : result, reason);
     }
 
-    /** Returns the row of the extent manager found by {@link #accepts}. */
+    /**
+     * Returns the row of the extent manager that sent the command last passed to {@link #accepts}, or
+     * {@link RowTable#NONE} if it was not identified.
+     */
     int em() {
         return em;
     }

@@ -48,11 +48,12 @@ public final class Settlement {
     }
 
     /**
-     * Applies a change in reported space to the chunk's space counters.
+     * Applies a change in an extent manager's reported space to the chunk's space counters.
      *
      * @param growth the change in nominal bytes.
      * @param rxGrowth the change in bytes reserved for incoming copies.
-     * @param becameLive the bytes that are no longer just reserved and may now hold data.
+     * @param becameLive the bytes that are no longer just reserved and may now hold data; if thin, they count as used
+     *     until the chunk measures them.
      */
     void settle(final int chunk, final int spaceClass, final long growth, final long rxGrowth, final long becameLive) {
         final int tier = SpaceClass.tier(spaceClass);

@@ -136,8 +136,8 @@ public final class SpaceAccounting {
 
     /**
      * Stores {@code used}, the measured thin bytes, and ages the two generations of unmeasured thin bytes. The older
-     * one is dropped if {@code covered}, meaning that the measurement is recent enough to include it. The newer one is
-     * then always moved into the older, so data that became live after the measurement is never dropped.
+     * one is dropped if {@code covered}, meaning that the measurement is recent enough to include it. In either case,
+     * the newer one is then merged into the older, so data that became live after the measurement is never dropped.
      */
     private void applyThinUsage(
             final int chunk, final int tier, final int priority, final long used, final boolean covered) {
@@ -169,7 +169,10 @@ public final class SpaceAccounting {
                 && space.term(chunk, tier, Term.THIN_NEW_AGING) == 0;
     }
 
-    /** Returns the session that delivered the chunk's latest measurement, or 0 if unknown. */
+    /**
+     * Returns the session of the latest keepalive accepted from the chunk's daemon, or 0 if there was none since
+     * {@link #clearSessions}.
+     */
     public long measurementSession(final int chunk) {
         return space.session(chunk);
     }
@@ -186,15 +189,18 @@ public final class SpaceAccounting {
         }
     }
 
-    /** Returns the total capacity in bytes that the chunk reported for a tier. */
+    /**
+     * Returns the chunk's last accepted capacity in a tier, in bytes, including failed space; 0 if it does not offer
+     * the tier.
+     */
     public long total(final int chunk, final int tier) {
         return space.total(chunk, tier);
     }
 
     /**
      * Returns the bytes reserved on both tiers of the chunk: for new segments, in advance for future extents, and for
-     * incoming copies. Use it for a chunk without reported segments, because it would include reported incoming copies
-     * too.
+     * incoming copies. Incoming copies count even after a space report covers them, so use this only for a chunk
+     * without reported segments.
      */
     public long reserved(final int chunk) {
         long bytes = 0;
@@ -217,8 +223,8 @@ public final class SpaceAccounting {
     }
 
     /**
-     * Caps the thin usage of a tier that the chunk no longer offers at its reported nominal size. The tier is no longer
-     * measured, so only reports can reduce its usage.
+     * Caps the chunk's thin usage in a tier that it no longer offers at the full size of the thin segments that extent
+     * managers report there. The tier is no longer measured, so only their reports can reduce its usage.
      */
     public void cutToReported(final int chunk, final int tier) {
         for (int priority = 0; priority < SpaceClass.PRIORITIES; priority++) {

@@ -191,7 +191,7 @@ public final class SpreadCommands {
 
     /**
      * Forgets an extent manager's report of how many failures its extents survive, and that it has sent a heartbeat.
-     * Used after a restart or removal, when its extents may have changed.
+     * Used when it is removed, or when it or the server restarts, because its extents may have changed.
      */
     public void discard(final int em) {
         dropReport(em);
@@ -199,8 +199,8 @@ public final class SpreadCommands {
     }
 
     /**
-     * Discards each previously connected extent manager's report of how many failures its extents survive. Used after a
-     * server restart, because the extents may have changed meanwhile.
+     * Discards, for each extent manager with a recorded session, its report of how many failures its extents survive
+     * and the record of its heartbeat. Used after a server restart, because the extents may have changed meanwhile.
      */
     public void onRestart() {
         for (int em = 0; em < ems.highWater(); em++) {

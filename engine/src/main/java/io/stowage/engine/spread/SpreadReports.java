@@ -53,7 +53,7 @@ public final class SpreadReports {
 
     /**
      * Returns whether the extent manager is responsive, and its report of how many failures its extents survive is both
-     * younger than {@code MAX_AGE_MS} and based on at least this {@link SafetyVersion}.
+     * younger than {@code MAX_AGE_MS} and based on a {@link SafetyVersion} of at least {@code version}.
      */
     public boolean isCurrentSince(final int em, final long version, final long nowMs) {
         final long ageMs = ageMs(em, nowMs);
@@ -88,8 +88,9 @@ public final class SpreadReports {
     }
 
     /**
-     * Returns the number of extents in a pool's tier according to the spread reports, or 0 unless every extent manager
-     * with data is responsive and has reported recently. A report from before the latest chunk changes still counts.
+     * Returns the number of extents in a pool's tier according to the spread reports. Returns 0 if any extent manager
+     * with data, in any pool, is unresponsive or has not reported within {@code MAX_AGE_MS}. A report from before the
+     * latest chunk changes still counts.
      */
     public long extents(final int pool, final int tier, final long nowMs) {
         for (int em = 0; em < ems.highWater(); em++) {

@@ -75,10 +75,10 @@ public final class SpreadSums {
     }
 
     /**
-     * Returns how many domains can be lost one after another: 0 if a single loss would destroy an extent, or else
-     * {@code byFreeSpace}.
+     * Returns how many failure domains of a level could be lost, with a rebuild after each: 0 if the reports show an
+     * extent that would not survive a single loss, or else {@code byFreeSpace}.
      *
-     * @param byFreeSpace the number of domains that the free space could rebuild.
+     * @param byFreeSpace the number of lost domains whose data would fit in the free space.
      */
     public int losable(final Level level, final int byFreeSpace) {
         return survival(level, 0) > 0 ? 0 : byFreeSpace;

@@ -41,8 +41,8 @@ public final class ChunkLoads {
     }
 
     /**
-     * Returns the full size of the thin segments that are reserved, being copied in, or too new to be certainly
-     * included in the chunk's last usage measurement.
+     * Returns the bytes, as if fully written, of the thin segments on the chunk's tier that are reserved, being copied
+     * in, or so new that its last usage measurement may have missed them.
      */
     public long unmeasured(final int chunk, final int tier) {
         return space.term(chunk, tier, Term.THIN_PENDING)
@@ -51,7 +51,10 @@ public final class ChunkLoads {
                 + space.term(chunk, tier, Term.THIN_NEW_AGING);
     }
 
-    /** Returns the nominal bytes of incoming copies that are running or not yet reported as finished. */
+    /**
+     * Returns the bytes, as if fully written, of the segments whose copy to the chunk's tier was granted but is not yet
+     * reported as finished.
+     */
     public long arriving(final int chunk, final int tier) {
         return space.term(chunk, tier, Term.THICK_RX) + space.term(chunk, tier, Term.THIN_RX);
     }
@@ -74,18 +77,26 @@ public final class ChunkLoads {
         return space.term(chunk, tier, Term.THICK) + space.term(chunk, tier, Term.THIN_NOMINAL);
     }
 
-    /** Returns the unwritten share of the chunk's {@link #reported} bytes. */
+    /**
+     * Returns the unwritten share, in parts per million, of the segments that extent managers have reported on the
+     * chunk's tier. Thick segments count as fully written.
+     */
     public long sparsePpm(final int chunk, final int tier) {
         return sparsePpm(
                 space.term(chunk, tier, Term.THICK) + space.term(chunk, tier, Term.THIN_USED), reported(chunk, tier));
     }
 
-    /** Returns the share of the nominal bytes that is not stored. */
+    /**
+     * Returns the unwritten share of data, {@code 1 - storedBytes / nominalBytes}, in parts per million and at least 0.
+     */
     public static long sparsePpm(final long storedBytes, final long nominalBytes) {
         return storedBytes >= nominalBytes ? 0 : WHOLE_PPM - ppm(storedBytes, nominalBytes);
     }
 
-    /** Converts nominal bytes to stored bytes, given their unwritten share. */
+    /**
+     * Returns the bytes occupied by data whose full size is {@code nominalBytes}, if {@code sparsePpm} parts per
+     * million of it are unwritten.
+     */
     public static long stored(final long nominalBytes, final long sparsePpm) {
         return ConfigTable.share(nominalBytes, WHOLE_PPM - sparsePpm);
     }

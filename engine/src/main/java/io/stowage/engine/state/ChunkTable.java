@@ -181,7 +181,7 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + POOL, pool + 1);
     }
 
-    /** Returns the chunk's port, or 0 if another disk has taken its address. */
+    /** Returns the chunk's port, or 0 if it has no address because a replacement disk has registered there. */
     public int port(final int row) {
         return buffer.getShort(offset(row) + PORT) & 0xFFFF;
     }
@@ -251,7 +251,8 @@ public final class ChunkTable extends RowTable {
     }
 
     /**
-     * Returns when maintenance or a mass failure last postponed declaring the chunk LOST.
+     * Returns the last time at which maintenance or a mass failure restarted the countdown to declaring the
+     * unresponsive chunk LOST.
      *
      * @return log time without Stowage's own pauses, rounded down to a second, or 0 if never.
      */
@@ -263,7 +264,10 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + LOSS_POSTPONED_AT, (int) (value / MS_PER_SECOND));
     }
 
-    /** Returns the log time of the last keepalive, or 0 if there has been none. */
+    /**
+     * Returns the log time at which a keepalive of the chunk was last recorded, even one without its own log entry, or
+     * 0 if never.
+     */
     public long lastKeepAliveMs(final int row) {
         return buffer.getLong(offset(row) + LAST_KEEPALIVE);
     }
@@ -320,8 +324,8 @@ public final class ChunkTable extends RowTable {
     }
 
     /**
-     * Returns the log position of the last logged keepalive, or 0 if none. A valid keepalive cannot echo a higher
-     * position.
+     * Returns the log position of the chunk's last keepalive that has its own log entry, or 0 if none. Keepalives echo
+     * an acknowledged position to date their measurements, so a higher one is invalid.
      */
     public long ackedPosition(final int row) {
         return buffer.getLong(offset(row) + ACKED_POSITION);
@@ -436,7 +440,10 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset, buffer.getInt(offset) + 1);
     }
 
-    /** Undoes {@link #commandAssigned} for a reposition that never started. The count does not go below zero. */
+    /**
+     * Takes back one segment copy that {@link #commandAssigned} added to the chunk's estimated running commands,
+     * because it never started. The count does not go below zero.
+     */
     public void commandCancelled(final int row) {
         final int offset = offset(row) + ASSIGNED;
         buffer.putInt(offset, Math.max(0, buffer.getInt(offset) - 1));
@@ -467,12 +474,18 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + PREVIOUS_ON_NODE, previous + 1);
     }
 
-    /** Returns the number of segments reported on the chunk, including incoming copies. */
+    /**
+     * Returns the number of segments that extent managers have reported on all tiers of the chunk, including incoming
+     * copies.
+     */
     public long segments(final int row) {
         return buffer.getLong(offset(row) + SEGMENTS);
     }
 
-    /** Returns the number of segments reported on one tier, including incoming copies. */
+    /**
+     * Returns the number of segments that extent managers have reported on one tier of the chunk, including incoming
+     * copies.
+     */
     public long segments(final int row, final int tier) {
         final long performanceSegments = onPerformance.getLong(row * Long.BYTES);
         return tier == SpaceClass.PERFORMANCE ? performanceSegments : segments(row) - performanceSegments;

@@ -151,12 +151,18 @@ public final class ClusterTable extends RowTable {
         buffer.putInt(row + DEGRADED_NODES + Integer.BYTES, behindUplinks);
     }
 
-    /** {@return the number of nodes with a degraded network that are not isolated because there are too many} */
+    /**
+     * {@return the number of nodes with a degraded network that the last evaluation did not isolate, because that would
+     * have exceeded the cluster-wide limit on isolated nodes}
+     */
     public int nodesWithDegradedNetwork() {
         return buffer.getInt(row + DEGRADED_NODES);
     }
 
-    /** {@return the number of nodes behind degraded rack uplinks} */
+    /**
+     * {@return the number of nodes with a degraded network that the last evaluation did not isolate, because it
+     * attributed the fault to their rack's uplink}
+     */
     public int nodesBehindUplinks() {
         return buffer.getInt(row + DEGRADED_NODES + Integer.BYTES);
     }
@@ -192,8 +198,8 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * Returns the log time of the last restore, or 0 if there was none. Anything last seen at or before it comes from
-     * the backup.
+     * Returns the log time of the last restore from a backup, or 0 if there was none. A client last seen at or before
+     * this time is known only from the backup.
      */
     public long restoredAtMs() {
         return buffer.getLong(row + RESTORED_AT);
@@ -243,7 +249,7 @@ public final class ClusterTable extends RowTable {
         return buffer.getLong(row + CLUSTER_LOW);
     }
 
-    /** Returns a counter that increases with every topology change. */
+    /** Returns a counter that increases when a node or chunk is added, removed, moved or given a new address. */
     public long topologyVersion() {
         return buffer.getLong(row + TOPOLOGY_VERSION);
     }
@@ -273,7 +279,10 @@ public final class ClusterTable extends RowTable {
         return timestampMs - topologyChangedAtMs() >= config.value(Setting.TOPOLOGY_STABLE_MS);
     }
 
-    /** Returns the topology version that was announced as stable, or 0 if none. */
+    /**
+     * Returns the topology version that was announced to operators and the service manager as stable, or 0 if none. A
+     * tick that finds a recent topology change resets it to 0.
+     */
     public long announcedStableVersion() {
         return buffer.getLong(row + STABLE_VERSION);
     }
@@ -294,7 +303,9 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + PAUSED_MS, pausedMs() + durationMs);
     }
 
-    /** Returns the log time of the last tick, or 0 if there has been none. */
+    /**
+     * Returns the log time of the last tick, the periodic log entry that drives timeouts, or 0 if there has been none.
+     */
     public long lastTickAtMs() {
         return buffer.getLong(row + LAST_TICK_AT);
     }
@@ -349,10 +360,11 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * Returns the 64 bits that draw number {@code i} after a generator state yields, as {@link #draw} would.
+     * Returns one value of a batch of 64-bit random numbers, without advancing the generator. The batch equals
+     * successive results of {@link #draw}.
      *
-     * @param state a result of {@link #drawMany}.
-     * @param i the index of the draw, from 0.
+     * @param state the generator's state before the batch, from {@link #drawMany}.
+     * @param i the index in the batch, from 0.
      */
     public static long random(final long state, final int i) {
         final long own = state + (i + 1) * STEP;
@@ -424,17 +436,23 @@ public final class ClusterTable extends RowTable {
         return buffer.getLong(row + ENABLED_CAPABILITIES);
     }
 
-    /** Replaces the enabled capability bits of extent managers if {@code ofExtentManagers}, or else of chunks. */
+    /**
+     * Replaces the bits of the optional features that are enabled cluster-wide: for extent managers if
+     * {@code ofExtentManagers}, otherwise for chunk daemons.
+     */
     public void enable(final long bits, final boolean ofExtentManagers) {
         buffer.putLong(row + (ofExtentManagers ? EM_CAPABILITIES : ENABLED_CAPABILITIES), bits);
     }
 
-    /** {@return the enabled capability bits of extent managers} */
+    /** {@return the bits of the optional features that are enabled cluster-wide for extent managers} */
     public long enabledEmCapabilities() {
         return buffer.getLong(row + EM_CAPABILITIES);
     }
 
-    /** Returns the capability bits that an operator prevents from being enabled. */
+    /**
+     * Returns the bits of the optional features that an operator has blocked from being enabled: for extent managers if
+     * {@code ofExtentManagers}, otherwise for chunk daemons.
+     */
     public long heldCapabilities(final boolean ofExtentManagers) {
         return buffer.getLong(row + (ofExtentManagers ? HELD_EM_CAPABILITIES : HELD_CAPABILITIES));
     }
@@ -443,13 +461,16 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + (ofExtentManagers ? HELD_EM_CAPABILITIES : HELD_CAPABILITIES), bits);
     }
 
-    /** Adds a finished segment copy's duration to the moving average. */
+    /** Adds a segment copy's time from grant to reported end to the moving average. */
     public void recordRepositionMs(final long ms) {
         final long mean = buffer.getLong(row + REPOSITION_MS);
         buffer.putLong(row + REPOSITION_MS, mean == 0 ? ms * MEAN_OF : mean - mean / MEAN_OF + ms);
     }
 
-    /** {@return the moving average of the durations of segment copies, or 0 if none has ended yet} */
+    /**
+     * {@return the moving average of the milliseconds from the grant of a segment copy to its reported end, successful
+     * or not; 0 if none has been recorded}
+     */
     public long repositionMs() {
         return buffer.getLong(row + REPOSITION_MS) / MEAN_OF;
     }
@@ -487,7 +508,7 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + LICENCE_EXPIRY, expiryMs);
     }
 
-    /** Returns the total raw capacity of the registered chunks. */
+    /** Returns the total raw capacity of the registered chunks, full or empty, which counts against the licence. */
     public long usedRawBytes() {
         return buffer.getLong(row + USED_RAW_BYTES);
     }
@@ -514,7 +535,7 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + ALLOCATED + tier * Long.BYTES, allocated(tier) + delta);
     }
 
-    /** Returns the number of chunks in a state. */
+    /** Returns the number of chunks that are currently in the state {@code count}. A chunk can be in several. */
     public int count(final Count count) {
         return buffer.getInt(row + COUNTS + count.ordinal() * Integer.BYTES);
     }

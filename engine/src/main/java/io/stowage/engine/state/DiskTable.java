@@ -103,8 +103,8 @@ public final class DiskTable extends RowTable {
     }
 
     /**
-     * Returns the priority for emptying a chunk whose health score is 0: 2 if its disk is failing and had recent
-     * errors, 1 if failing, otherwise 0.
+     * Returns the priority for moving all data off the chunk: 2 if its disk is failing and had recent errors, 1 if only
+     * failing, otherwise 0. The caller uses it to rank chunks whose health score is 0.
      */
     public int urgency(final int chunk) {
         if (get(chunk, Field.FAULT) != Ailment.FAILING.value()) {
@@ -115,7 +115,7 @@ public final class DiskTable extends RowTable {
 
     /**
      * Returns how many of {@code chunkCount} chunks may have a lowered health score, or be emptied as failing, at once:
-     * the {@link Setting#DISK_HEALTH_SHARE_PPM} share, and at least 1 unless that is 0.
+     * the share {@link Setting#DISK_HEALTH_SHARE_PPM}, but at least 1. Returns 0 if that setting is 0.
      */
     public static long budget(final ConfigTable config, final int chunkCount) {
         final long ppm = config.value(Setting.DISK_HEALTH_SHARE_PPM);

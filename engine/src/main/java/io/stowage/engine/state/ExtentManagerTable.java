@@ -161,8 +161,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns the total number of copy permits, one per source and one per destination of each copy, that the extent
-     * manager reports needing to rebuild its missing segments.
+     * Returns the total number of copy permits needed to rebuild the extent manager's missing segments, according to
+     * its last heartbeat. Each copy needs one per source and one for its destination.
      */
     public long slotsNeeded(final int row) {
         return buffer.getLong(offset(row) + SLOTS_NEEDED);
@@ -172,7 +172,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + SLOTS_NEEDED, slots);
     }
 
-    /** Returns the time of the extent manager's last command, in log time without Stowage's own pauses. */
+    /**
+     * Returns the time from which the extent manager's session timeout runs, in log time without Stowage's own pauses:
+     * its last accepted command, or the rise to feature level 3 if that was later.
+     */
     public long aliveAtMs(final int row) {
         return buffer.getLong(offset(row) + ALIVE_AT);
     }
@@ -182,8 +185,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns the identifying number of the newest segment copy that expired while the extent manager was unresponsive,
-     * or 0 if none.
+     * Returns the identifying number of the extent manager's newest segment copy that the engine dropped because the
+     * extent manager was unresponsive for too long, or 0 if none.
      */
     public long expiredReposition(final int row) {
         return buffer.getLong(offset(row) + EXPIRED_REPOSITION);
@@ -193,7 +196,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + EXPIRED_REPOSITION, number);
     }
 
-    /** The fields that track an extent manager's participation in moves. */
+    /**
+     * The fields that track the assignment of balance and drain moves to an extent manager, and its last refused drain
+     * move.
+     */
     public enum Mover {
         TAKES_MOVES,
         /** The number of the balance plan whose moves the extent manager is receiving, or last received. */
@@ -210,7 +216,10 @@ public final class ExtentManagerTable extends RowTable {
         IS_WAITING,
         /** When a move off a REMOVING chunk was last refused, in milliseconds without Stowage's own pauses. */
         REFUSED_AT,
-        /** The ID of the draining chunk off which a move was last refused, or 0 if there was none. */
+        /**
+         * The ID of the draining chunk that was the source of the extent manager's last refused drain move, or 0 if
+         * there was none.
+         */
         REFUSED_CHUNK,
         REFUSED_RESULT,
         REFUSED_REASON
@@ -224,7 +233,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + MOVER + field.ordinal() * Long.BYTES, value);
     }
 
-    /** The fields that describe the safety of an extent manager's data, from feature level 4 on. */
+    /**
+     * The fields that track an extent manager's reports of missing segments and of which failures and node stops its
+     * data survives, from feature level 4 on.
+     */
     public enum Safety {
         /** Whether the extent manager reports how many failures its extents survive. */
         REPORTS_SPREAD,
@@ -249,7 +261,10 @@ public final class ExtentManagerTable extends RowTable {
         IS_DEGRADED,
         /** Whether the extent manager's last heartbeat reported rebuilds that can make progress. */
         IS_REBUILDING,
-        /** Whether segments of one of its extents may share a node, regardless of the current MIN_SPREAD. */
+        /**
+         * Whether an extent of this extent manager might already have two segments on one node, even if MIN_SPREAD now
+         * forbids that.
+         */
         MAY_SHARE_NODES
     }
 
@@ -293,8 +308,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns whether the extent manager has yet to report its space after a reset or restore, so that its recorded
-     * usage may be incomplete.
+     * Returns whether a space report from the extent manager is still awaited after a restart from an empty state or a
+     * restore from a backup, so that its recorded usage may be incomplete.
      */
     public boolean lacksSpaceReport(final int row) {
         return owesReport(row) || isOutdated(row);
@@ -324,8 +339,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Returns the extent manager's incarnation (restart counter), or 0 if it has not connected since the cluster
-     * restarted from an empty state.
+     * Returns the incarnation (restart counter) in the extent manager's last accepted command, or 0 if there has been
+     * none since the cluster restarted from an empty state.
      */
     public long incarnation(final int row) {
         return buffer.getLong(offset(row) + INCARNATION);
@@ -347,7 +362,7 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + LAST_VERSION, version);
     }
 
-    /** Returns the log time of the extent manager's last command. */
+    /** Returns the log time of the extent manager's last accepted command. */
     public long lastSeenMs(final int row) {
         return buffer.getLong(offset(row) + LAST_SEEN);
     }
@@ -368,7 +383,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putByte(offset(row) + OWES_REPORT, (byte) (owes ? 1 : 0));
     }
 
-    /** Returns whether the extent manager's latest report comes from a restored backup. */
+    /**
+     * Returns whether a new space report from the extent manager is awaited after a restore: its last one comes from
+     * the backup, or it began its first one during the wait that follows the restore.
+     */
     public boolean isOutdated(final int row) {
         return buffer.getByte(offset(row) + OUTDATED) != 0;
     }

@@ -51,7 +51,10 @@ public final class ExtentWidthTable extends RowTable {
         return Long.SIZE - 1 - Long.numberOfLeadingZeros(fitting | 1L);
     }
 
-    /** Returns a mask with bit w set if the pool's tier has extents of w segments, or 0 if none is known. */
+    /**
+     * Returns a mask with bit w set if extents of w segments are currently reported or newly granted in the pool's
+     * tier, for any extent manager.
+     */
     public long inUse(final int pool, final int tier) {
         return inUse[pool * SpaceClass.TIERS + tier];
     }
@@ -98,22 +101,25 @@ public final class ExtentWidthTable extends RowTable {
     }
 
     /**
-     * Returns a mask with bit w set if extents of w segments were granted since the last space report, under the newest
-     * value of the extent manager's report counter.
+     * Returns a mask with bit w set for granted extents of w segments that no space report covers yet. Includes only
+     * grants under {@link #version}, the highest report counter among the row's grants.
      */
     public long newest(final int row) {
         return buffer.getLong(offset(row) + NEWEST);
     }
 
     /**
-     * Returns a mask with bit w set if extents of w segments were granted since the last space report, under older
-     * values of the extent manager's report counter.
+     * Returns a mask with bit w set for granted extents of w segments that no space report covers yet. Includes only
+     * grants under a report counter lower than {@link #version}, the highest among the row's grants.
      */
     public long before(final int row) {
         return buffer.getLong(offset(row) + BEFORE);
     }
 
-    /** Returns the newest space version (the extent manager's report counter) under which an extent was granted. */
+    /**
+     * Returns the highest space version (report counter) under which the row's extent manager was granted an extent in
+     * the row's pool and tier, or 0 if none is recorded.
+     */
     public long version(final int row) {
         return buffer.getLong(offset(row) + VERSION);
     }

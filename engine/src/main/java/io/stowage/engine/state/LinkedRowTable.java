@@ -30,8 +30,9 @@ public abstract class LinkedRowTable extends RowTable {
     }
 
     /**
-     * Inserts {@code row} before {@code first}, the current head of a list, or {@link #NONE} if it is empty. The caller
-     * must store the new head.
+     * Makes {@code row} the head of a list. The caller must store the new head.
+     *
+     * @param first the list's current head, or {@link #NONE} if it is empty.
      */
     public final void link(final int row, final int first) {
         links.link(row, first);

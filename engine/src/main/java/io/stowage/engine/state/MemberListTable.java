@@ -26,7 +26,7 @@ public final class MemberListTable extends RowTable {
         super(memory, "members", STRIDE, Limits.MAX_MEMBERS);
     }
 
-    /** Returns the list's generation, or 0 if there is no list. */
+    /** Returns the generation (version number) of the list of the cluster's servers, or 0 if no list has been set. */
     public long generation() {
         return count() == 0 ? 0 : buffer.getLong(offset(0) + GENERATION);
     }

@@ -144,8 +144,8 @@ public final class Names {
     }
 
     /**
-     * Returns the index, relative to {@code offset}, after a name's last non-space character or, if there are only
-     * spaces, after those.
+     * Returns the byte index, relative to {@code offset}, just after a name's last non-space character. For a name of
+     * only spaces, returns its length in bytes.
      */
     private static int end(final DirectBuffer buffer, final int offset) {
         int end = skipBlanks(buffer, offset, 0);

@@ -169,14 +169,17 @@ public final class NodeHealthTable extends RowTable {
                         && (nodes.rack(from) == nodes.rack(to) || !(isBehindUplink(from) || isBehindUplink(to))));
     }
 
-    /** Returns the number of consecutive periods in which the node's network was rated bad. */
+    /**
+     * Returns the number of consecutive evaluation periods, up to the node's latest, in which too many of its probing
+     * peers reported a degraded path to it, or it reported its own link as degraded.
+     */
     public int badPeriods(final int node) {
         return unsignedShort(node, BAD);
     }
 
     /**
-     * Returns the number of consecutive periods in which almost no peer reported a bad network path to the node, and it
-     * did not report its own link.
+     * Returns the number of consecutive evaluation periods, up to the node's latest, in which almost no peer reported a
+     * degraded path to it, and it did not report its own link as degraded.
      */
     public int goodPeriods(final int node) {
         return unsignedShort(node, GOOD);
@@ -190,7 +193,7 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** Returns how many times the node has been isolated for a degraded network. */
+    /** Returns how many times the node has been isolated for a degraded network since it was registered. */
     public int isolations(final int node) {
         return unsignedShort(node, ISOLATIONS);
     }

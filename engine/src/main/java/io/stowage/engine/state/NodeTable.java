@@ -193,7 +193,7 @@ public final class NodeTable extends RowTable {
         buffer.putInt(offset(row) + CHUNKS, chunks(row) + delta);
     }
 
-    /** Returns the head of the node's linked list in the chunk table, or {@link #NONE}. */
+    /** Returns the chunk table row that heads the linked list of the node's chunks, or {@link #NONE}. */
     public int firstChunk(final int row) {
         return buffer.getInt(offset(row) + FIRST_CHUNK) - 1;
     }
@@ -222,7 +222,7 @@ public final class NodeTable extends RowTable {
     }
 
     /**
-     * Sets the node's maintenance flag and deadline, without isolating its chunks.
+     * Sets the node's maintenance flag and deadline. The caller must update the isolation of its chunks.
      *
      * @param untilMs the deadline in log time, or 0 for none.
      */

@@ -110,8 +110,8 @@ public final class OpenReportTable extends RowTable {
     }
 
     /**
-     * Returns the extent manager's place in the queue for buffer space for incoming space reports. Lower is earlier,
-     * and 0 means not queued.
+     * Returns the log position at which the extent manager joined the queue for buffer space for incoming space
+     * reports, or 0 if it is not queued. A lower position has priority.
      */
     public long queuePosition(final int em) {
         return buffer.getLong(offset(em) + QUEUE_POSITION);

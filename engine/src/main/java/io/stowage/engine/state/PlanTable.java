@@ -24,7 +24,8 @@ public final class PlanTable extends RowTable {
     private static final int[] ROW_LENGTHS = {0, 0, CORRECTIONS, STRIDE};
 
     /**
-     * The per-chunk, per-tier fields that adjust a rebalancing plan, whose targets are computed from byte totals alone.
+     * The per-chunk, per-tier fields that adjust a rebalancing plan: an accepted deviation from the computed target,
+     * whether the chunk sends or receives, and whether it frees space for a drain.
      */
     public enum Correction {
         /**
@@ -33,7 +34,9 @@ public final class PlanTable extends RowTable {
         OFFSET,
         /** 1 if the chunk sends data during the current rebalancing, -1 if it receives data, or 0 if undecided. */
         DIRECTION,
-        /** Whether moves off the chunk free space for a drain. */
+        /**
+         * Whether the latest plan moves data off this chunk to free space for the segments of other, draining chunks.
+         */
         FREES_SPACE
     }
 
@@ -118,8 +121,8 @@ public final class PlanTable extends RowTable {
     }
 
     /**
-     * Returns the size, as if fully written, of the segments whose move off the chunk's tier was granted but is not yet
-     * reported as finished.
+     * Returns the bytes, as if fully written, of the segments whose move off the chunk's tier was granted and has
+     * neither been reported as finished nor expired.
      */
     public long leaving(final int chunk, final int tier) {
         return get(chunk, tier, OfTier.LEAVING) + get(chunk, tier, OfTier.LEAVING_AGED);

@@ -36,8 +36,8 @@ public final class PoolTable extends RowTable {
     private static final int[] ROW_LENGTHS = {RUNS, RUNS, FEEDBACK, ELEVATE_CORRECTION + Long.BYTES};
 
     /**
-     * The modes that control how a pool's data moves within and between tiers. Each stores its current value (its
-     * step), and the time of its last change without Stowage's own pauses.
+     * The kinds of mode that control how a pool's data moves within and between tiers. For each, the pool stores the
+     * current value, called its step, and when that last changed, in log time without Stowage's own pauses.
      */
     public enum Mode {
         /** The mode that orders moves within the CAPACITY tier, as a {@code MigrateStrategy} value. */
@@ -48,7 +48,10 @@ public final class PoolTable extends RowTable {
         /** Whether data may move up to the PERFORMANCE tier, encoded like {@link SteeringTable.Field#ELEVATE}. */
         ELEVATE;
 
-        /** Returns the mode that determines the order of moves within a tier. */
+        /**
+         * Returns the constant for the tier's migration mode, which determines whether locality, topology or balance
+         * moves take priority there.
+         */
         public static Mode migrate(final int tier) {
             return tier == SpaceClass.CAPACITY ? MIGRATE_CAPACITY : MIGRATE_PERFORMANCE;
         }
@@ -95,9 +98,7 @@ public final class PoolTable extends RowTable {
         MAY_LOWER_SPREAD
     }
 
-    /**
-     * The fields that track a tier's current run: one period of rebalancing, from its start until the chunks are even.
-     */
+    /** The fields that track the progress of the current rebalancing of a pool's tier, which may span many plans. */
     public enum Run {
         IS_RUNNING,
         /**
@@ -195,8 +196,8 @@ public final class PoolTable extends RowTable {
     }
 
     /**
-     * Returns the most segments per extent granted at feature levels 1 and 2, not counting temporary replicas, or 0 if
-     * none.
+     * Returns the most segments per extent granted in the pool's tier while the cluster was at feature level 1 or 2,
+     * not counting temporary replicas, or 0 if none.
      */
     public int width(final int row, final int tier) {
         return buffer.getShort(offset(row) + WIDTH + tier * Integer.BYTES);
@@ -207,8 +208,8 @@ public final class PoolTable extends RowTable {
     }
 
     /**
-     * Returns the fewest segments per extent, above 1, granted in the pool's tier at feature level 2. If none is
-     * stored, returns the most segments per extent granted there, which may be 0.
+     * Returns the fewest segments per extent granted in the pool's tier while the cluster was at feature level 2,
+     * ignoring single-segment extents. If no minimum is stored, returns the maximum, {@link #width(int, int)}.
      */
     public int narrowest(final int row, final int tier) {
         final int narrowest = buffer.getShort(offset(row) + WIDTH + tier * Integer.BYTES + NARROWEST);
@@ -262,8 +263,9 @@ public final class PoolTable extends RowTable {
     }
 
     /**
-     * Returns the bytes to subtract from the PERFORMANCE tier's free space below {@code ELEVATE_LOAD_PPM}, because they
-     * are on lost or draining chunks or otherwise unusable. Updated on each tick.
+     * Returns the bytes to subtract from what the pool's PERFORMANCE tier can take within {@code ELEVATE_LOAD_PPM}, to
+     * exclude lost and draining chunks and unusable capacity. May be negative if those chunks are fuller than that
+     * limit. Updated on each tick.
      */
     public long elevateCorrection(final int row) {
         return buffer.getLong(offset(row) + ELEVATE_CORRECTION);

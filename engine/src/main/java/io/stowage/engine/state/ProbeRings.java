@@ -90,8 +90,8 @@ public final class ProbeRings {
     }
 
     /**
-     * Returns the row of the node that {@code node} probes in one ring (a pseudo-random ordering of all nodes), or
-     * {@link RowTable#NONE} if there is none or an earlier ring has the same peer.
+     * Returns the row of the node that {@code node} probes in one ring, a pseudo-random ordering of the nodes with
+     * chunks, or {@link RowTable#NONE} if there is none or an earlier ring has the same peer.
      *
      * @param number the ring, from 0 to {@link NodeHealthTable#PEERS} - 1.
      */

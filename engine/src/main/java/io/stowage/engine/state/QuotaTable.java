@@ -137,7 +137,9 @@ public final class QuotaTable extends LinkedRowTable {
         }
     }
 
-    /** Passes every limit on concurrent moves between tiers to the visitor, grouped by extent manager. */
+    /**
+     * Passes each extent manager's quotas, its shares of the limits on concurrent moves between tiers, to the visitor.
+     */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final QuotaVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             for (int row = ems.isUsed(em) ? ems.firstQuota(em) : NONE; row != NONE; row = next(row)) {
@@ -155,19 +157,25 @@ public final class QuotaTable extends LinkedRowTable {
         return buffer.getInt(offset(row) + KIND);
     }
 
-    /** Returns the chunk's row, or {@link #NONE} for a cluster-wide quota. */
+    /**
+     * Returns the row of the chunk whose concurrent moves between tiers this quota limits, or {@link #NONE} for a
+     * cluster-wide quota.
+     */
     public int chunk(final int row) {
         return buffer.getInt(offset(row) + CHUNK) - 1;
     }
 
-    /** Returns the sequence number of the last change to the quota's allowed number of commands. */
+    /**
+     * Returns the sequence number of the engine's last change to the quota's concurrency limit, which the extent
+     * manager echoes to acknowledge it. A reduction by the extent manager itself gets no number.
+     */
     public long change(final int row) {
         return buffer.getLong(offset(row) + CHANGE);
     }
 
     /**
-     * Returns the most commands that the extent manager can be running under this quota, given that it may not have
-     * received a lowered limit yet.
+     * Returns an upper bound on the moves between tiers that the extent manager is running under this quota. After its
+     * limit is lowered, the bound falls only once it has acknowledged that and the excess moves have ended.
      */
     public int bound(final int row) {
         return unsignedShort(row, BOUND);
@@ -191,19 +199,22 @@ public final class QuotaTable extends LinkedRowTable {
     }
 
     /**
-     * Lowers the extent manager's limit on concurrent commands to {@code commands}, after it gave up the rest itself.
-     * It need not be notified, so the change number stays the same.
+     * Lowers the quota's concurrency limit to {@code commands}, because the extent manager's heartbeat shows that it
+     * has released the rest. It need not be notified, so the change number stays the same.
      */
     public void lowerAllowance(final int row, final int commands) {
         unsignedShort(row, ALLOWANCE, commands);
     }
 
-    /** Returns the number of commands running under this quota, as of the extent manager's last heartbeat. */
+    /**
+     * Returns the number of moves between tiers that the extent manager last reported as running under this quota.
+     * Below feature level 4, raising its limit from 0 resets this to 0.
+     */
     public int runs(final int row) {
         return unsignedShort(row, RUNS);
     }
 
-    /** Returns the number of commands waiting for quota, as of the extent manager's last heartbeat. */
+    /** Returns the number of moves between tiers that the extent manager last reported as waiting for this quota. */
     public int waits(final int row) {
         return unsignedShort(row, WAITS);
     }

@@ -27,8 +27,8 @@ public final class RestoreWait {
     }
 
     /**
-     * Starts the timed wait for space reports after a restore, if it is pending. Called when an extent manager connects
-     * or requests space.
+     * Starts the timeout of the wait for space reports, if this is the first call since a restore. Called when an
+     * extent manager connects or requests space.
      */
     public void onContact(final long nowMs) {
         if (cluster.restoreWait() == NOT_STARTED) {
@@ -37,7 +37,8 @@ public final class RestoreWait {
     }
 
     /**
-     * Returns whether the wait for space reports after a restore is pending or running, even if no report is missing.
+     * Returns whether a backup was restored and the wait for space reports has not timed out yet, even if its timer has
+     * not started or all reports have arrived.
      */
     public boolean isOpen(final long nowMs) {
         final long start = cluster.restoreWait();
@@ -46,8 +47,8 @@ public final class RestoreWait {
     }
 
     /**
-     * Returns how many extent managers must still report after a restore before reservations resume; 0 if there was no
-     * restore or the wait has timed out.
+     * Returns the number of extent managers whose space reports are still awaited after a restore, which blocks
+     * reservations. Returns 0 if there was no restore or the wait has timed out.
      */
     public int awaited(final long nowMs) {
         if (!isOpen(nowMs)) {

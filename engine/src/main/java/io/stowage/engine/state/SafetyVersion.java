@@ -56,8 +56,9 @@ public final class SafetyVersion {
     }
 
     /**
-     * Invalidates only the extent managers' answers to whether nodes can be stopped safely. Call it when a chunk
-     * restarts or enters maintenance: it is still reachable, but a stop cannot rely on it.
+     * Increments the change counter and invalidates the extent managers' answers to whether nodes can be stopped
+     * safely. Their counts of survivable failures stay valid. Called, for example, when a chunk restarts or enters
+     * maintenance: it is still reachable, but a stop cannot rely on it.
      */
     public void outdateChecks() {
         if (isOn()) {
@@ -92,8 +93,9 @@ public final class SafetyVersion {
     }
 
     /**
-     * Flags every extent manager with data as possibly having two segments of an extent on one node, so that stop
-     * checks do not rely on MIN_SPREAD. Does not affect placement, and does nothing below feature level 4.
+     * Records that the existing data of every extent manager might have two segments of an extent on one node, so that
+     * checks of whether nodes can be stopped do not assume otherwise. Does not affect placement, and does nothing below
+     * feature level 4.
      */
     public void allowSharedNodes() {
         for (int em = 0; isOn() && em < ems.highWater(); em++) {
@@ -103,7 +105,7 @@ public final class SafetyVersion {
         }
     }
 
-    /** {@return whether the version has risen since the last call} */
+    /** {@return whether the counter of cluster changes that affect data safety has increased since the last call} */
     public boolean takeRise() {
         final boolean result = hasRisen;
         hasRisen = false;

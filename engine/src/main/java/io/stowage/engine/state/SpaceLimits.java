@@ -124,8 +124,8 @@ public final class SpaceLimits {
     }
 
     /**
-     * Returns the bytes that fit under all limits and the high-water mark, for any space class and purpose. Negative if
-     * a limit is already exceeded.
+     * Returns the additional bytes that fit on the chunk's tier under the strictest of all its limits, including the
+     * high-water mark, and thus for every kind of segment. Negative if a limit is already exceeded.
      */
     public long slack(final int chunk, final int tier) {
         final int offset = offset(chunk, tier);
@@ -151,14 +151,17 @@ public final class SpaceLimits {
     }
 
     /**
-     * Returns the most bytes that may be allocated in total on the chunk's tier: its capacity minus a reserve. If
-     * {@code protects}, the reserve for rebuilds and temporary replicas applies, otherwise that for new data.
+     * Returns the most bytes that may be allocated in total on the chunk's tier: its capacity minus the share that must
+     * stay free.
+     *
+     * @param protects true for the limit on rebuilds and temporary replicas, false for the normally lower one on new
+     *     data.
      */
     public long limit(final int chunk, final int tier, final boolean protects) {
         return buffer.getLong(offset(chunk, tier) + (protects ? PROTECTING : NEW));
     }
 
-    /** Returns the bytes that prioritized data may use on the chunk's PERFORMANCE tier. */
+    /** Returns the most bytes that prioritized (pinned) data may use in total on the chunk's PERFORMANCE tier. */
     public long prioritizedLimit(final int chunk) {
         return buffer.getLong(offset(chunk, SpaceClass.PERFORMANCE) + PRIORITIZED);
     }
@@ -168,12 +171,18 @@ public final class SpaceLimits {
         return buffer.getLong(offset(chunk, tier) + HIGH_WATER);
     }
 
-    /** Returns whether the chunk stays at or below the high-water mark with {@code bytes} more. */
+    /**
+     * Returns whether the allocated space of the chunk's tier, plus {@code bytes}, would be at most the high-water
+     * mark, above which placement uses it only as a last resort.
+     */
     public boolean staysBelowHighWater(final int chunk, final int tier, final long bytes) {
         return space.allocated(chunk, tier) + bytes <= highWater(chunk, tier);
     }
 
-    /** Returns the oversubscription limit: the maximum of {@link #nominal}, in bytes. */
+    /**
+     * Returns the oversubscription limit of the chunk's tier, in bytes. New thin segments must not raise the fully
+     * written size of all its segments above it.
+     */
     public long nominalLimit(final int chunk, final int tier) {
         return buffer.getLong(offset(chunk, tier) + OVERSUBSCRIPTION);
     }

@@ -190,7 +190,10 @@ public final class SpaceRowTable extends LinkedRowTable {
         derivePrefetched(row, 1);
     }
 
-    /** Returns the total bytes that an extent manager has reserved in advance for future extents. */
+    /**
+     * Returns the total bytes that an extent manager has reserved in advance for future extents, according to its last
+     * full space report.
+     */
     public long prefetchedBytesOf(final int em) {
         return prefetchedBytesByEm[em];
     }

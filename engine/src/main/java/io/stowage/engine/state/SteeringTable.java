@@ -50,8 +50,9 @@ public final class SteeringTable extends RowTable {
         /** A counter that increases when any pool's data movement modes change. */
         MODES_VERSION,
         /**
-         * One more than the number of extents that may still move up to the PERFORMANCE tiers of all pools, or 0 if no
-         * pool has that tier.
+         * One plus the estimated number of further extents that fit into the PERFORMANCE tiers within ELEVATE_LOAD_PPM,
+         * summed over the pools that allow moves up. It caps the concurrent moves up. 0 means no cap, because no pool
+         * has that tier.
          */
         ELEVATE_BOUND
     }

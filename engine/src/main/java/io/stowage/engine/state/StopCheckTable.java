@@ -41,7 +41,10 @@ public final class StopCheckTable extends RowTable {
         VALID_FROM,
         /** Whether the check keeps its nodes in maintenance. */
         IS_HOLDING,
-        /** Whether the owner received the answer YES (safe to stop) while the check kept the nodes in maintenance. */
+        /**
+         * Whether the operator that holds the stop lock has been answered YES (safe to stop) since the lock put its
+         * nodes into maintenance. Cleared when that maintenance ends.
+         */
         IS_CONFIRMED
     }
 

@@ -60,8 +60,9 @@ public final class StopNodeTable extends RowTable {
     }
 
     /**
-     * Returns, for a node that the stop lock keeps in maintenance, the log time at which its independently set
-     * maintenance ends: 0 if that has no deadline, or {@link #NO_MAINTENANCE} if there is none.
+     * Returns the log time at which the node's maintenance would end without the stop lock, which keeps nodes in
+     * maintenance while an operator takes them down. 0 means no deadline, and {@link #NO_MAINTENANCE} that it is in
+     * maintenance only because of the lock. Valid only while the lock holds the node.
      */
     public long ownMaintenanceUntilMs(final int node) {
         return buffer.getLong(offset(node) + OWN_MAINTENANCE);

@@ -144,10 +144,10 @@ public final class Tables implements AutoCloseable {
     }
 
     /**
-     * Compacts tables with larger limits and copies their contents into these. Partly received reports are dropped, and
-     * their senders start again.
+     * Replaces the contents of these tables with those of {@code other}, which has larger size limits. Partly received
+     * reports are dropped, and their senders start again.
      *
-     * @param other the source, which is compacted in place.
+     * @param other the source, which is first compacted in place.
      * @throws TooManyRowsException if the state does not fit; it lists all limits that are too low.
      */
     public void loadCompacted(final Tables other) {

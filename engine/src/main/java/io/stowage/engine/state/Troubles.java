@@ -128,8 +128,9 @@ public final class Troubles {
     }
 
     /**
-     * Returns the entry to evict: the oldest minor fault, or else the oldest. One unresponsive chunk gives every extent
-     * manager stale segments, which must not displace more serious faults.
+     * Returns the index of the fault to evict: the least recently reported one, taking minor kinds first. One
+     * unresponsive chunk makes every extent manager report stale segments, a minor fault that must not displace serious
+     * ones.
      */
     private int oldest() {
         int oldest = 0;

@@ -208,7 +208,7 @@ public final class StopCommands {
 
     /**
      * Ends the maintenance that the stop lock set, because stopping the nodes was not confirmed as safe. The owner
-     * keeps the lock just long enough to retry.
+     * keeps the lock for at most {@code ANSWER_TIMEOUT_MS} more, so that it can retry.
      */
     private void abandonHold(final CommandContext command) {
         maintenance.undo(command);
@@ -219,8 +219,8 @@ public final class StopCommands {
     }
 
     /**
-     * Ends expired stop checks, and the stop lock's maintenance if the stop was not confirmed as safe in time. It must
-     * run before the tick ends any maintenance.
+     * Ends expired stop checks and an expired stop lock. Also ends the maintenance that the lock set, if stopping its
+     * nodes was not confirmed as safe in time. It must run before the tick expires any node's maintenance.
      */
     public void onTick(final CommandContext command) {
         final long nowMs = command.timestampMs();
@@ -287,8 +287,8 @@ public final class StopCommands {
     }
 
     /**
-     * Removes all nodes from stop check number {@code check}, without freeing it, and prompts extent managers to report
-     * again. For the stop lock, also ends the maintenance that it set.
+     * Removes all nodes from stop check number {@code check}, which keeps its owner, and prompts extent managers to
+     * report again which failures their data survives. For the stop lock, also ends the maintenance that it set.
      */
     private void clear(final CommandContext command, final int check) {
         if (check == LOCK) {

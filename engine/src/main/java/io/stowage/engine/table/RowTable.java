@@ -147,7 +147,7 @@ public abstract class RowTable {
     }
 
     /**
-     * Returns the number of rows in a saved table of {@code length} bytes.
+     * Returns the number of rows, used or free, in a saved table of {@code length} bytes.
      *
      * @param level the feature level at which it was saved.
      */

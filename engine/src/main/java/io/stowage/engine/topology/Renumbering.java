@@ -13,8 +13,8 @@ import java.util.function.IntConsumer;
 
 /**
  * Recognizes a node whose IP address has changed, so that it keeps its ID, location and chunks (feature level 3 and
- * later). This requires that one of its chunks registers it under its current or former name. A different name means
- * that the disk was moved to another machine.
+ * later). One of its chunks must register the new address with the node's current name, or the one before a rename. A
+ * different name means that the disk was moved to another machine.
  */
 public final class Renumbering {
     private final ClusterTable cluster;
@@ -40,10 +40,10 @@ public final class Renumbering {
 
     /**
      * Gives the sending chunk's node this IP address, if the node name in {@code names} shows that it is the same
-     * machine. Another node that has the address gets the old one.
+     * machine. If another node has the address, the two swap addresses.
      *
-     * @return true if the address was changed or needs no change; false if the change must wait, because chunks at the
-     *     old or new address have not timed out yet.
+     * @return false if the change must wait, because chunks at the old or new address have not timed out yet; otherwise
+     *     true, even if nothing changed.
      */
     boolean updateAddress(
             final CommandContext command, final LocationNames names, final long ipHigh, final long ipLow) {
@@ -78,8 +78,8 @@ public final class Renumbering {
     }
 
     /**
-     * Returns whether the node has a responsive chunk that was last seen after {@code chunk} timed out. If so, the node
-     * has kept its address, and the disk has moved to another machine with the same name.
+     * Returns whether another chunk of the node is responsive and was seen after {@code chunk} timed out. If so, the
+     * node has kept its address, and the disk of {@code chunk} has moved to another machine with the same name.
      */
     private boolean hasOutlivedChunk(final int node, final int chunk) {
         final long timedOutAtMs = chunks.aliveAtMs(chunk) + config.value(Setting.CHUNK_SESSION_TIMEOUT_MS);

@@ -76,25 +76,26 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /**
-     * Returns the ID of the leader in the newest term that this member knows, or {@link #NO_LEADER} before the first.
+     * Returns the member ID of the last known leader, which may be outdated during an election or replay, or
+     * {@link #NO_LEADER} if none is known.
      */
     public int leaderMember() {
         return assembly.leaderMember();
     }
 
-    /** Returns the position of the last applied entry, in journal bytes as on a standalone server. */
+    /** Returns the end position of the last applied entry, in journal bytes as on a standalone server. */
     public long position() {
         return assembly.memberProgress().position();
     }
 
-    /** Returns the total number of entries applied to the state. */
+    /** Returns the number of entries ever applied to the state, including those before the loaded snapshot. */
     public long commands() {
         return assembly.memberProgress().commands();
     }
 
     /**
      * Returns the commit position of Aeron Cluster's log in bytes, which is not comparable to {@link #position()}. It
-     * is 0 while this member has left the cluster to transfer leadership.
+     * is 0 while this member is out of the cluster, as before it joins or during a leadership transfer.
      */
     public long commitPosition() {
         return assembly.commitPosition();

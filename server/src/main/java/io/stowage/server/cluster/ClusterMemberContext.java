@@ -89,7 +89,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return Objects.requireNonNull(members, "members are not set");
     }
 
-    /** Sets this member's ID in the member list. */
+    /** Sets this member's ID, which must occur in the member list. */
     public ClusterMemberContext memberId(final int value) {
         requireNotConcluded();
         memberId = value;
@@ -189,7 +189,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return rulesHash;
     }
 
-    /** {@return whether chunks may connect to the member by datagrams} */
+    /** {@return whether the configuration enables the datagram listener for chunks} */
     public boolean takesDatagrams() {
         return !config().text(Key.SERVER_DATAGRAM_PORT).strip().equalsIgnoreCase("none");
     }

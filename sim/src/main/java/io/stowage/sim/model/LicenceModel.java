@@ -24,8 +24,8 @@ public final class LicenceModel {
     }
 
     /**
-     * Counts a registered chunk's raw capacity against the licence, without checking the limit. A larger earlier value
-     * is kept.
+     * Counts a registered chunk's raw capacity against the licence, without checking the limit. If more is already
+     * counted for this chunk, that amount stays.
      *
      * @param bytes the raw capacity in the registration, or 0 if not yet known.
      */
@@ -39,9 +39,9 @@ public final class LicenceModel {
     }
 
     /**
-     * Returns whether the licence allows the raw capacity {@code bytes} that a chunk reports. True if the chunk has not
-     * grown, or if the total stays within the limit, in which case the increase is recorded. If false, none of the
-     * increase may be used.
+     * Returns whether the licence allows the raw capacity {@code bytes} that a chunk reports. True if at least that
+     * much is already counted for the chunk, or if the cluster's total would stay within the limit, in which case the
+     * increase is recorded. If false, none of the increase may be used.
      */
     public boolean covers(final int chunk, final long bytes) {
         final long known = rawBytes.getOrDefault(chunk, 0L);

@@ -19,8 +19,8 @@ public final class WidthModel {
     private record Key(int em, int pool, Tier tier) {}
 
     /**
-     * The extent widths (segments per extent) that remained after the last space report, and those granted since, keyed
-     * by the report version that their request carried.
+     * The extent widths (segments per extent) of one extent manager in one tier of a pool: those that remained after
+     * its last space report, and those of grants that no report has covered yet.
      */
     private static final class KnownWidths {
         private final Set<Integer> reported = new TreeSet<>();

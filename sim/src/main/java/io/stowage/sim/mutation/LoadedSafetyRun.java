@@ -4,8 +4,9 @@ import io.stowage.sim.simulation.SafetySimulation;
 import java.util.function.BiFunction;
 
 /**
- * Runs a {@link SafetySimulation} for a seed and a step count, capped at its default, and returns its first violation
- * or an empty string. Like {@link LoadedRun}, it can be called from another class loader.
+ * Runs a {@link SafetySimulation} for a seed and a step count, and returns its first violation or an empty string. The
+ * step count is capped at {@link SafetySimulation#STEPS}. Like {@link LoadedRun}, it can be called from another class
+ * loader.
  */
 public final class LoadedSafetyRun implements BiFunction<Long, Integer, String> {
     public LoadedSafetyRun() {}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tests the simulator by mutation: it must detect each injected fault within a given number of seeds.
  *
- * <p>A seed counts only if it passes without the fault. Not thread-safe.
+ * <p>A seed that detects a fault must pass without the fault, or the check throws. Not thread-safe.
  */
 public final class MutationCheck {
     private final int seeds;

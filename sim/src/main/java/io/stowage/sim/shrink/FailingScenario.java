@@ -60,7 +60,12 @@ record FailingScenario(List<String> lines, String note) {
         return "the scenario does not fail by itself: the law is broken only beside the model";
     }
 
-    /** Returns the scenario lines that assert how a correct engine behaves after the last command. */
+    /**
+     * Returns the scenario lines that assert how a correct engine behaves after a failing log's last command.
+     *
+     * @param reply the faulty engine's reply to that command.
+     * @param hashBefore its state hash before that command.
+     */
     private static List<ObjectNode> expectation(
             final LogCheck.Outcome outcome, final JsonNode reply, final long hashBefore) {
         final JsonNodeFactory json = JsonNodeFactory.instance;

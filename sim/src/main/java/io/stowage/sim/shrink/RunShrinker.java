@@ -54,8 +54,9 @@ final class RunShrinker {
     }
 
     /**
-     * Halves the number of steps while the simulation still violates the same invariant and the search budget lasts.
-     * Returns whether it got shorter. This helps only if the failure shows at the end of the simulation.
+     * Repeatedly halves the number of steps, and keeps each shorter run that violates the same invariant, while the
+     * search budget lasts. Returns whether one was kept. This helps only if the failure shows at the end of the
+     * simulation.
      */
     private boolean tryFewerSteps() {
         boolean improved = false;

@@ -112,16 +112,16 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
     }
 
     /**
-     * Returns whether calls have thrown at least {@code times} times, over at least {@code durationNs}, since
-     * {@link #failAlways} was last called.
+     * Returns whether, since {@link #failAlways} was last called, at least {@code times} calls have thrown an injected
+     * exception, and the latest injected fault came at least {@code durationNs} after the first of them.
      */
     boolean keepsFailing(final int times, final long durationNs) {
         return failures >= times && failedAtNs - firstFailureNs >= durationNs;
     }
 
     /**
-     * Returns whether a fault was injected into any call in the last two seconds, so that the {@code ExtentKeeper} may
-     * not yet know if a save that threw was stored.
+     * Returns whether an exception, failure or hang was injected into any call in the last two seconds. If so, the
+     * {@code ExtentKeeper} may not yet know whether a failed save of an extent took effect.
      */
     boolean mayBeInDoubt() {
         return hasFailedSince(world.nowNs() - RETRY_NS);

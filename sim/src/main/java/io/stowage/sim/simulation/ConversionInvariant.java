@@ -147,9 +147,10 @@ final class ConversionInvariant {
     }
 
     /**
-     * Returns whether the extent manager reports an obstacle for any extent: a refused pin to the performance tier if
-     * {@code policy} is pinned, and otherwise a policy that is not applied. That can happen even with free space, if
-     * the only permitted layout would span fewer failure domains.
+     * Returns whether the extent manager reports that it cannot apply a policy to some extent, not necessarily one with
+     * this {@code policy}. If {@code policy} pins to the performance tier, only refused pins count; otherwise only the
+     * health finding {@code POLICY_NOT_APPLIED}. That can occur even with free space, if the only permitted layout
+     * would span fewer failure domains.
      */
     private boolean reportsObstacle(final ExtentApplication em, final ExtentPolicy policy) {
         return policy.isPinned()

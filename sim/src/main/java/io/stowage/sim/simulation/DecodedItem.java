@@ -16,7 +16,7 @@ import java.util.Map;
  * rebuild.
  *
  * @param anywhere the tier, provisioning and priority, with chunk 0.
- * @param protects whether the segment restores or preserves redundancy.
+ * @param protects whether it is for a temporary replica, a rebuild, or a move off a draining chunk.
  * @param isRx whether it is the destination of a copy.
  * @param formerPlace the chunk that lost the segment and may take it back as a last resort, or 0.
  */
@@ -143,7 +143,10 @@ record DecodedItem(
                 existing);
     }
 
-    /** Returns the extent's number of segments once the requested ones are added. */
+    /**
+     * Returns the number of segments that the extent would have after the grant: the existing ones, except one being
+     * replaced, plus the requested ones.
+     */
     int resultingWidth() {
         return existing.size() + segments;
     }

@@ -73,8 +73,8 @@ final class DiskHealthInvariant {
     }
 
     /**
-     * Advances the recorded time of the last tick by a server pause or clock step, so that the gap does not count as
-     * the end of a scoring period.
+     * Shifts the recorded time of the last tick by {@code pausedMs}, the length of a server pause or clock step, so
+     * that the gap does not end a disk scoring period. The shift is negative if the clock stepped back.
      */
     void onPause(final long pausedMs) {
         lastTickMs += lastTickMs == 0 ? 0 : pausedMs;
@@ -103,8 +103,9 @@ final class DiskHealthInvariant {
     }
 
     /**
-     * Returns whether the engine must recognise slow disks as outliers: the live disks that have been fast for a whole
-     * period number at least three, and at least as many as the disks that were ever slow.
+     * Returns whether there are enough fast disks for the engine to be required to detect slow ones. The live disks
+     * that have been fast for a whole period must number at least three, and at least as many as the existing disks
+     * that were ever slow.
      */
     private boolean areSlowOutliers(final Map<Integer, EngineView.ChunkRow> chunks) {
         int fast = 0;

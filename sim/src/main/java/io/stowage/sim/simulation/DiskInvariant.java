@@ -60,7 +60,10 @@ final class DiskInvariant {
         }
     }
 
-    /** Checks that the address of each live chunk is served by the disk that holds its segments, or by no disk. */
+    /**
+     * Checks that each chunk that the engine regards as alive has an address, and that no disk other than the chunk's
+     * own, or a clone of it, serves I/O there.
+     */
     void check(final List<EngineView.AddressRow> places, final List<DriveBay> bays) {
         for (final EngineView.AddressRow place : places) {
             if (place.isAlive() && place.port() == 0) {
@@ -92,8 +95,8 @@ final class DiskInvariant {
     }
 
     /**
-     * Describes what has not yet recovered after the faults ended. Returns null once every disk is healthy under its
-     * own ID and address, and no other chunk is healthy.
+     * Describes a mismatch between the disks in {@code bays} and the engine's chunk list, {@code places}. Returns null
+     * if every disk serves I/O and is listed as healthy under its own ID and address, and no other chunk is healthy.
      */
     @Nullable
     String unhealed(final List<EngineView.AddressRow> places, final List<DriveBay> bays) {

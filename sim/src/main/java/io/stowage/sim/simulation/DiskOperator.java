@@ -70,7 +70,10 @@ final class DiskOperator {
         }
     }
 
-    /** Registers the bay's address manually, which announces it before a disk is there or readmits a removed disk. */
+    /**
+     * Registers a chunk at the bay's address as the operator, which announces the address before a disk is there or
+     * readmits a removed disk. Throws if the server refuses.
+     */
     void register(final DriveBay bay) {
         final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
         final RegisterChunkEncoder chunk =
@@ -101,7 +104,10 @@ final class DiskOperator {
         }
     }
 
-    /** Sends a space report, so that chunks that change address hold space and the engine's totals are exercised. */
+    /**
+     * Connects as the extent manager and reports the segments placed so far, so that the engine's space totals are
+     * exercised when chunks change address.
+     */
     private void report() {
         final StringJoiner rows = new StringJoiner(",");
         for (final EngineView.AddressRow place : server.addresses()) {

@@ -72,7 +72,10 @@ final class DriveBay implements ChunkListener {
         return isServing;
     }
 
-    /** Returns whether the server rejected the disk because its chunk was removed. */
+    /**
+     * Returns whether the server's last rejection of this bay's disk was because its chunk was removed. A successful
+     * registration or a disk swap resets this.
+     */
     boolean isRemoved() {
         return isRemoved;
     }
@@ -175,7 +178,7 @@ final class DriveBay implements ChunkListener {
     }
 
     /**
-     * Returns the number that identifies this start of the daemon: the machine's clock in milliseconds. Each machine
+     * Returns the incarnation number for a daemon that starts now: its machine's clock in milliseconds. Each machine
      * has a different clock skew.
      */
     private long incarnation() {

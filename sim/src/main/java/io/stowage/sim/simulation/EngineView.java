@@ -184,8 +184,8 @@ final class EngineView {
     }
 
     /**
-     * Returns, by chunk ID, the health scores of degraded disks, including those not yet lowered because only a limited
-     * number may be.
+     * Returns the health score in force for each disk that the engine lists as degraded, by chunk ID. It may still be
+     * the full score, because only a limited number of scores may be lowered.
      */
     private Map<Integer, Integer> scores() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);

@@ -121,8 +121,8 @@ final class ExtentApplication {
     }
 
     /**
-     * Returns the node where the extent's volume is attached, which should hold a replica; 0 if there is none or the
-     * extent is erasure-coded.
+     * Returns the node where the extent's volume is attached, which should hold a replica. Returns 0 if the volume is
+     * not attached, the extent is erasure-coded, or this process simulates an older SDK without policies.
      */
     int attachedNode(final ExtentRecord extent) {
         return extent.kind().dataShards() == 0 ? policy(extent.id()).attachedNode() : 0;
@@ -154,10 +154,10 @@ final class ExtentApplication {
     }
 
     /**
-     * Erases a random subset of the segments on a restarted chunk. The {@code ExtentKeeper} can detect this only by
-     * comparing the disk with its table.
+     * Erases a random subset of this application's segments on a restarted chunk, but leaves every extent readable. The
+     * {@code ExtentKeeper} can detect this only by comparing the disk with its table.
      *
-     * @param chunkIncarnation the chunk's restart count from which they are missing.
+     * @param chunkIncarnation the chunk's start count after the restart.
      */
     void wipe(final int chunk, final long chunkIncarnation) {
         for (final ExtentRecord extent : table.values()) {
@@ -263,9 +263,9 @@ final class ExtentApplication {
     }
 
     /**
-     * Requests space to pin an extent that is in the performance tier, or else to move it there. This bypasses the
-     * {@code ExtentKeeper}'s own checks, so that the server's limits are tested. The keeper releases any resulting
-     * grant, because it did not ask for it.
+     * Requests space to pin the extent if it is in the performance tier, and otherwise to move it to that tier. This
+     * bypasses the {@code ExtentKeeper}'s own checks, so that the server's limits are tested. The keeper releases any
+     * resulting grant, because it did not ask for it.
      */
     private void requestConversion(final ExtentRecord extent) {
         final boolean pins = extent.kind().tier() == Tier.PERFORMANCE;

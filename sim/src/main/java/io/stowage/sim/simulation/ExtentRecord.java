@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * knew at that moment.
  *
  * @param stale bit n is set if segment n is marked as stale.
- * @param faults the number of faults that have hit the extent.
- * @param changedNs when it was created or last changed.
+ * @param faults how often one of its segments has become stale or was placed on an unresponsive chunk.
+ * @param changedNs when it was created, or its kind, segments or stale marks last changed.
  */
 record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int faults, long changedNs) {
     static final long SEGMENT_BYTES = 256L << 20;
 
-    /** The real state of a segment on its disk. */
+    /** A segment's chunk, and whether the segment was erased from that disk, which the application may not know. */
     static final class Part {
         final int chunk;
 
@@ -33,8 +33,10 @@ record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int 
     }
 
     /**
-     * Creates the record of an extent that has just been saved. Counts a fault for each segment that has become stale,
-     * and for each new one on an unresponsive chunk.
+     * Creates the record of an extent that has just been saved. Its fault count is that of {@code before}, plus one for
+     * each segment that has become stale and for each newly placed segment on an unresponsive chunk.
+     *
+     * @param before the extent's previous record, or null if it is new.
      */
     static ExtentRecord of(
             final Extent saved, final @Nullable ExtentRecord before, final FleetOracle oracle, final long nowNs) {

@@ -60,8 +60,8 @@ final class ExtentTable {
     }
 
     /**
-     * Returns the segments on a permanently gone chunk that the engine no longer counts; empty if the chunk is not
-     * gone.
+     * Returns this table's segments that are on {@code chunk} and that the engine has discarded from its accounting.
+     * Empty while a daemon still has that chunk ID.
      */
     List<Segment> lostWith(final int chunk) {
         return fleet.isGone(chunk)

@@ -69,8 +69,9 @@ final class FleetOracle {
     }
 
     /**
-     * Returns how many failure domains may fail at once, in the worst case, with the extent still readable: at most
-     * {@link #MAX_LOSSES}, and 0 if it is already unreadable.
+     * Returns how many more failure domains could fail at once, in the worst case, with the extent still readable: at
+     * most {@link #MAX_LOSSES}, and 0 if it is already unreadable. Stale and unreachable segments count as already
+     * lost.
      *
      * @param level the kind of domain, as an index into {@link #LEVELS}.
      */
@@ -104,8 +105,8 @@ final class FleetOracle {
     }
 
     /**
-     * Returns whether the extent is readable now, has a good segment on {@code nodes}, and could not be read without
-     * them.
+     * Returns whether the extent is readable now, has a reachable segment that is not stale on {@code nodes}, and would
+     * be unreadable if they and all nodes in maintenance stopped.
      *
      * @param seesWipes whether segments erased in a chunk restart known to the server count as missing on the other
      *     nodes.
@@ -123,10 +124,11 @@ final class FleetOracle {
     }
 
     /**
-     * Returns whether the extent can be read from the in-service chunks outside the given nodes.
+     * Returns whether the extent could be read if the given nodes stopped, using only segments that are not stale, on
+     * reachable chunks that are not in maintenance.
      *
-     * @param seesWipes whether a segment that was wiped in a restart known to the server counts as missing, even if the
-     *     table still lists it as good.
+     * @param seesWipes whether a segment that was erased in a restart known to the server counts as missing, even if
+     *     the table still lists it as good.
      */
     boolean isServedWithout(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
         final int left = select(extent, i -> {
@@ -157,9 +159,10 @@ final class FleetOracle {
     }
 
     /**
-     * Rates a segment move as 1 (better), 0 or -1 (worse), like {@link #gain(List, int, int)}. If the other segments,
-     * on the chunks {@code siblings}, do not put a majority of all {@code width} segments (one, if two) in the
-     * preferred {@code zone}, entering that zone is always better and leaving it worse.
+     * Rates a segment move as 1 (better), 0 or -1 (worse). The preferred {@code zone} should hold a majority of the
+     * extent's {@code width} segments, or one of two. If the other segments, on the chunks {@code siblings}, fall short
+     * of that, entering the zone rates 1 and leaving it -1. Every other move is rated by its spread over failure
+     * domains, as in {@link #gain(List, int, int)}.
      */
     int gain(final List<Integer> siblings, final int source, final int destination, final int zone, final int width) {
         final boolean isShort =
@@ -169,8 +172,8 @@ final class FleetOracle {
     }
 
     /**
-     * Returns whether moving one of the extent's segments to the chunk would add a failure domain at the level, without
-     * lowering the spread at any other level.
+     * Returns whether some segment of the extent could move to {@code chunk} so that the extent spans one more failure
+     * domain at {@code level}, without lowering its spread at any other level.
      */
     boolean addsDomain(final ExtentRecord extent, final int chunk, final int level) {
         return select(
@@ -181,7 +184,10 @@ final class FleetOracle {
                 != 0;
     }
 
-    /** Returns how many more segments the extent can lose; negative if it is already unreadable. */
+    /**
+     * Returns the number of the extent's segments that are reachable and not stale, minus the number that a read needs;
+     * negative if it is unreadable.
+     */
     int spareSegments(final ExtentRecord extent) {
         return Integer.bitCount(copies(extent)) - extent.kind().needed();
     }
@@ -201,7 +207,10 @@ final class FleetOracle {
                 chunk(one).domains.get(level), chunk(other).domains.get(level));
     }
 
-    /** Returns a bit set of the extent's segments that are reachable and not stale. */
+    /**
+     * Returns a bit set, by segment index, of the extent's segments that are not marked as stale and whose chunks the
+     * server regards as reachable.
+     */
     private int copies(final ExtentRecord extent) {
         return select(extent, i -> !extent.isStale(i) && chunk(extent.chunk(i)).isReachable());
     }

@@ -11,8 +11,8 @@ import java.util.List;
  */
 record FreeChunks(List<ChunkFacts> chunks) {
     /**
-     * Selects the chunks that are in service, not draining, and at most half full with one more segment, which is
-     * within every per-chunk limit.
+     * Selects the chunks in the pool and tier of {@code kind} that are reachable, neither in maintenance nor draining,
+     * and would be at most half full with one more segment, which is within every per-chunk limit.
      */
     static FreeChunks of(final ExtentKind kind, final List<SpaceRow> space, final FleetOracle oracle) {
         return new FreeChunks(rows(kind, space, oracle).stream()

@@ -223,9 +223,11 @@ final class GrantCheck {
     }
 
     /**
-     * Checks a {@code NO_SLOT} refusal: at least one chunk must satisfy {@code isFull}. For a rebuild, that means its
-     * limit of concurrent copies. For a move, any running copy is enough, because moves yield to waiting rebuilds,
-     * which the model does not track.
+     * Checks that a {@code NO_SLOT} refusal is plausible: some chunk in the cluster, whether or not the item involves
+     * it, must satisfy {@code isFull}.
+     *
+     * @param isFull for a rebuild, whether a chunk is at its limit of concurrent copies. For a move, whether it runs
+     *     any copy, because moves yield to waiting rebuilds, which the model does not track.
      */
     private static void requireFull(
             final DecodedItem wanted, final Map<Integer, EngineView.ChunkRow> chunks, final Predicate<Integer> isFull) {
@@ -305,8 +307,9 @@ final class GrantCheck {
     }
 
     /**
-     * Returns how many bytes the item may still take without using the space kept for rebuilds; unlimited if it may use
-     * that space. The item's own number of segments per extent counts as in use in the pool.
+     * Returns the bytes left for new data in the item's pool and tier without using the space kept for rebuilds:
+     * negative if that space is already in use, unlimited if none is kept or the item may use it. Assumes that extents
+     * with the item's number of segments already exist there.
      */
     private long headroomLeft(final DecodedItem wanted, final Cluster cluster) {
         if (!wanted.leavesHeadroom()) {
@@ -319,8 +322,8 @@ final class GrantCheck {
     }
 
     /**
-     * Checks that an item that both prefers and excludes an existing chunk is refused as {@code MALFORMED}, and that
-     * one that prefers an unknown zone is refused before placement is tried.
+     * Checks that an item that both prefers and excludes the same registered chunk is refused as {@code MALFORMED}, and
+     * that one that prefers an unknown zone is refused before placement is tried.
      */
     private static void requireValidPreferences(
             final DecodedItem wanted,

@@ -52,8 +52,8 @@ final class GrantedSegments {
     }
 
     /**
-     * Returns the segments granted by an allocation or reposition reply, which count as in flight until the request
-     * ends.
+     * Decodes the segments that {@code reply} grants for the allocation, move or rebuild request {@code frame}. The
+     * caller counts them as in flight until the request ends.
      */
     static List<Segment> inFlight(final byte[] frame, final byte[] reply) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -23,12 +23,12 @@ import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Checks two guarantees of the rebuild headroom against the engine's headroom query.
+ * Checks two guarantees about the space kept free for rebuilds, against the engine's headroom query.
  *
  * <p>S10 (growth): adding a chunk or capacity never reduces the space available to new data.
  *
- * <p>S11 (loss): if new data is refused to keep space for a rebuild, at most the configured share of the remaining
- * chunks is free, however many were lost, isolated or removed.
+ * <p>S11 (loss): new data is refused to keep space for a rebuild only if no more than the configured share of the
+ * remaining usable capacity is free, however many chunks were lost, isolated or removed.
  */
 final class HeadroomInvariants {
     /** The number of segments per extent assumed for a pool that has no known extents. */
@@ -46,8 +46,9 @@ final class HeadroomInvariants {
     }
 
     /**
-     * Saves the space available to new data if the command {@code frame} registers a chunk or raises the capacity of
-     * one of {@code chunks}, so that {@link #after} can check that it did not shrink. Otherwise clears it.
+     * Prepares {@link #after} for a command that is about to be applied. If {@code frame} registers a chunk or raises
+     * the capacity of one of {@code chunks}, saves the space available to new data, which must not shrink. Otherwise
+     * discards the saved value.
      */
     void before(final byte[] frame, final Set<Integer> chunks) {
         before = switch (FrameFields.templateId(frame)) {
@@ -62,8 +63,8 @@ final class HeadroomInvariants {
     }
 
     /**
-     * Returns the space now available to new data in the tiers where the keepalive raises the chunk's capacity, except
-     * where the chunk is overfull.
+     * Returns every pool's space for new data, before the keepalive is applied, in the tiers in which it will raise its
+     * chunk's capacity. Omits a tier in which that chunk has more allocated than its current capacity.
      */
     private List<EngineView.HeadroomRow> headroomOfGrowingTiers(final KeepAliveDecoder keepAlive) {
         final int chunk = (int) keepAlive.chunk();
@@ -127,8 +128,8 @@ final class HeadroomInvariants {
     }
 
     /**
-     * Checks that engine and model agree on the largest number of segments per extent, and that the space kept for
-     * rebuilds does not block new data needlessly (S11).
+     * Checks, for each pool and tier, that engine and model agree on the number of segments of the widest extent in
+     * use, and that the space kept for rebuilds does not block new data needlessly (S11).
      */
     void check(final Map<Integer, EngineView.ChunkRow> chunks) {
         for (final EngineView.HeadroomRow row : view.headroom()) {

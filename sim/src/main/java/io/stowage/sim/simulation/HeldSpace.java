@@ -35,8 +35,8 @@ final class HeldSpace {
     }
 
     /**
-     * Returns the bytes that all extent managers store or have reserved in the chunk and tier of {@code row}, with thin
-     * segments at full size.
+     * Returns the bytes that all extent managers hold in the chunk and tier of {@code row}: saved and prefetched
+     * segments, and the destinations of running tier or layout changes. Thin segments count at full size.
      */
     long bytes(final SpaceRow row) {
         long bytes = in(row.tier())[row.chunk()] * ExtentRecord.SEGMENT_BYTES;

@@ -164,9 +164,9 @@ final class Incidents {
     }
 
     /**
-     * Deletes all extents but one, then repeatedly requests to stop as many nodes as that extent can spare. Meanwhile,
-     * a segment that it still needs is wiped ({@code CHECK}) or moved ({@code HOLD}), which tests that the approval
-     * does not become unsafe.
+     * Deletes all extents but one, then repeatedly requests to stop as many of its nodes as it can spare, to test that
+     * an approval does not become unsafe. With {@code CHECK}, a segment on a remaining node may be erased meanwhile.
+     * With {@code HOLD}, that node is drained, and the request also names the destinations of the running copies.
      */
     private void stopSpareNodes(final StopMode mode) {
         final ExtentApplication em = ems.get(world.below(ems.size()));
@@ -203,8 +203,8 @@ final class Incidents {
     }
 
     /**
-     * Requests the lock for stopping a chunk's node but never collects the answer, as if the operator had died. Then
-     * runs until the unconfirmed lock should have expired.
+     * Requests once to hold a chunk's node in maintenance for a stop, and never repeats or releases the request, as if
+     * the operator had died. Then runs until an unapproved request should have expired.
      */
     private void abandonHold(final int chunk) {
         operator.request(StopMode.HOLD, 2 * StopInvariant.UNCONFIRMED_MS, List.of(chunk));

@@ -117,9 +117,9 @@ public final class LogCheck implements AutoCloseable {
     }
 
     /**
-     * Returns the first chunk and tier whose space counters differ between engine and reference model. Empty if none
-     * does, or if the violation message {@code text} is about neither that comparison nor a wrong sum: the model may
-     * then have applied only part of the entry.
+     * Returns the first chunk and tier whose space counters differ between engine and reference model, or empty.
+     * Compares them only if the violation message {@code text} reports a mismatch with the model or a wrong sum (S9),
+     * because after other violations the model may have applied only part of the log entry.
      */
     private Optional<SpaceDifference> difference(final String text) {
         if (!text.startsWith("twin:") && !text.startsWith("S9:")) {

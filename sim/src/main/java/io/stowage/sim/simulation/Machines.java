@@ -26,7 +26,7 @@ final class Machines {
     private int serials;
 
     /**
-     * Creates machines of three bays each, with up to two of the {@code disks} per machine.
+     * Creates enough three-bay machines for a total of {@code disks} disks, and puts up to two into each.
      *
      * @param claimsId whether the daemons declare that they store their chunk IDs.
      */
@@ -103,7 +103,10 @@ final class Machines {
         }
     }
 
-    /** Wipes the disks of removed chunks, so that they register as new ones. */
+    /**
+     * Puts a blank disk into each bay whose daemon the server has rejected as removed, so that it registers as a new
+     * chunk.
+     */
     void wipeRemoved() {
         for (final DriveBay bay : bays) {
             if (bay.isRemoved()) {

@@ -15,8 +15,8 @@ import java.util.List;
  */
 record MoveCheck(SlotModel slots) {
     /**
-     * Checks a granted move: it may reduce the extent's spread over failure domains only if the segment must leave its
-     * chunk and no destination would keep the spread.
+     * Checks a granted move: it may reduce the extent's spread over failure domains only if its source chunk accepts no
+     * new segments, as in a drain, and no suitable destination would keep the spread.
      */
     void checkGranted(final Cluster cluster, final Request request, final int source, final int destination) {
         final MoveRules rules = new MoveRules(cluster, request, cluster.chunk(source));
@@ -35,8 +35,8 @@ record MoveCheck(SlotModel slots) {
     }
 
     /**
-     * Checks a postponed move: the segment may wait only on a working chunk that it must leave, and only while another
-     * chunk is expected to return.
+     * Checks a move that the engine postponed to await a better spread over failure domains. The source chunk must be
+     * healthy but accept no new segments, as in a drain, and another chunk of the pool must be temporarily unavailable.
      */
     void checkPostponed(final Cluster cluster, final Request request, final int source) {
         final MoveRules rules = new MoveRules(cluster, request, cluster.chunk(source));
@@ -49,8 +49,8 @@ record MoveCheck(SlotModel slots) {
     }
 
     /**
-     * Checks a move that was refused because it would worsen the balance or the spread over failure domains. That must
-     * not happen to a segment that has to leave its chunk.
+     * Checks a move that was refused because it would worsen the balance or the spread over failure domains. That is a
+     * violation if the source chunk is draining, isolated or not healthy.
      */
     void checkRefused(final Cluster cluster, final Request request, final int source) {
         if (!cluster.chunk(source).isReady()) {

@@ -82,8 +82,9 @@ final class MoveInvariant {
     }
 
     /**
-     * Timestamps each nearly full chunk tier whose pool is draining data from that tier. For a few seconds, balance
-     * moves off it are exempt from the checks of spread and locality. Called after each step.
+     * Records the current time for each nearly full chunk tier while a draining chunk of the same pool still has data
+     * in that tier. For three seconds, balance moves off the full chunk are then exempt from the checks of spread and
+     * locality. Called after each step.
      */
     void observe(final FleetOracle oracle) {
         if (oracle.chunks().stream().allMatch(chunk -> chunk.adminState() == AdminState.IN_USE)) {
@@ -106,8 +107,9 @@ final class MoveInvariant {
     }
 
     /**
-     * Returns whether the move's source chunk was too full to receive a running drain's segments within the last three
-     * seconds. Only such a balance move may reduce failure-domain spread or evict a replica from its volume's node.
+     * Returns whether, at some time in the last three seconds, the move's source was nearly full while a chunk of its
+     * pool was being drained in the same tier. If so, a balance move is exempt from the checks of failure-domain spread
+     * and locality.
      */
     private boolean freesSpaceForDrain(final Move move) {
         return world.nowNs() - blockedDrainAtNs.getOrDefault(new ChunkTier(move.source, move.tier), -PLAN_NS) < PLAN_NS;
@@ -193,8 +195,9 @@ final class MoveInvariant {
     }
 
     /**
-     * Returns the fill of a chunk's tier in percent, excluding prefetched space and the {@code later} moves granted by
-     * the same command. {@code extraSegments} segments are added, or removed if negative.
+     * Returns the percentage of a chunk's tier that would be allocated with {@code extraSegments} more segments, or
+     * fewer if negative. Includes the reservation of the move being checked, but neither prefetched space nor the
+     * reservations of the {@code later} moves of the same command.
      */
     private double fillPercent(final int chunk, final Tier tier, final List<Move> later, final int extraSegments) {
         final SpaceRow row = server.space(chunk).stream()

@@ -44,7 +44,10 @@ final class OpenRequests {
             return moved;
         }
 
-        /** Returns whether the engine has since discarded this extent manager's grants. */
+        /**
+         * Returns whether the engine lost its state or removed the extent manager while this request was open, so that
+         * it need not count the request's grants.
+         */
         boolean isForgotten() {
             return isForgotten;
         }
@@ -76,7 +79,10 @@ final class OpenRequests {
         inFlight.values().forEach(each -> each.granted.forEach(consumer));
     }
 
-    /** Counts granted segments as in flight, unless their request has already ended. */
+    /**
+     * Records the segments granted to an open request, as space that the engine must count although it is not yet in
+     * the extent table. Does nothing if the request has ended.
+     */
     void granted(final long correlationId, final List<Segment> segments) {
         final Request open = inFlight.get(correlationId);
         if (open != null) {
@@ -115,7 +121,10 @@ final class OpenRequests {
         return segments == null ? List.of() : segments;
     }
 
-    /** Ends a request, so that its grants no longer count as in flight. */
+    /**
+     * Removes an open request, and subtracts its segments from the space that is granted but not yet in an extent
+     * table.
+     */
     void end(final long correlationId) {
         final Request ended = inFlight.remove(correlationId);
         if (ended != null) {

@@ -16,8 +16,8 @@ import io.stowage.codecs.SetMemberListDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Counts the operator commands that the engine accepted as injected faults, and clears the fencing state of removed
- * chunks and extent managers.
+ * Tracks the operator commands that the engine accepted: counts them in the simulation's fault statistics, and makes
+ * the fencing check forget removed chunks and extent managers.
  */
 final class OperatorEffects {
     static final String CHUNK_REMOVED = "chunk removed";

@@ -45,8 +45,8 @@ record PreferenceCheck(PreferenceRules rules, DecodedItem wanted) {
     }
 
     /**
-     * Returns whether the preferred chunk's load is so close to its threshold that the engine's floating-point
-     * comparison could go either way.
+     * Returns whether the preferred chunk's fill, with the new segment added, would be so close to
+     * {@code LOCALITY_LOAD_PPM} that the engine's floating-point comparison could go either way.
      */
     private boolean isBorderline(final Chunk preferred) {
         final Space space = rules.request().space(preferred);

@@ -7,6 +7,7 @@ import java.util.List;
  * The result of a simulation together with its log.
  *
  * @param result the simulation's result.
- * @param log every entry that the engine applied, from ClusterStart to the end or the first violation.
+ * @param log the journaled entries, from the last ClusterStart to the end or the first violation. Entries before a
+ *     simulated loss of state are not included.
  */
 public record RecordedRun(SimulationResult result, List<LogEntry> log) {}

@@ -36,8 +36,8 @@ final class ReportDeadline {
     }
 
     /**
-     * Returns whether the network has been reliable, and the extent manager's session open, for several seconds, so
-     * that it and the server must know each other's state.
+     * Returns whether the network has been reliable for the last seven seconds, and the extent manager's session open
+     * for about three, so that it and the server have had time to learn each other's state.
      */
     boolean isInformed(final ExtentApplication em) {
         return network.isReliableSince(world.nowNs() - RECOVERY_NS)

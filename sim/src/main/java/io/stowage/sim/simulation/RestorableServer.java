@@ -91,7 +91,10 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         return addresses;
     }
 
-    /** Returns the mutable set of chunks whose removal is in the current journal, and therefore known to the engine. */
+    /**
+     * Returns the IDs of the removed chunks that the engine must know of. The caller adds to this set; a restore resets
+     * it to that of the backup, and a loss of state clears it.
+     */
     Set<Integer> removed() {
         return removed;
     }
@@ -158,7 +161,10 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         closeSessions();
     }
 
-    /** Discards the journal, and starts the server with an empty state. */
+    /**
+     * Discards the journal but not the backups, and starts the server with an empty state after ten simulated minutes
+     * of downtime.
+     */
     void loseState() {
         world.advanceMs(OUTAGE_MS);
         journal.clear();

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks S26: after a restore, no space is granted until all extent managers have reported. The wait must be bounded,
- * and must appear as a health finding.
+ * Checks S26: after a restore from a backup, no space is granted until all extent managers have sent a space report or
+ * the configured wait has expired. The wait must appear as a health finding.
  */
 final class RestoreInvariant {
     /**
@@ -44,8 +44,8 @@ final class RestoreInvariant {
     }
 
     /**
-     * Returns whether some extent manager has not reported since the restore, so that the server may be missing grants
-     * made after the backup.
+     * Returns whether some extent manager has not completed a space report since the last restore, so that the server
+     * may be missing grants made after the backup. False if there was no restore.
      */
     boolean isOutdated() {
         return !outdated.isEmpty();

@@ -72,7 +72,10 @@ final class SafetyFleet {
         hasThinData = world.chance(200);
     }
 
-    /** Registers nodes of one to three chunks each, and sets short timeouts so that much happens within a minute. */
+    /**
+     * Registers {@code chunks} chunks in two pools, one to three per node, and sets short timeouts so that much happens
+     * within a minute.
+     */
     void start(final int chunks) {
         set("CHUNK_SESSION_TIMEOUT_MS", 1_500);
         set("RECOVER_DELAY_MS", 2_000);
@@ -196,7 +199,7 @@ final class SafetyFleet {
         daemons.get(chunk - 1).isFailing = true;
     }
 
-    /** Returns the chunks whose disks the server regards as failing. */
+    /** Returns the IDs of the chunks whose disks have a health score of 0 on the server. */
     List<Integer> failingChunks() {
         return queries.disks(true).stream()
                 .filter(disk -> disk.score() == 0)
@@ -209,7 +212,10 @@ final class SafetyFleet {
         daemons.get(chunk - 1).capacityBytes = ExtentRecord.SEGMENT_BYTES;
     }
 
-    /** Returns whether the topology and the chunk states have been unchanged for at least {@code durationNs}. */
+    /**
+     * Returns whether, for at least {@code durationNs}, {@link #oracle()} has seen no change in the topology or the
+     * chunk states, and {@code MIN_SPREAD} has not been set.
+     */
     boolean isUnchangedFor(final long durationNs) {
         return world.nowNs() - changedAtNs >= durationNs;
     }

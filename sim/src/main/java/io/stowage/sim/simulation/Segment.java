@@ -55,8 +55,11 @@ final class Segment {
     }
 
     /**
-     * Stores the engine's ID, {@code number}, and the source chunks of the copy that fills this segment, which now
-     * counts against their concurrency limits. Returns this segment.
+     * Records the copy that fills this segment, which the engine must now count against the concurrency limits, and
+     * returns this segment.
+     *
+     * @param number the engine's ID for the copy.
+     * @param sources the chunks that it reads from.
      */
     Segment startCopy(final long number, final List<Integer> sources) {
         reposition = number;
@@ -89,7 +92,10 @@ final class Segment {
         return spaceClass;
     }
 
-    /** Returns the number of segments in this segment's extent, or 0 for a temporary replica. */
+    /**
+     * Returns the number of segments that this segment's extent had when it was allocated; 0 for a temporary replica,
+     * or if this object only tracks a grant in flight.
+     */
     int width() {
         return width;
     }
@@ -121,8 +127,8 @@ final class Segment {
     }
 
     /**
-     * Returns whether the segment is unchanged since its grant: not made thin, filled by a copy, or put to use after
-     * being prefetched.
+     * Returns whether the segment has not been made thin, completed by a copy, or put to use after being prefetched.
+     * Ordinary writes do not affect this.
      */
     boolean isAsReserved() {
         return !isAltered;
@@ -141,8 +147,8 @@ final class Segment {
     }
 
     /**
-     * Returns the space report version under which the segment was reserved, or 0 if its extent manager has restarted
-     * since.
+     * Returns the space report version under which the segment was reserved or, if it was prefetched, entered the
+     * extent table. Returns 0 if its extent manager has restarted since.
      */
     long version() {
         return version;
@@ -157,16 +163,16 @@ final class Segment {
     }
 
     /**
-     * Returns whether the engine has discarded its records of the segment's extent manager, and will count the segment
-     * again only after the next report.
+     * Returns whether the engine need not count this segment, because it lost its state or removed the segment's extent
+     * manager, and no space report has included the segment since.
      */
     boolean isForgotten() {
         return isForgotten;
     }
 
     /**
-     * Sets whether the engine has discarded its record of the segment. Once it has, a copy into the segment never again
-     * counts against the concurrency limits.
+     * Sets whether the engine has discarded its record of the segment. Setting it also exempts a running copy into the
+     * segment from the check of concurrency limits; clearing it does not undo that.
      */
     void forgotten(final boolean value) {
         isForgotten = value;

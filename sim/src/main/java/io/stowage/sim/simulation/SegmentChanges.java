@@ -20,9 +20,9 @@ final class SegmentChanges {
     }
 
     /**
-     * Deletes a segment. A copy into it is aborted. Otherwise its reservation is released if the segment is unchanged
-     * and no space report has covered it yet, and else it is reported as removed. If the release cannot be sent now,
-     * the segment stays.
+     * Deletes a segment from the table and notifies the SDK. For the destination of a running copy, aborts the copy.
+     * For an unchanged segment that no space report has covered, releases its reservation, or keeps the segment if the
+     * release cannot be sent now. Reports any other segment as removed.
      */
     void drop(final Segment segment, final long nowNs) {
         if (segment.isRx()) {
@@ -89,9 +89,9 @@ final class SegmentChanges {
     }
 
     /**
-     * Tries to release a segment's reservation. Returns false only if a later space report has superseded the
-     * reservation, so that the segment must be reported as removed; a release that cannot be sent now leaves the
-     * segment in place.
+     * Tries to release a segment's reservation, and deletes the segment if the release was sent. Returns false if a
+     * later space report has superseded the reservation, so that the caller must report the segment as removed.
+     * Otherwise returns true, even if nothing could be sent.
      */
     private boolean release(final Segment segment, final long nowNs) {
         final int[] chunks = {segment.chunk};

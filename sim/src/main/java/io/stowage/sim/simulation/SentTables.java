@@ -66,8 +66,9 @@ final class SentTables {
     }
 
     /**
-     * Returns whether the last accepted report of survivable failures must match the extent table exactly. It need not
-     * if the {@code ExtentKeeper} was unsure whether a save was stored, because it then reports the worse case.
+     * Returns whether the last accepted report of survivable failures must exactly match the extent table as it was
+     * when the report was sent. False if the {@code ExtentKeeper} may then have been unsure whether a save was stored,
+     * because it reports the worse case.
      */
     boolean isReportExact() {
         return isReportExact;

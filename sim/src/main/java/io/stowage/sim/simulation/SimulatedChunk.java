@@ -73,7 +73,10 @@ final class SimulatedChunk implements ChunkListener {
         protocol = newProtocol();
     }
 
-    /** Returns the chunk ID, or 0 before registration. */
+    /**
+     * Returns the current chunk ID; 0 before the first registration, and from the restart after a removal until the
+     * daemon registers again.
+     */
     int id() {
         return id;
     }
@@ -124,7 +127,7 @@ final class SimulatedChunk implements ChunkListener {
         return connection;
     }
 
-    /** Returns the number of keepalives acknowledged since the simulation began. */
+    /** Returns the number of keepalive acknowledgements that this daemon has received, across all its restarts. */
     long acks() {
         return acks;
     }
@@ -193,7 +196,7 @@ final class SimulatedChunk implements ChunkListener {
         applied = reading.mergedWith(applied);
     }
 
-    /** Returns whether the newest measurement that the engine accepted includes the thin segment. */
+    /** Returns whether the thin segment is included in the newest measurement of its tier that the engine accepted. */
     boolean hasMeasured(final Segment segment) {
         return applied.holds(segment);
     }
@@ -203,7 +206,10 @@ final class SimulatedChunk implements ChunkListener {
         return applied.covers(segment);
     }
 
-    /** Returns the segment's used bytes in the newest measurement that the engine accepted. */
+    /**
+     * Returns the thin segment's used bytes in the newest measurement of its tier that the engine accepted, or 0 if
+     * that does not include it.
+     */
     long measuredBytes(final Segment segment) {
         return applied.usedOf(segment);
     }

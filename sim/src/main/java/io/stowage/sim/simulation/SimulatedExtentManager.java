@@ -123,7 +123,10 @@ final class SimulatedExtentManager implements ExtentListener {
         stock.forEachCounted(consumer);
     }
 
-    /** Returns the number of space reports that took effect. */
+    /**
+     * Returns the number of space reports for which this extent manager has received the server's confirmation, across
+     * all its restarts.
+     */
     long reports() {
         return reports;
     }
@@ -245,8 +248,8 @@ final class SimulatedExtentManager implements ExtentListener {
     // Notifications from the simulator about the engine's actions
 
     /**
-     * Counts the segments that the engine granted as in flight, unless their request has ended or belongs to an earlier
-     * incarnation.
+     * Records granted segments as space that the engine must count although it is not yet in the extent table. Does
+     * nothing if their request has ended or came from an earlier incarnation of this client.
      */
     void onGranted(final long incarnationOfRequest, final long correlationId, final List<Segment> segments) {
         if (incarnationOfRequest == incarnation) {
@@ -266,9 +269,9 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /**
-     * Handles the engine's revocation of this extent manager's permits to run copies. If the client has not connected
-     * since a restart or a backward clock step, it cannot know of that, so its running copies become exempt from the
-     * permit check. Otherwise does nothing.
+     * Notes that the engine has let this extent manager's concurrency permits expire. If the client has not connected
+     * since a restart or a backward clock step, it cannot know of that, so its running copies and transfers between
+     * tiers become exempt from the permit check. Otherwise does nothing.
      */
     void onExpired() {
         if (isExpiryUnknown) {
@@ -278,16 +281,18 @@ final class SimulatedExtentManager implements ExtentListener {
     }
 
     /**
-     * Returns whether the engine must still count the copy into this segment against its chunks' concurrency limits.
-     * False if the client was asked to stop it, or its permits expired without its knowledge.
+     * Returns whether the engine must still count the running copy into the segment {@code copy} against the
+     * concurrency limits. False if the client was asked to stop it, or if the client's permits expired without its
+     * knowledge and it has not reconnected since.
      */
     boolean mustHoldSlots(final Segment copy) {
         return !isOverdue && !toStop.contains(copy.reposition());
     }
 
     /**
-     * Notes that the engine has accepted a connection, so that it must count the new session's transfers between tiers.
-     * Ignored while a replaced process still runs.
+     * Notes that the engine has accepted a connection from this extent manager, so that the checks again expect it to
+     * count the transfers between tiers that start in the new session. Does nothing while a replaced process still
+     * runs.
      */
     void onConnectAccepted() {
         if (superseded == null) {

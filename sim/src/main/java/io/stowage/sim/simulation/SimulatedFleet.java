@@ -112,7 +112,10 @@ final class SimulatedFleet {
         }
     }
 
-    /** Makes every daemon reconnect immediately and offer all its tiers again. */
+    /**
+     * Makes every disconnected daemon reconnect without further delay, and every disk offer its withdrawn tier again.
+     * Disk defects and failed capacity remain.
+     */
     void recover() {
         for (final SimulatedChunk chunk : chunks) {
             chunk.disk().withdraw(Tier.PERFORMANCE, false);

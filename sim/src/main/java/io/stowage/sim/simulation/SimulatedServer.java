@@ -126,12 +126,18 @@ final class SimulatedServer implements AutoCloseable {
         startAfresh(ems, firstNewChunk);
     }
 
-    /** Returns the number of segments granted since the simulation began. */
+    /**
+     * Returns the number of segments granted for allocations, moves and rebuilds since the simulation began, including
+     * those before a loss of state.
+     */
     long grants() {
         return grants + modelCheck.grantCheck().grants();
     }
 
-    /** Returns the number of request items refused for lack of space or failure domains since the simulation began. */
+    /**
+     * Returns the number of allocation, move and rebuild items refused with {@code NO_SPACE} or {@code NO_DOMAIN} since
+     * the simulation began, including those before a loss of state.
+     */
     long refusals() {
         return refusals + modelCheck.grantCheck().refusals();
     }
@@ -239,8 +245,8 @@ final class SimulatedServer implements AutoCloseable {
     }
 
     /**
-     * Checks that the engine knows the largest number of segments per extent, and that the space kept free for rebuilds
-     * does not block new data needlessly.
+     * Checks, for each pool and tier, that engine and reference model agree on the number of segments of the widest
+     * extent in use, and that the space kept free for rebuilds does not block new data needlessly.
      */
     void checkHeadroom() {
         headroom.check(chunks());

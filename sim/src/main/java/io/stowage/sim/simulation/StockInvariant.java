@@ -112,8 +112,9 @@ final class StockInvariant {
     }
 
     /**
-     * Returns whether the largest usable node may be large enough to hold a segment of every extent that still fits, so
-     * that placement may prefer it over a better spread. Also true if no node is usable.
+     * Returns whether placement might need one node for every further extent, and so prefer it over a better spread.
+     * The estimate errs towards true: the largest usable node's capacity, times the segments per extent, must reach the
+     * free space of all usable nodes less a margin. Also true if no node is usable.
      *
      * @param rows the usage of the chunks in the pool and tier of {@code kind}.
      */

@@ -192,8 +192,9 @@ final class StopInvariant {
     }
 
     /**
-     * Checks that no extent needs the nodes that are held in maintenance for an approved stop. Extents are exempt if a
-     * fault unknown to the approval has hit them, or if they were already unreadable without those nodes then.
+     * Checks that stopping the nodes of an approved request would still make no extent unreadable. An extent is exempt
+     * if it was already unreadable without them at the approval, has had a fault that the approval could not know of,
+     * or has a chunk that left service since.
      */
     private void checkHeld(final Hold confirmed, final FleetOracle oracle) {
         for (final ChunkFacts chunk : oracle.chunks()) {

@@ -77,8 +77,9 @@ final class TierInvariant {
     }
 
     /**
-     * Returns the least urgent mode of moving data down to the capacity tier that is acceptable, given how full the
-     * pool's performance tier is.
+     * Returns the least urgent acceptable mode of moving data down to the capacity tier, if the pool's performance tier
+     * can hold {@code usableBytes}. {@code FAST} depends on the total fill, and the slower modes on the fill of the
+     * unpinned space.
      */
     static DrainMode minMode(final PoolTiersRow pool, final long usableBytes) {
         final double unpinned =

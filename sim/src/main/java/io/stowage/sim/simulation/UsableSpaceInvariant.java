@@ -17,8 +17,9 @@ final class UsableSpaceInvariant {
     private UsableSpaceInvariant() {}
 
     /**
-     * Checks that each pool with unpinned data in its performance tier moves data down to the capacity tier urgently
-     * enough for its usable space. Called after each tick.
+     * Checks that each pool with unpinned data in its performance tier is in a sufficiently urgent mode of moving data
+     * down to the capacity tier. The required mode follows from an upper bound on the performance tier's usable space.
+     * Called after each tick.
      */
     static void check(final SafetyFleet fleet) {
         for (final PoolTiersRow pool : fleet.queries.poolTiers()) {

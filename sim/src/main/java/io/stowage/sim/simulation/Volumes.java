@@ -39,7 +39,10 @@ final class Volumes {
         return policies[volumeOf(extent)];
     }
 
-    /** Returns when the tiers, redundancy or preferred zone in the extent's policy last changed. */
+    /**
+     * Returns the virtual time at which the tiers, redundancy or preferred zone in the policy of the extent's volume
+     * were last set, or 0 if they are the initial ones.
+     */
     long changedAtNs(final long extent) {
         return changedAtNs[volumeOf(extent)];
     }

@@ -38,7 +38,10 @@ final class World {
         return nowNs;
     }
 
-    /** Returns the wall-clock time used for log entries, in epoch milliseconds. It may jump; see {@link #setClock}. */
+    /**
+     * Returns the simulated wall-clock time used for log entries, in epoch milliseconds. It may jump; see
+     * {@link #setClock}.
+     */
     long timestampMs() {
         return START_MS + aheadMs + nowNs / NS_PER_MS;
     }

@@ -33,7 +33,10 @@ public class MemoryApplication {
         return Objects.requireNonNull(table.extent(id));
     }
 
-    /** Returns the chunks on which a write to the extent would succeed. */
+    /**
+     * Returns the extent's chunks on which a write would succeed: the segment is up to date and not marked as stale,
+     * and its disk is up and accepts writes.
+     */
     public List<Integer> writableChunks(final Extent extent) {
         final List<Integer> current = extent.currentChunks();
         return disks.all.values().stream()

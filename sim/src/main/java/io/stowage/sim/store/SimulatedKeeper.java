@@ -59,7 +59,10 @@ public final class SimulatedKeeper {
         settings.maxPrefetchedBytes = Long.MAX_VALUE;
     }
 
-    /** Returns the underlying extent table, without fault injection. */
+    /**
+     * Returns the underlying extent table, without fault injection. Each {@link #start} replaces it with a copy of its
+     * saved state.
+     */
     public ExtentTable table() {
         return application.table;
     }

@@ -62,7 +62,8 @@ public record Chunk(
 
     /**
      * Returns whether the chunk accepts no segments now but is expected to return: it is in maintenance, disconnected
-     * or initializing.
+     * or initializing. False if it is also draining, removed, lost, in health state WARNING or isolated for a degraded
+     * network.
      */
     public boolean isTemporarilyUnavailable() {
         return !isReady()

@@ -42,8 +42,9 @@ public final class CriticalHosts {
     }
 
     /**
-     * Returns whether the extent is steered to hosts whose free space would otherwise be stranded. False for an extent
-     * of one segment, and for a strict-spread request with fewer hosts than segments.
+     * Returns whether critical hosts, whose free space would otherwise be stranded, are looked for at all. False only
+     * for an extent of one segment, and for a strict-spread request whose pool has fewer hosts than the extent has
+     * segments.
      */
     private boolean applies() {
         final long hosts = cluster.inPool(request.pool()).stream()

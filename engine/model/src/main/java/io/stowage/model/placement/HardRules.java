@@ -69,8 +69,8 @@ public record HardRules(Cluster cluster, Request request) {
     }
 
     /**
-     * Returns whether a chunk is ready, is in the requested pool and offers the tier, regardless of free space and
-     * siblings.
+     * Returns whether a chunk is in use, healthy and not isolated, is in the requested pool and offers the requested
+     * tier. Ignores free space, exclusions and the extent's other segments.
      */
     public boolean isOffered(final Chunk chunk) {
         return chunk.isReady()
@@ -99,8 +99,8 @@ public record HardRules(Cluster cluster, Request request) {
     }
 
     /**
-     * Returns the IDs of a largest set of chunks that can each take one more segment of the extent, beyond those
-     * already {@code placed}. The engine must grant the request if the set is large enough.
+     * Returns the IDs of a largest set of chunks that could all, at the same time, take one more segment of the extent
+     * each, beyond those already {@code placed}. The engine must grant the request if the set is large enough.
      */
     public List<Integer> mostSegments(final List<Integer> placed) {
         return mostSegments(

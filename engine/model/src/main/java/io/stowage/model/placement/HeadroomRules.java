@@ -14,18 +14,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Limits how far new data may fill a tier of a pool, so that a lost chunk, node, brick or rack can be rebuilt. Applies
- * from feature level 3. The limit is the largest of:
+ * Limits how far new data may fill a tier of a pool, so that a chunk, node, brick or rack could be rebuilt if it were
+ * lost. Applies from feature level 3. The limit is the largest of:
  *
  * <ul>
- *   <li>the bytes that fit without the domain whose loss costs the most;
- *   <li>the bytes that fit if each chunk leaves the maximum headroom share free;
- *   <li>the bytes that fit on one domain plus {@code width - 1} other hosts, a layout in which no rebuild would be
- *       possible.
+ *   <li>the bytes that would fit without the domain whose loss costs the most;
+ *   <li>the bytes that would fit on one domain plus {@code width - 1} other hosts, a layout in which no rebuild would
+ *       be possible;
+ *   <li>the bytes that would fit if each chunk left the maximum headroom share free.
  * </ul>
  *
- * <p>All registered chunks count, in any state. The limit depends on the extent width; the width in use that allows the
- * most applies.
+ * <p>The first two are reduced by {@code HEADROOM_PROTECT_PPM}. All registered chunks count, in any state. The limit
+ * depends on the width, the number of segments per extent; the width in use that allows the most applies.
  */
 public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
     /** The result of {@link #remainingBytes} when rebuild headroom is disabled. */
@@ -33,8 +33,8 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
 
     /**
      * Returns the bytes that new data may still use without taking the space kept for rebuilds: negative if it already
-     * does, {@link #UNLIMITED} if none is kept. Of {@code widths}, the numbers of segments per extent in use, the most
-     * permissive applies.
+     * does, {@link #UNLIMITED} if {@code REBUILD_HEADROOM} is off. Of {@code widths}, the numbers of segments per
+     * extent in use, the most permissive applies.
      */
     public long remainingBytes(final Set<Integer> widths) {
         final int kept = (int) cluster.settings().value(ConfigKey.REBUILD_HEADROOM);
@@ -67,8 +67,11 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
     }
 
     /**
-     * Returns the segment bytes that fit on the hosts in {@code lost} plus the {@code width - 1} largest other hosts in
-     * {@code left}, which are too few to rebuild on. Both maps give capacity by host.
+     * Returns the total bytes of the extents of {@code width} segments that would fit on the hosts in {@code lost} plus
+     * the {@code width - 1} largest other hosts, which alone would be too few for a rebuild.
+     *
+     * @param lost the capacity by host of the failure domain that is assumed to fail.
+     * @param left the capacity by host of the rest of the pool.
      */
     private static long beyondRebuild(final Map<Integer, Long> lost, final Map<Integer, Long> left, final int width) {
         final List<Long> hosts = new ArrayList<>(lost.values());
@@ -107,8 +110,9 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
     }
 
     /**
-     * Returns the largest share of capacity, in parts per million, that may be kept free for rebuilds. Unless
-     * configured, it is 10 % to cover the loss of a chunk and 100 % for larger domains.
+     * Returns the largest share of capacity, in parts per million, that may be kept free for rebuilds:
+     * {@code REBUILD_HEADROOM_MAX_PPM}. If that is 0, the result is 10 % if {@code REBUILD_HEADROOM} covers the loss of
+     * a chunk, and otherwise 100 %.
      */
     public long maxHeadroomPpm() {
         final long configured = cluster.settings().value(ConfigKey.REBUILD_HEADROOM_MAX_PPM);

@@ -18,7 +18,12 @@ import java.util.List;
 public record LoadRules(Cluster cluster, Request request) {
     private static final long MIB = 1 << 20;
 
-    /** Orders chunks by ascending load. In a tie, the chunk that was sampled first wins. */
+    /**
+     * Orders chunks by the load that each would have with the new segment, lowest first. A rebuild or temporary replica
+     * compares running commands first; pinned data then compares the used share of the prioritized limit. The last key
+     * is the fill ratio or, for a thin segment when space is scarce, the used share of the oversubscription limit if
+     * that is higher. In a tie, the chunk that was sampled first wins.
+     */
     public Comparator<Chunk> lighterFirst() {
         return Comparator.comparingInt(this::running)
                 .thenComparingDouble(this::prioritizedShare)
@@ -52,9 +57,9 @@ public record LoadRules(Cluster cluster, Request request) {
     }
 
     /**
-     * Returns the larger of the chunk's fill ratio and the used share of its oversubscription limit, both including the
-     * new segment. When space is scarce, this keeps sparse thin segments, which may grow, from accumulating on one
-     * chunk.
+     * Returns the larger of two ratios that the chunk would have with the new segment: allocated space to
+     * health-weighted capacity, and nominal space to the oversubscription limit. When space is scarce, this keeps
+     * sparse thin segments, which may grow, from accumulating on one chunk.
      */
     private double promisedShare(final Chunk chunk) {
         final Space space = request.space(chunk);

@@ -34,8 +34,8 @@ public record LocalityRules(Cluster cluster, Request request, Chunk source, int 
     }
 
     /**
-     * Returns whether a locality or balance move to this chunk preserves the spread and takes no segment out of a
-     * preferred zone that needs it.
+     * Returns whether moving the segment to this chunk would keep the extent's spread over failure domains, and would
+     * not take it out of the preferred zone while the other segments there are short of a majority (or one of two).
      */
     public boolean keepsSpreadAndZone(final Chunk chunk) {
         return new MoveRules(cluster, request, source).keepsSpread(chunk)
@@ -44,8 +44,8 @@ public record LocalityRules(Cluster cluster, Request request, Chunk source, int 
 
     /**
      * Returns whether balancing must leave the replica in place. True only if all of these hold: it is the only replica
-     * on the node where its volume is attached; its chunk is not degraded; the move would take that chunk's fill ratio
-     * below {@code LOCALITY_LOAD_PPM + BALANCE_START_PPM}.
+     * on the node where its volume is attached; its chunk is not degraded; without the replica, that chunk's fill ratio
+     * would be below {@code LOCALITY_LOAD_PPM + BALANCE_START_PPM}.
      */
     public boolean isKept() {
         final Settings settings = cluster.settings();

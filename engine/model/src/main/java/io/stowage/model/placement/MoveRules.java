@@ -56,7 +56,10 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
                 .toList();
     }
 
-    /** Returns whether the source is healthy enough for the move to be delayed. */
+    /**
+     * Returns whether the move may wait for a temporarily unavailable destination. It may if the source chunk is
+     * HEALTHY, is not isolated for a degraded network, and has a health score above 0.
+     */
     public boolean mayWait() {
         return source.health() == Health.HEALTHY && source.isolation() != Isolation.SUBHEALTH && source.score() > 0;
     }

@@ -13,7 +13,10 @@ import java.util.function.ToLongFunction;
  * @param placed the chunks of the extent's segments so far, existing ones first.
  */
 public record PreferenceRules(Cluster cluster, Request request, List<Integer> placed) {
-    /** The classes of free space on a chunk, best first. */
+    /**
+     * Ranks a chunk by whether it has space for a whole extent, best first. A whole extent is {@code EXTENT_BYTES}, or
+     * the segment's size if that is larger.
+     */
     public enum FreeSpaceClass {
         /** A whole extent fits without exceeding the high-water mark. */
         WHOLE_BELOW_HIGH_WATER,
@@ -51,8 +54,8 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /**
-     * Step 1: keeps the chunks where a whole extent fits within the high-water mark; if there are none, those where it
-     * fits at all; otherwise all chunks.
+     * Step 1: keeps the chunks where {@code EXTENT_BYTES}, or the segment if larger, would fit within the high-water
+     * mark; if there are none, those where that much fits at all; otherwise all chunks.
      */
     public List<Chunk> inBestFreeSpaceClass(final List<Chunk> chunks) {
         return least(chunks, chunk -> freeSpaceClass(chunk).ordinal());
@@ -125,8 +128,8 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /**
-     * Step 5: if no chunk has space for a whole extent, keeps those with the most free space. Otherwise keeps all, and
-     * load decides.
+     * Step 5: if no chunk in {@code best} has space for {@code EXTENT_BYTES}, or for the segment if larger, keeps those
+     * with the most free bytes. Otherwise keeps all, and load decides.
      */
     public List<Chunk> emptiest(final List<Chunk> best) {
         final boolean isTight = best.stream().allMatch(chunk -> freeSpaceClass(chunk) == FreeSpaceClass.LESS);

@@ -43,7 +43,10 @@ public record Request(
         return chunk.space(tier());
     }
 
-    /** Returns the size in bytes of the largest segment of this kind that fits within all space limits of the chunk. */
+    /**
+     * Returns the size in bytes of the largest segment of this kind that would fit within all space limits of the
+     * chunk; negative if one is already exceeded.
+     */
     public long freeBytes(final Cluster cluster, final Chunk chunk) {
         return new LimitRules(cluster.settings(), kind, protects, isReposition).freeBytes(space(chunk));
     }

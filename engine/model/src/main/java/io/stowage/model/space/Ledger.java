@@ -14,7 +14,10 @@ final class Ledger {
 
     Ledger() {}
 
-    /** Returns the space totals of the last report, with later corrections applied. */
+    /**
+     * Returns the mutable space totals of the extent manager's last report, with the deltas that it has sent since
+     * applied.
+     */
     Map<RowKey, Amount> reported() {
         return reported;
     }

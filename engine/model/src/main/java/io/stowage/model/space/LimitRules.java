@@ -10,6 +10,8 @@ import static io.stowage.codecs.ConfigKey.THIN_WATERMARK_PPM;
  * The space limits that a chunk must meet to receive a segment of one space class.
  *
  * @param protects true for a rebuilt segment or a temporary replica, which may use more of the chunk than new data.
+ * @param isReposition true for a rebuilt or moved segment. Either flag waives the thin watermark and the
+ *     oversubscription limit.
  */
 public record LimitRules(Settings settings, SegmentKind kind, boolean protects, boolean isReposition) {
     /** Returns whether a segment of this size stays within every limit. */

@@ -39,8 +39,9 @@ final class MeasuredTier {
     }
 
     /**
-     * Handles a keepalive that omits this tier. No measurement will follow, so the priority's thin-provisioned usage is
-     * capped at {@code reportedBytes}, the total that the extent managers report.
+     * Handles a keepalive that omits this tier. No measurement will follow, so the sum of the priority's measured and
+     * not yet measured thin bytes is capped at {@code reportedBytes}, the nominal size of the thin segments that the
+     * extent managers report.
      */
     void onOmitted(final Priority priority, final long reportedBytes) {
         final int at = priority.value();
@@ -49,12 +50,12 @@ final class MeasuredTier {
         used[at] = Math.min(used[at], reportedBytes - aging[at] - fresh[at]);
     }
 
-    /** Returns the total bytes in the last keepalive, including failed bytes. */
+    /** Returns the tier's size in bytes, including failed bytes, from the last keepalive that listed this tier. */
     long total() {
         return total;
     }
 
-    /** Returns the total bytes in the last keepalive, minus failed bytes. */
+    /** Returns the tier's size in bytes, minus failed bytes, from the last keepalive that listed this tier. */
     long capacity() {
         return capacity;
     }

@@ -60,7 +60,10 @@ public final class SpaceModel {
         offered.put(keepAlive.chunk(), Set.copyOf(keepAlive.tiers().keySet()));
     }
 
-    /** Returns the reading capped at the total that the chunk last reported, for a tier that is not allowed to grow. */
+    /**
+     * Returns the reading with its total and failed bytes capped at the tier's current size, which is 0 if the chunk
+     * does not offer it. Used for a tier that is not allowed to grow.
+     */
     public KeepAlive.TierReading capAtLastTotal(final int chunk, final Tier tier, final KeepAlive.TierReading reading) {
         final long total = Math.min(reading.total(), total(chunk, tier));
         return new KeepAlive.TierReading(
@@ -190,14 +193,17 @@ public final class SpaceModel {
         }
     }
 
-    /** Returns a read-only view of an extent manager's last reported usage, with later corrections applied. */
+    /**
+     * Returns a read-only view of an extent manager's last space report, with the deltas that it has sent since
+     * applied.
+     */
     public Map<RowKey, Amount> reported(final int em) {
         return Collections.unmodifiableMap(ledger(em).reported());
     }
 
     /**
      * Returns a read-only view of an extent manager's reservations that no space report covers yet, keyed by the value
-     * of its report counter when they were made.
+     * of its report counter when they were made. Those from before its last restart have negative keys.
      */
     public Map<Long, Map<RowKey, Amount>> pending(final int em) {
         return Collections.unmodifiableMap(ledger(em).pending());

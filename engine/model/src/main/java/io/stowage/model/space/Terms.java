@@ -30,19 +30,25 @@ public record Terms(
         return thickAllocated() + thinAllocated() + prefetched;
     }
 
-    /** Returns the allocated bytes of thick segments. */
+    /**
+     * Returns the bytes of thick segments that are reported, reserved or being copied to the chunk. Excludes prefetched
+     * placements.
+     */
     public long thickAllocated() {
         return thick + thickPending + thickRx;
     }
 
-    /** Returns the allocated bytes of thin segments. */
+    /**
+     * Returns the bytes that count as used by thin segments: the measured usage, plus the full size of those that are
+     * not yet measured, reserved or being copied to the chunk. Excludes prefetched placements.
+     */
     public long thinAllocated() {
         return thinUsed + thinNewFresh + thinNewAging + thinPending + thinRx;
     }
 
     /**
-     * Returns the nominal bytes of all reserved and live segments, thick and thin. The oversubscription limit applies
-     * to this sum.
+     * Returns the bytes that would be allocated if all thin segments were fully written, including thick segments,
+     * reservations, incoming copies and prefetched placements. The oversubscription limit applies to this sum.
      */
     public long nominal() {
         return thickAllocated() + thinNominal + thinPending + thinRx + prefetched;

@@ -12,7 +12,10 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** An in-memory log, which keeps all entries until it exceeds a size limit. Not thread-safe. */
+/**
+ * An in-memory log of engine entries. Once it exceeds a size limit, it discards all entries and tracks only the
+ * position. Not thread-safe.
+ */
 public final class EntryLog {
     private final List<LogEntry> entries = new ArrayList<>();
     private final long maxLength;

@@ -8,9 +8,9 @@ import org.agrona.DirectBuffer;
  * One log entry, as passed to the engine.
  *
  * @param position the log position after the entry.
- * @param timestampMs the time of the log's clock.
- * @param sessionId the sender's session; 0 for the host.
- * @param frame the frame, from offset 0 to the buffer's capacity; never modified.
+ * @param timestampMs the entry's time, in epoch milliseconds.
+ * @param sessionId the sender's session; 0 for the server itself.
+ * @param frame the encoded message, from offset 0 to the buffer's capacity; never modified.
  */
 public record LogEntry(long position, long timestampMs, long sessionId, DirectBuffer frame) {
     public int templateId() {

@@ -40,7 +40,10 @@ final class AgreedLevels {
                 : FeatureLevel.V0_1;
     }
 
-    /** Returns a bit mask, by index, of the members that have not accepted this release's newest feature level. */
+    /**
+     * Returns a bit mask, by index, of the members that last reported a feature level below this release's newest, or
+     * have not reported one.
+     */
     long heldBy() {
         long members = 0;
         for (int i = 0; i < levels.length; i++) {

@@ -131,7 +131,7 @@ public final class StateHashPublisher implements AutoCloseable {
         LOGGER.error("this member has stopped comparing state hashes: {}", error.getMessage(), error);
     }
 
-    /** Sends the queued messages. Returns false if any remain, also if the driver or the cluster is unreachable. */
+    /** Sends the queued messages like {@link #sendAll}, but returns false instead of throwing on an Aeron error. */
     private boolean trySendAll() {
         try {
             return sendAll();
@@ -141,7 +141,10 @@ public final class StateHashPublisher implements AutoCloseable {
         }
     }
 
-    /** Opens a session and sends the queued messages. Returns false if any remain. */
+    /**
+     * Sends the queued messages through a temporary session with the leader, waiting for the reply to each. Returns
+     * false if any remain.
+     */
     private boolean sendAll() {
         final InetAddress own = names.address(ctx.memberId());
         if (own == null) {

@@ -178,7 +178,9 @@ final class StateHashVotes {
         return false;
     }
 
-    /** Returns the majority's state hash from the most recent comparison that had a majority. */
+    /**
+     * Returns the state hash of the last vote that was part of a majority for its log position, or 0 if there was none.
+     */
     long majorityHash() {
         return majorityHash;
     }

@@ -85,8 +85,8 @@ public final class StateHashes {
     }
 
     /**
-     * Schedules a comparison of state hashes at the first entry of a new leadership term, so that a diverged member
-     * cannot lead for long.
+     * Discards the reported settings hashes when a leadership term begins. With several members, also schedules a
+     * comparison of state hashes at the term's first entry, so that a diverged member cannot lead for long.
      */
     public void beginTerm(final long position) {
         votes.beginTerm();
@@ -96,8 +96,8 @@ public final class StateHashes {
     }
 
     /**
-     * Makes this member announce, at the next log entry, that it has loaded its state and joined. The announcement
-     * makes all members compare their state hashes.
+     * Makes this member announce that it has joined, once it applies its next log entry. The announcement makes all
+     * members compare their state hashes.
      */
     public void join() {
         isJoining = true;
@@ -129,8 +129,8 @@ public final class StateHashes {
     }
 
     /**
-     * Starts to compute the state hash that is due, or continues the one in progress. Returns whether the hash is
-     * complete.
+     * Starts the state hash that is due, schedules the next, and queues any pending join announcement. A hash in
+     * progress is restarted after a join or a new term, and otherwise continued. Returns whether the hash is complete.
      */
     private boolean onDue(final long position) {
         if (isJoining) {

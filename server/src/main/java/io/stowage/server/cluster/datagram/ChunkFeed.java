@@ -83,12 +83,15 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return Math.min(Math.min(MAX_BATCH_BYTES, ctx.maxCommandBytes()), MemberSession.maxMessageLength(ctx));
     }
 
-    /** Returns the maximum length of a chunk's frame, in bytes. */
+    /** Returns the length in bytes of the longest chunk command that fits into a batch for the replicated log. */
     static int maxFrameLength(final ClusterMemberContext ctx) {
         return ChunkFrames.maxFrameLength(capacity(ctx));
     }
 
-    /** Returns whether the keepalive bit set of all chunks fits into one command. */
+    /**
+     * Returns whether the bit set of chunks that sent keepalives fits into one command, even with the configured
+     * maximum number of chunks.
+     */
     static boolean keepalivesFitInCommand(final ClusterMemberContext ctx) {
         return HostEntryFrames.chunksHeardLength(ctx.limits().chunks()) <= maxFrameLength(ctx);
     }
@@ -159,7 +162,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return isServing ? listener.link().sessionCount() : 0;
     }
 
-    /** Returns the number of datagrams dropped since the start. */
+    /** Returns the total number of datagrams dropped by the listener or by request validation. */
     public long droppedCount() {
         return adapter.droppedCount();
     }

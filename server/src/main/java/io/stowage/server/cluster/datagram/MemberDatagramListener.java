@@ -105,8 +105,10 @@ public final class MemberDatagramListener implements DatagramHost, AutoCloseable
     }
 
     /**
-     * Starts or continues to accept chunks' datagram sessions. Their IDs are derived from {@code newest}, the newest
-     * Aeron Cluster session ID, so that they exceed those issued by earlier leaders. Called on the service thread.
+     * Starts or continues to accept chunks' datagram sessions. Called on the service thread.
+     *
+     * @param newest the newest Aeron Cluster session ID. New datagram session IDs are derived from it, so that they
+     *     exceed those of earlier leaders.
      */
     void serve(final long newest) {
         if (!isServing) {
@@ -129,8 +131,8 @@ public final class MemberDatagramListener implements DatagramHost, AutoCloseable
     }
 
     /**
-     * Returns whether a chunk has ever tried to connect while this listener was not serving. Until then, the leader
-     * does not open the session that forwards chunk commands to the log.
+     * Returns whether a chunk has ever contacted this listener while it was not serving. The leader starts to serve
+     * chunks only after that, and so opens no forwarding session if datagrams are unused.
      */
     boolean hasDemand() {
         return hasDemand;

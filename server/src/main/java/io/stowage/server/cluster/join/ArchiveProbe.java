@@ -12,8 +12,8 @@ import java.util.function.IntPredicate;
 import org.agrona.ErrorHandler;
 
 /**
- * Queries the other members' archives for the range of the log that they retain, while this member has no leader. It
- * has its own thread, because an unresponsive archive blocks a query for seconds.
+ * Queries selected members' archives for the range of the log that they retain, while this member has no leader. It has
+ * its own thread, because an unresponsive archive blocks a query for seconds.
  */
 final class ArchiveProbe implements AutoCloseable {
     private static final long INTERVAL_MS = 2_000;
@@ -35,7 +35,10 @@ final class ArchiveProbe implements AutoCloseable {
         task.start();
     }
 
-    /** Returns the retained log range that each other member's archive last reported, by member ID. */
+    /**
+     * Returns the log range that each other member's archive retains, by member ID. Members that were skipped or did
+     * not reply in the latest round are omitted.
+     */
     Map<Integer, RecordedLog> logs() {
         return Map.copyOf(logs);
     }

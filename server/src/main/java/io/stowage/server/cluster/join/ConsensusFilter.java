@@ -141,9 +141,9 @@ final class ConsensusFilter implements DatagramFilter {
     }
 
     /**
-     * Detects two processes with the same member ID. Returns the other address if the requester's ID was used from
-     * there in the last three seconds. Otherwise returns an empty string, and remembers {@code address} unless the
-     * requester is still waiting to join.
+     * Returns the address of a second process with the requester's member ID, if one has sent a query in the last three
+     * seconds. Otherwise returns an empty string, and records {@code address} for that ID unless the requester is still
+     * waiting to join.
      */
     private String duplicateOf(final PeerState requester, final InetAddress address) {
         final long nowNs = System.nanoTime();

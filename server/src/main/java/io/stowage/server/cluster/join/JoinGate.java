@@ -127,9 +127,9 @@ public final class JoinGate implements AutoCloseable {
     }
 
     /**
-     * Returns the callback for each duty cycle of a consensus module. It tracks the election state, and shortens the
-     * module's startup wait for absent members: by the time spent waiting to join, or to one election timeout if the
-     * absent members are known not to vote.
+     * Returns a callback to run in each duty cycle of the consensus module, which tracks its election state and terms.
+     * It also shortens the module's startup wait for absent members: by the time since this gate was created, or to one
+     * election timeout if those members are known not to vote.
      */
     public LongConsumer observer(final ConsensusModule.Context module) {
         final MembershipWatch current = Objects.requireNonNull(watch);

@@ -14,10 +14,11 @@ import java.util.stream.Stream;
 /**
  * The rules by which a member joins its cluster, given what the others report at one moment.
  *
- * @param size the number of members, including this one.
- * @param peers the members that currently reply, of any cluster.
- * @param lastKnown the last reply of each member, however old.
- * @param earlier whether each member of a release up to 0.4 has a log, by ID; only the archives of such members reply.
+ * @param size the configured number of members, including this one.
+ * @param peers the other members that currently reply, of any cluster.
+ * @param lastKnown the last reply of each other member, however old.
+ * @param earlier the members assumed to run release 0.4 or older, because only their archives reply; maps each ID to
+ *     whether that member has a log.
  */
 record JoinRules(
         int size, PeerState own, List<PeerState> peers, List<PeerState> lastKnown, Map<Integer, Boolean> earlier) {
@@ -26,15 +27,19 @@ record JoinRules(
     /** The member may not vote yet. */
     record Wait(String awaited) implements Decision {}
 
-    /** The member starts with the log that it has. */
+    /**
+     * The decision to start voting with the member's current log, which may be empty.
+     *
+     * @param mayLoseEntries whether acknowledged entries may be lost, because no majority has an intact log.
+     */
     record Join(ClusterIdentity identity, boolean mayLoseEntries) implements Decision {}
 
     /**
      * The decision to copy the state from the leader.
      *
-     * @param term the leader's election term, if known.
-     * @param sources the IDs of the members to copy from: the leader, or all members that run an earlier release and
-     *     have a log, if the leader is among them.
+     * @param term the leader's election term, or -1 if unknown.
+     * @param sources the leader's member ID or, if no member reports that it leads, the IDs of all members that run an
+     *     earlier release and have a log.
      */
     record Fetch(ClusterIdentity identity, long term, Set<Integer> sources) implements Decision {}
 
@@ -125,8 +130,8 @@ record JoinRules(
     }
 
     /**
-     * Returns whether this member, as leader of the given term, lacks a majority of followers while a leaderless member
-     * has voted in a later term.
+     * Returns whether this member, as leader of {@code term}, should step down: it and its followers are no majority,
+     * and a leaderless member cannot follow it because it has voted in a later term.
      */
     boolean needsLaterVoter(final long term) {
         final List<PeerState> voters = peers.stream()
@@ -155,8 +160,9 @@ record JoinRules(
     }
 
     /**
-     * Returns whether the first election need not wait for more members: all are accounted for, a majority votes with
-     * intact logs, and the rest either belong to another cluster or lack an intact log and need a leader to copy from.
+     * Returns whether the election at startup need not wait for more members. That requires a majority voting with
+     * intact logs, and that each remaining member is known to belong to another cluster or to need a copy of the
+     * leader's log.
      */
     boolean hasAllVoters() {
         final Predicate<PeerState> isVoter = peer -> peer.condition() == Condition.INTACT && peer.isVoting();

@@ -87,7 +87,7 @@ final class MembershipWatch implements AutoCloseable {
     }
 
     /**
-     * Returns whether, at the last check, the first election had no further voters to wait for: see
+     * Returns whether, at the last check, the election at startup had no further voters to wait for: see
      * {@link JoinRules#hasAllVoters}. Thread-safe.
      */
     boolean hasAllVoters() {

@@ -113,7 +113,10 @@ final class PeerProbe implements AutoCloseable {
         return replies.values().stream().map(PeerMessage::state).toList();
     }
 
-    /** Returns the address of another process that runs as this member, if a peer reports one. */
+    /**
+     * Returns the IP address of a second process with this member's ID, if a recent reply from another member reports
+     * one.
+     */
     Optional<String> duplicateAddress() {
         return replies().stream()
                 .map(PeerMessage::duplicateAddress)

@@ -6,8 +6,8 @@ import io.stowage.server.cluster.log.LogState.Condition;
 /**
  * What a member reports about its log and its part in elections.
  *
- * @param term      the last leadership term in its log.
- * @param logEnd    where its log ended at startup.
+ * @param term the last leadership term in its log.
+ * @param logEnd where its log ended when it was recovered or copied at startup; it does not advance.
  * @param votedTerm the highest term in which it may have voted.
  */
 record PeerState(

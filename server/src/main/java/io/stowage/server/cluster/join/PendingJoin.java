@@ -64,7 +64,10 @@ final class PendingJoin {
         this.watch = watch;
     }
 
-    /** Binds the consensus port until the result is closed, so that the member answers queries without a consensus module. */
+    /**
+     * Binds the consensus port until the returned client is closed, so that this member answers other members' state
+     * queries before its consensus module runs.
+     */
     static Aeron bindPort(final ClusterMemberContext ctx, final ErrorHandler errors) {
         final Aeron aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(ctx.media().aeronDirectoryName())
@@ -211,9 +214,8 @@ final class PendingJoin {
     }
 
     /**
-     * Checks the free disk space while the leader's log is copied. If it is low, deletes this member's old log; if
-     * there is none left to delete and the disk is full, throws. Deleting is safe, because a majority confirms the
-     * leader without this member.
+     * Deletes this member's old log if disk space runs low while the leader's log is copied. That is safe, because a
+     * majority confirms the leader without this member. Throws if there is no old log and the disk is full.
      */
     private void makeSpace() throws IOException {
         final long freeBytes = ctx.directory().toFile().getUsableSpace();
@@ -233,8 +235,8 @@ final class PendingJoin {
     }
 
     /**
-     * Copies the leader's snapshot and log. Returns false if the task ends or the leader does not stay confirmed
-     * throughout.
+     * Copies the leader's snapshot and log into the staging directory, and returns true once complete. Returns false if
+     * the task ends, a majority no longer confirms that leader, or a second process with this member's ID appears.
      */
     private boolean copy(final StagedCopy staged, final JoinRules.Fetch leader, final PeriodicTask task)
             throws IOException {

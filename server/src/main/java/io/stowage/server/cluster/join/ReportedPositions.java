@@ -13,16 +13,16 @@ final class ReportedPositions {
     }
 
     /**
-     * Gets the module's positions by reflection, because Aeron has no accessor. If another Aeron version renames these
-     * fields, no member starts.
+     * Returns a live view of the members' log positions in the module. It uses reflection, because Aeron has no
+     * accessor, so no member starts if another Aeron version renames these fields.
      */
     static ReportedPositions of(final ConsensusModule module) {
         return new ReportedPositions((ClusterMember[]) field(field(module, "conductor"), "activeMembers"));
     }
 
     /**
-     * Caps the log positions that followers reported in other leadership terms at the start of the leader's term, so
-     * that they commit nothing. Call only on the consensus module's thread.
+     * Lowers to {@code termStart} any higher log position that a follower reported in a term other than {@code term},
+     * so that it cannot commit entries of that term. Call only on the consensus module's thread.
      */
     void limit(final int leader, final long term, final long termStart) {
         for (final ClusterMember member : members) {

@@ -54,8 +54,8 @@ final class TermGuard {
     /**
      * Creates the guard.
      *
-     * @param settleNs how long a conflict between election terms must last before the guard resolves it: long enough
-     *     for a ballot to end, and for all current peer replies to be newer than the ballot.
+     * @param settleNs how long to wait before resolving a conflict between a leader and a member that voted in a later
+     *     term. It must let the ballot end, and peer replies from before it expire.
      */
     TermGuard(final long settleNs) {
         this.settleNs = settleNs;
@@ -79,8 +79,8 @@ final class TermGuard {
     }
 
     /**
-     * Tracks the terms in which this member leads and votes, in each duty cycle of the consensus module. Does not
-     * allocate.
+     * Records the terms in which this member leads and has voted. On a new leader, also caps the log positions that
+     * followers reported in other terms. Called in each duty cycle of the consensus module; does not allocate.
      */
     void observe(final ConsensusModule.Context module) {
         final long step = module.electionStateCounter().getPlain();
@@ -110,8 +110,9 @@ final class TermGuard {
     }
 
     /**
-     * Resolves a lasting conflict between a leader and a member that has voted in a later term: the member may follow a
-     * leader that a majority confirms, and a leader without a majority is made to step down.
+     * Resolves term conflicts that have outlasted the settling time. Allows this member to follow a majority-confirmed
+     * leader despite its own vote in a later term. If this member leads without a majority while another has voted in a
+     * later term, schedules its step-down.
      */
     void review(final JoinRules rules, final long nowNs) {
         final long oldest = oldestTermToFollow.get();
@@ -130,11 +131,12 @@ final class TermGuard {
     }
 
     /**
-     * Rewrites the consensus messages of a datagram in place: caps log positions from other terms, suppresses
-     * announcements of outdated leaders, and triggers a pending step-down.
+     * Rewrites the consensus messages of an incoming datagram in place: caps log positions from other terms, and
+     * triggers a pending step-down.
      *
-     * @param leadersStepDown whether to suppress those announcements; false while a leader may run an earlier release,
-     *     which would wait for this member for ever.
+     * @param leadersStepDown whether to also suppress announcements of leaders whose term precedes this member's vote.
+     *     False while a leader may run an earlier release, which would wait for this member forever instead of stepping
+     *     down.
      */
     void correct(final UnsafeBuffer datagram, final int length, final boolean leadersStepDown) {
         int frame = 0;
@@ -188,9 +190,9 @@ final class TermGuard {
     }
 
     /**
-     * Makes this leader step down, if it must, by rewriting an incoming canvass message; Aeron has no call for that. An
-     * elected leader steps down on a vote request, which has the same layout, and one that is still in its election on
-     * a canvass from a later term.
+     * Triggers this leader's pending step-down, if any, by rewriting an incoming canvass message, because Aeron has no
+     * call for that. The message becomes a vote request for the next term, which has the same layout, or a canvass from
+     * the next term if the leader's election has not ended.
      */
     private void stepDownIfDue(final UnsafeBuffer canvass, final int templateOffset, final int body) {
         final long term = termToEnd;

@@ -83,7 +83,9 @@ final class ElectionStallDetector {
         return Verdict.WAIT;
     }
 
-    /** Returns how long the member has made no progress. */
+    /**
+     * Returns how long the current election had made no progress at the last check, not counting long process pauses.
+     */
     long stalledSeconds() {
         return TimeUnit.NANOSECONDS.toSeconds(stalledNs);
     }

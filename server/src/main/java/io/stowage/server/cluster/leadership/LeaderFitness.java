@@ -74,9 +74,9 @@ final class LeaderFitness {
     }
 
     /**
-     * Restarts the fault confirmation period after a leadership transfer. For a slow disk, also sets the minimum time
-     * until the next such transfer, which doubles if the disk has recovered and relapsed. Otherwise, disks that are
-     * slow only under a leader's load would cause endless transfers.
+     * Restarts the fault confirmation period after a leadership transfer. For a slow disk, also starts a backoff during
+     * which a relapse causes no transfer; it doubles with each transfer for a relapse. Otherwise, disks that are slow
+     * only under a leader's load would cause endless transfers.
      */
     void onTransfer(final Fault fault, final long nowNs) {
         isConfirming = false;

@@ -114,8 +114,8 @@ public final class LeadershipControl {
     }
 
     /**
-     * Called when this member is elected. Schedules a leadership transfer if its node is in maintenance, unless it
-     * already was at the member's previous election.
+     * Called when this member is elected. Schedules a leadership transfer if its node is in maintenance, unless it also
+     * was when this member last became the leader.
      */
     public void lead() {
         if (maintenance.shouldTransfer(engine)) {
@@ -132,8 +132,8 @@ public final class LeadershipControl {
     }
 
     /**
-     * Requests a scheduled leadership transfer when due, and replies to the operator once a transfer has been granted
-     * or refused. Returns 1 if there was such a decision, otherwise 0.
+     * Requests a scheduled leadership transfer when due. Once a transfer is granted or refused, replies to any operator
+     * who requested it, lets it proceed or clears it, and returns 1. Otherwise returns 0.
      */
     public int work(final long nowNs) {
         if (transfer.requestIfDue(nowNs, stillWanted)) {

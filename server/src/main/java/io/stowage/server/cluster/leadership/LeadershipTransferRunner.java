@@ -172,9 +172,8 @@ public final class LeadershipTransferRunner implements AutoCloseable {
     }
 
     /**
-     * Waits up to the query timeout until enough followers are reachable that they could elect a leader without this
-     * member, and returns false on timeout. Followers report several times in that period, and one that is rejoining
-     * can finish.
+     * Returns whether enough followers are reachable to elect a leader without this member. Waits up to the query
+     * timeout for that, which lets followers report and a rejoining one finish.
      */
     private boolean canOthersElect() {
         others.reset();

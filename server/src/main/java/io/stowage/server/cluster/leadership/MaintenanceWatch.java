@@ -56,7 +56,10 @@ public final class MaintenanceWatch {
                 : node.equals(name) || node.equals(Integer.toUnsignedString(id));
     }
 
-    /** Returns whether the entry just applied has put this member's node into maintenance. */
+    /**
+     * Returns whether the entry just applied calls for a leadership transfer: this member's node is in maintenance, and
+     * the entry is a command to put it there or takes a new stop lock.
+     */
     public boolean shouldTransfer(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
         final int template = isNodeUnknown() ? 0 : Engine.templateId(buffer, offset, length);
         if (template == CheckStopDecoder.TEMPLATE_ID) {
@@ -76,8 +79,8 @@ public final class MaintenanceWatch {
     }
 
     /**
-     * Returns whether a {@code CheckStop} command, which precedes stopping nodes, has newly put this member's node into
-     * maintenance. The renewals that follow every few seconds do not count.
+     * Returns whether a {@code CheckStop} command takes a stop lock for a new owner, and this member's node is now in
+     * maintenance. Remembers the owner, so that its periodic renewals return false.
      */
     private boolean isNewHold(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
         header.wrap(buffer, offset);
@@ -96,8 +99,8 @@ public final class MaintenanceWatch {
     }
 
     /**
-     * Returns whether this newly elected member should transfer leadership: its node is in maintenance, and was not at
-     * the member's previous election.
+     * Returns whether this newly elected leader should transfer leadership: its node is in maintenance, but was not
+     * when it last became the leader. Call once per election won, because it records the maintenance state.
      */
     public boolean shouldTransfer(final Engine engine) {
         if (!engine.isStarted()) {

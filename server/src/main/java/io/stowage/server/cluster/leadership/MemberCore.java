@@ -32,14 +32,17 @@ public final class MemberCore implements AutoCloseable {
         this.launcher = launcher;
     }
 
-    /** Returns whether the member has joined or is joining, in which case a termination is unexpected. */
+    /**
+     * Returns whether the member is joining or has joined the cluster, and has not begun to leave. While true, the
+     * termination of an Aeron agent is unexpected.
+     */
     public boolean isActive() {
         return isActive;
     }
 
     /**
-     * Returns whether the consensus module has unexpectedly lost its media driver. Its agents then end, and not all of
-     * them report it.
+     * Returns whether the consensus module's Aeron client has closed although the member is not leaving, as after a
+     * media driver timeout. The module's agents then end, and not all of them report it.
      */
     boolean hasEnded() {
         final Aeron current = aeron;
@@ -106,7 +109,10 @@ public final class MemberCore implements AutoCloseable {
         return current == null ? ElectionState.INIT : current.electionStep();
     }
 
-    /** Returns the number of snapshots that the consensus module has completed since this member joined. */
+    /**
+     * Returns the number of snapshots that the consensus module has completed since this member last joined the
+     * cluster, or 0 while out of it.
+     */
     public long snapshotCount() {
         final ConsensusCounters current = counters;
         return current == null ? 0 : current.snapshots();

@@ -83,7 +83,10 @@ final class ArchiveCatalog {
         return false;
     }
 
-    /** Stops each recording that is still open at its last valid frame, and deletes a catalog whose header was never flushed. */
+    /**
+     * Truncates each recording that was left open after its last valid frame, and sets its stop position. Deletes a
+     * catalog whose header was never flushed.
+     */
     void stopOpenRecordings() throws IOException {
         if (alignment() == 0) {
             Files.deleteIfExists(file);

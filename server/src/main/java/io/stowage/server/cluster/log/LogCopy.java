@@ -128,12 +128,15 @@ public final class LogCopy implements AutoCloseable {
         return workCount;
     }
 
-    /** Returns whether a member has agreed to serve the copy. */
+    /** Returns whether any member has accepted this copy's backup request so far, even if it has failed since. */
     public boolean hasSource() {
         return events.hasSource();
     }
 
-    /** Returns whether the copy has everything that the source member had recorded when copying of its log began. */
+    /**
+     * Returns whether the copy has reached the position at which the source member's log ended when log copying began.
+     * The copy continues beyond it until closed.
+     */
     public boolean isComplete() {
         return target != UNKNOWN && position() >= target;
     }
@@ -192,7 +195,10 @@ public final class LogCopy implements AutoCloseable {
         return backup.context().liveLogPositionCounter().get();
     }
 
-    /** Returns a progress indicator that grows with all data recorded by the copy. */
+    /**
+     * Returns the sum of the copy's log position and the positions of its active recordings. Only a change matters,
+     * which indicates progress.
+     */
     private long recorded() {
         final CountersReader counters = backup.context().aeron().countersReader();
         final long[] sum = {0};

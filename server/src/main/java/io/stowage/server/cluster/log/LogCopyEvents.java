@@ -57,7 +57,10 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
         return refusals >= MAX_REFUSALS;
     }
 
-    /** Returns the message of the last failure, or an empty string. */
+    /**
+     * Returns the message of the copy's last failure, even if it has recovered since, or an empty string if there was
+     * none.
+     */
     String lastFailure() {
         return lastFailure;
     }
@@ -66,7 +69,10 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
         return source().id();
     }
 
-    /** Returns the {@code host:port} of the source member's archive. */
+    /**
+     * Returns the archive {@code host:port} of the member last chosen as the copy's source. Throws if no member has
+     * replied yet.
+     */
     String sourceArchive() {
         return source().archiveEndpoint();
     }

@@ -40,8 +40,8 @@ public record LogFiles(Path directory) {
     }
 
     /**
-     * Records whether log writes are flushed from now on, for recovery after a crash, and creates any missing
-     * directories. Call this before the archive starts.
+     * Writes a marker file that states whether this run flushes its log writes, which recovery needs after a crash, and
+     * creates any missing directories. Call this before the archive starts.
      */
     public void beginRun(final SyncLevel level) throws IOException {
         if (!Files.exists(cluster()) || !Files.exists(archive())) {
@@ -76,7 +76,10 @@ public record LogFiles(Path directory) {
         Files.deleteIfExists(cluster().resolve(NodeStateFile.FILENAME));
     }
 
-    /** Returns the last term in which the member voted; empty if the node state file is damaged. */
+    /**
+     * Returns the highest term in which the member is recorded as having voted, or -1 if there is none. Empty if the
+     * vote file is damaged.
+     */
     public OptionalLong votedTerm() throws IOException {
         if (!Files.exists(cluster().resolve(NodeStateFile.FILENAME))) {
             return OptionalLong.of(LogState.NO_TERM);
@@ -103,7 +106,10 @@ public record LogFiles(Path directory) {
         DurableFiles.forceDirectory(cluster());
     }
 
-    /** Flushes the entry at position 0 and returns its checksum; 0 if the log no longer has that entry. */
+    /**
+     * Flushes the replicated log's first file, and returns the checksum of the entry at position 0. Returns 0 if there
+     * is no log or that entry was purged.
+     */
     public int firstEntryChecksum() throws IOException {
         try (RecordingLog terms = new RecordingLog(cluster().toFile(), false)) {
             final Recording log = new ArchiveCatalog(archive()).recording(terms.findLastTermRecordingId());

@@ -52,10 +52,11 @@ final class LogPurge {
      *
      * @param logStart the first position of the remaining log.
      * @param removedBytes the bytes of log deleted.
-     * @param removedSnapshots the number of snapshot recordings deleted.
+     * @param removedSnapshots the number of snapshot recordings deleted; each snapshot has two.
      * @param isHeldBack whether another member or a running replay prevented a deletion.
-     * @param wantsSnapshot whether space is still short, and a new snapshot would allow a log file to be deleted.
-     * @param snapshotBytes the size of the largest snapshot.
+     * @param wantsSnapshot whether freeing the requested space requires deleting log files that only a new snapshot
+     *     would release.
+     * @param snapshotBytes the size of the largest snapshot recording before the purge.
      */
     record Outcome(
             long logStart,
@@ -69,7 +70,8 @@ final class LogPurge {
      * Deletes the snapshots and log files that are no longer needed.
      *
      * @param needed the position from which another member needs the log, or {@link #UNBOUNDED}.
-     * @param shortfallBytes the space to free regardless of the retention policy, as far as the newest snapshot allows.
+     * @param shortfallBytes the space to free regardless of the retention policy. If positive, only the newest snapshot
+     *     is kept; the log after it or after {@code needed} is never deleted.
      * @param isStarting whether the consensus module has not started yet, so that no snapshot is in progress.
      * @throws IOException if the archive cannot be flushed, in which case nothing was deleted.
      */

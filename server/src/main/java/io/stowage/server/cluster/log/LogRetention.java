@@ -156,8 +156,8 @@ public final class LogRetention implements AutoCloseable {
     }
 
     /**
-     * Deletes old journal files if space is short, and returns the remaining shortfall. A failure is only reported, so
-     * that the log is still purged.
+     * Deletes old journal files if disk space is short, and returns how many bytes must still be freed. A failure is
+     * only reported, so that the log is still purged.
      */
     private long shortfallAfterJournal() {
         try {

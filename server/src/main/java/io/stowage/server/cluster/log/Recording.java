@@ -115,7 +115,7 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         return false;
     }
 
-    /** Returns the checksum of the first frame. */
+    /** Returns the checksum stored in the header of the first retained frame, without verifying it. */
     int firstChecksum() throws IOException {
         final ByteBuffer header = ByteBuffer.allocate(HEADER);
         read(start, header);

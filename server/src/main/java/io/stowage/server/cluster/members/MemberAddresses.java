@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the addresses of the members' names current, logs DNS failures, and stores the addresses for a restart during a DNS outage. The file
- * {@code cluster/member-addresses} has a name and an address on each line.
+ * Periodically resolves the host names of the members and of this member's listeners, logs DNS failures, and stores the
+ * IP addresses for a restart during a DNS outage. The file {@code cluster/member-addresses} has a name and an address
+ * on each line.
  */
 public final class MemberAddresses implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberAddresses.class);

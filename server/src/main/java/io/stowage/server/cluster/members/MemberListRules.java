@@ -54,12 +54,18 @@ public final class MemberListRules {
         return Reason.NONE;
     }
 
-    /** Returns the configured number of members if the last member list was refused for its length, otherwise 0. */
+    /**
+     * Returns the configured number of members if the last validation failed because the list had another number,
+     * otherwise 0.
+     */
     public long expected() {
         return expected;
     }
 
-    /** Returns the offending value of the last refused member list: its length, or a member ID. */
+    /**
+     * Returns the wrong member count or the offending member ID that made the last validation fail. Meaningless if it
+     * succeeded.
+     */
     public long found() {
         return found;
     }

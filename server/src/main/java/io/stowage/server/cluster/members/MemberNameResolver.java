@@ -61,14 +61,14 @@ public final class MemberNameResolver implements NameResolverAgent {
     }
 
     /**
-     * Limits the wait for a name's first DNS lookup to 100 ms from now on, for example for a name from a new member
-     * list.
+     * Makes later calls wait at most 100 ms for a name's first DNS lookup. Until this is called at startup, they wait
+     * indefinitely.
      */
     void limitWaiting() {
         lookupTimeoutNs = RUNNING_TIMEOUT_NS;
     }
 
-    /** Returns a member's last known address, or null if its host has never resolved. */
+    /** Returns the last known IP address of a member's current host, or null if that has not resolved yet. */
     @Nullable
     public InetAddress address(final int member) {
         return resolve(members.member(member).host(), "", true);

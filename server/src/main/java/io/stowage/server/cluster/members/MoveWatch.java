@@ -112,7 +112,10 @@ public final class MoveWatch implements AutoCloseable {
         report("its host name cannot be resolved (" + error + ")");
     }
 
-    /** Returns whether a member list has changed this member's address. A DNS change alone is not a move. */
+    /**
+     * Returns whether both this member's host in the member list and its resolved address have changed since startup. A
+     * DNS change alone is not a move.
+     */
     private boolean hasMoved() {
         return !names.list().host(ctx.memberId()).equals(startedWith)
                 && !Objects.equals(names.address(ctx.memberId()), startedAt);

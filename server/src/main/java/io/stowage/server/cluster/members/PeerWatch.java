@@ -66,16 +66,16 @@ public final class PeerWatch implements AutoCloseable {
     }
 
     /**
-     * Returns the current term on a follower, or {@link #NO_TERM} during an election or after several missed
-     * heartbeats. Thread-safe.
+     * Returns the term of the leader whose heartbeats this follower receives, or {@link #NO_TERM} during an election or
+     * after several missed heartbeats. Meaningful only on a follower. Thread-safe.
      */
     public long liveLeaderTerm() {
         return liveLeaderTerm;
     }
 
     /**
-     * Returns whether this member has tried to start an election for a whole election timeout, without messages from
-     * enough members for a majority. Thread-safe.
+     * Returns whether this member has been canvassing for an election for at least one election timeout, and too few
+     * members for a majority have sent messages within the last such period. Thread-safe.
      */
     public boolean lacksMajority() {
         return lacksMajority;

@@ -58,8 +58,8 @@ final class MemberCoordinator {
     }
 
     /**
-     * Schedules the announcement that this member has joined, and applies the engine's member list. Called once the
-     * initial state, empty or loaded from a snapshot, is in place.
+     * Schedules this member's join announcement, which triggers a comparison of state hashes, and passes the engine's
+     * member list to the name resolver. Called once the service has loaded its initial state.
      */
     void begin() {
         hashes.join();

@@ -127,8 +127,8 @@ public final class MemberJournal implements AutoCloseable {
     }
 
     /**
-     * Reads the rest of the journal to detect damage before the comparison starts, while a new journal can still begin
-     * at the loaded state.
+     * Reads the journal from {@code position} to its end, and throws if it is damaged. This finds damage before the log
+     * is replayed, while a new journal can still begin at the loaded state.
      */
     private static void requireUndamaged(final Journal opened, final long position) {
         try (JournalReader reader = opened.reader(position)) {
@@ -148,7 +148,10 @@ public final class MemberJournal implements AutoCloseable {
         resume();
     }
 
-    /** Returns the journal's first position. Retention may have deleted more than the cluster's snapshot covers. */
+    /**
+     * Returns the oldest position that the journal retains, which may be later than that of the loaded cluster
+     * snapshot.
+     */
     private long firstPosition() {
         try (JournalReader reader = JournalReader.openOldest(settings.get().directory())) {
             return reader.position();
@@ -267,7 +270,10 @@ public final class MemberJournal implements AutoCloseable {
         return 1;
     }
 
-    /** Commits the open batch, and periodically suspends or resumes the journal according to the free space. */
+    /**
+     * Commits the open batch, and periodically suspends or resumes the journal according to the free disk space.
+     * Returns 1 if there was a batch, otherwise 0.
+     */
     int work(final long nowNs) {
         final int workCount = commit();
         if (nowNs - nextSpaceCheckNs >= 0) {

@@ -38,8 +38,8 @@ public final class MemberProgress {
     }
 
     /**
-     * Returns the term in which {@link #leaderMember} was elected, or -1 if the log has named no leader since the
-     * start.
+     * Returns the leadership term whose start the service last read from the log, or -1 if it has read none since this
+     * member started.
      */
     public long leaderTermId() {
         return leaderTermId;
@@ -66,7 +66,10 @@ public final class MemberProgress {
         logPosition.setRelease(value);
     }
 
-    /** Returns the replicated log position of the snapshot that this member started from, or 0 if there was none. */
+    /**
+     * Returns the replicated log position of the snapshot that this member loaded when it last joined the cluster, or 0
+     * if there was none.
+     */
     public long firstLogPosition() {
         return firstLogPosition;
     }

@@ -471,9 +471,10 @@ public final class StowageService implements ClusteredService {
     }
 
     /**
-     * Raises the next chunk ID, to skip any that were assigned after the initial state was copied. First raises the
-     * feature level as far as the upgrade policy allows, and skips no IDs if it stays below 3. This bypasses the
-     * replicated log, which is safe because this member runs alone and the others start from its next snapshot.
+     * Raises the next chunk ID, to skip any that the original server may have assigned after its state was copied.
+     * First raises the feature level as far as the upgrade policy allows, and skips no IDs if it stays below 3. This
+     * bypasses the replicated log, which is safe because this member runs alone and the others start from its next
+     * snapshot.
      */
     private void raiseChunkIds() {
         if (upgrade.raiseStandalone(raiseEntry(engine.timestampMs())) >= FeatureLevel.V0_3) {

@@ -129,12 +129,15 @@ public final class ClusterReplies implements ReplySink {
         return queuedCount;
     }
 
-    /** Returns the total number of replies and events handed to client sessions, whether or not they were delivered. */
+    /**
+     * Returns the number of replies and events that this member has tried to send, delivered or not. Events for chunks'
+     * datagram sessions are not counted.
+     */
     public long sentCount() {
         return sentCount;
     }
 
-    /** Returns the bytes currently queued for clients. */
+    /** Returns the bytes currently queued in reply channels, excluding datagram sessions. */
     public long waitingBytes() {
         long bytes = 0;
         for (int i = 0; i < pending.size(); i++) {

@@ -81,7 +81,7 @@ public final class ClusterSession implements SessionIdentity {
         return state == State.OPEN;
     }
 
-    /** Returns the log time at which the session was refused. */
+    /** Returns the log time at which the session's connect request was refused, or 0 if it was not. */
     public long refusedAtMs() {
         return refusedAtMs;
     }
@@ -101,7 +101,7 @@ public final class ClusterSession implements SessionIdentity {
         refusedAtMs = savedRefusedAtMs;
     }
 
-    /** Returns the reply channel, or null on a follower. */
+    /** Returns the reply channel, which may still be opening, or null on a follower or once the session has closed. */
     @Nullable
     ReplyChannel replies() {
         return replies;
@@ -128,7 +128,9 @@ public final class ClusterSession implements SessionIdentity {
         return isInherited;
     }
 
-    /** Detaches the reply channel without closing it. */
+    /**
+     * Detaches the reply channel without closing it, and clears the marks for pending work and for closing the session.
+     */
     void detachReplies() {
         replies = null;
         hasPendingWork = false;
@@ -144,8 +146,8 @@ public final class ClusterSession implements SessionIdentity {
     }
 
     /**
-     * Returns whether the session is polled in each duty cycle, because its publication is being added or frames are
-     * queued.
+     * Returns whether the session is on the leader's list of sessions to poll, because its reply channel is still
+     * opening or has queued frames.
      */
     boolean hasPendingWork() {
         return hasPendingWork;

@@ -27,7 +27,7 @@ public final class ClusterSessions {
         return ordered.get(index);
     }
 
-    /** Returns the highest session ID seen, including closed sessions. */
+    /** Returns the highest ID of any session ever added, even if it has since been removed, or 0 if there was none. */
     public long newestId() {
         return newestId;
     }

@@ -117,7 +117,10 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         return state;
     }
 
-    /** Returns whether the session has found a leader other than the given member. */
+    /**
+     * Returns whether this session's last known leader is another member than {@code member}; false until it has
+     * connected.
+     */
     public boolean isLedByOtherThan(final int member) {
         return cluster != null && cluster.leaderMemberId() != member;
     }
@@ -182,7 +185,10 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         return offer(frames.buffer(), length);
     }
 
-    /** Returns whether the last request has received its reply. */
+    /**
+     * Returns whether the last state hash, credential status or feature level request has received a reply, even a
+     * refusal.
+     */
     public boolean isAnswered() {
         return answeredId == correlationId;
     }

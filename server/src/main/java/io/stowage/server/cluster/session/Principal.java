@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * A session's identity as authenticated by the leader. The log carries it to all members when the session opens.
  *
  * @param clusterHigh the high half of the leader's cluster UUID.
- * @param seed the engine's random seed, used if this is the cluster's first session.
+ * @param seed a random number, which seeds the engine if its state is still empty.
  * @param rulesHash the leader's hash of the settings that must match on all members.
  * @param role the authenticated role.
  * @param sender the authenticated sender ID.
- * @param isStarted whether the leader's engine had already started.
+ * @param isStarted whether the leader's engine already had a non-empty state.
  */
 public record Principal(
         long clusterHigh, long clusterLow, long seed, long rulesHash, Role role, int sender, boolean isStarted) {

@@ -251,8 +251,8 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     /**
-     * Writes the configured engine limits to the data directory. If they have changed, also records that they apply
-     * from the newest local snapshot, the copy of the cluster snapshot that was loaded.
+     * Writes the configured engine limits to the data directory. If they differ from the stored ones, also records that
+     * they apply from the position of the newest local snapshot.
      */
     private void recordLimits() {
         final Limits before = LimitsFile.read(ctx.directory());
@@ -338,8 +338,8 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     /**
-     * Returns the member ID of the last known leader, or -1 if there is none. The log names it at the start of each
-     * term, so a member that started from a later snapshot queries its consensus module.
+     * Returns the member ID of the last known leader, or -1 if there is none. If the service has read no start of a
+     * term from the log, as after loading a snapshot, this may block to query the consensus module.
      */
     public int leaderMember() {
         final int logged = memberProgress.leaderMember();
@@ -393,7 +393,10 @@ public final class MemberAssembly implements AutoCloseable {
         }
     }
 
-    /** Stops the member when an Aeron agent terminates, unless the member is leaving in order to rejoin. */
+    /**
+     * Stops the member when an Aeron agent terminates, unless the member has deliberately left the cluster and has not
+     * failed.
+     */
     private void onTerminated() {
         if (core.isActive() && failure.cause() == null && movedTo == null && !host.isClosing()) {
             errors.onError(termination());
@@ -404,8 +407,8 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     /**
-     * Returns whether any member's disk is nearly full. The leader checks this, because only it can trigger the
-     * snapshot that lets a follower delete its log.
+     * Returns whether any member, including this one, has recently reported a nearly full disk. The leader checks this,
+     * because only it can trigger the snapshot that lets a follower delete its log.
      */
     private boolean isAnyDiskNearlyFull() {
         return statuses.current(System.nanoTime()).stream().anyMatch(MemberStatus::isDiskNearlyFull);
@@ -428,8 +431,8 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     /**
-     * Returns a progress indicator for stall detection, which stays constant only while committed entries are not being
-     * applied.
+     * Returns a value that stops changing only if the service stalls: the applied log position while there is a leader
+     * and committed entries await applying, and otherwise the current time.
      */
     private long progress() {
         final long applied = memberProgress.logPosition();

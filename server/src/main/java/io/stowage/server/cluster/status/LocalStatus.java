@@ -24,8 +24,8 @@ public final class LocalStatus {
     private LocalStatus() {}
 
     /**
-     * Returns the status of all members as the local one knows it. The list is empty if that member does not reply or
-     * is older than version 0.5.
+     * Returns the status of each member from which the local one has a recent report, including itself. The list is
+     * empty if that member does not reply or is older than version 0.5.
      */
     public static List<MemberStatus> read(final String aeronDirectory) {
         final List<MemberStatus> statuses = new ArrayList<>();

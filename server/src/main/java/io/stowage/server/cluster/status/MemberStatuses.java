@@ -42,8 +42,9 @@ public final class MemberStatuses {
     }
 
     /**
-     * Stores a member's status report, adding how far it lags behind the most advanced member, in bytes and time. The
-     * lag is computed on arrival, so that the report's age does not count as lag.
+     * Stores a member's status report with its lag: the bytes by which it trails the most advanced member, and the time
+     * since a member was first seen beyond its position. The lag is computed on arrival, so that the report's age does
+     * not count as lag.
      */
     void accept(final MemberStatus status, final long nowNs) {
         final Map.Entry<Long, Long> missed = reachedAtNs.higherEntry(status.logPosition());
@@ -64,8 +65,8 @@ public final class MemberStatuses {
     }
 
     /**
-     * Records the highest log position of any joined member with the current time, from which the lag in later reports
-     * is computed.
+     * Records when the highest log position that any joined member currently reports was first seen, and discards
+     * samples beyond it. The lag of later reports is computed from these samples.
      */
     void samplePosition(final long nowNs) {
         current(nowNs).stream()
