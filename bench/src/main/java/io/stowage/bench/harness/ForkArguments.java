@@ -41,7 +41,10 @@ public final class ForkArguments {
         return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), INHERITED);
     }
 
-    /** Returns this JVM's JIT tuning flags, for child JVMs that run Stowage's code. */
+    /**
+     * Returns {@code -XX:-UseFPUForSpilling} if this JVM was started with it, for child JVMs that run Stowage's code.
+     * Other JIT flags are not passed on.
+     */
     public static List<String> compiler() {
         return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), List.of(COMPILER));
     }

@@ -11,7 +11,8 @@ package io.stowage.client.keeper;
  * @param bytesToSink nominal bytes of the PERFORMANCE segments that are due to sink in the current modes of their
  *     pools.
  * @param refusedSinks extents that cannot sink because the server refuses the space.
- * @param refusedPins extents that cannot be pinned because the server refuses the space.
+ * @param refusedPins extents that cannot be pinned, because the server refuses the space or the granted chunks would
+ *     lower their spread.
  * @param attached replicated extents whose policy names a node.
  * @param local attached extents that have a replica on their node.
  */

@@ -49,7 +49,8 @@ final class SpreadShortfall {
 
     /**
      * Estimates how many drained bytes will find no free space that keeps extents of {@code width} segments spread over
-     * the domains of a {@link TopologyOrder} level. Uses the latest balance targets.
+     * the domains of a {@link TopologyOrder} level. Free space counts up to {@link BalanceTargets#highestLoad}, which
+     * must already be computed for the pool and tier.
      */
     long missingBytes(final int level, final int width) {
         collect(level);

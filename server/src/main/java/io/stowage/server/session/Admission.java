@@ -72,8 +72,8 @@ public final class Admission {
 
     /**
      * Checks a connect request's protocol version, cluster and role, and returns the refusal, or null to proceed to the
-     * challenge. Also refuses a remote client if no secrets are configured, and any client if the session limit is
-     * reached.
+     * challenge. Also refuses a remote client if no secrets are configured, and a client whose role has no sessions
+     * left.
      */
     public @Nullable Refusal onRequest(final ClientClaim claim, final boolean isLocal, final OpenSessions sessions) {
         final Refusal refusal = versionClusterAndRole(claim);

@@ -63,8 +63,8 @@ final class SessionGate {
     }
 
     /**
-     * Opens a challenged session, or refuses it if the response is wrong or the session limit is reached. Ignores
-     * sessions in other states.
+     * Opens a challenged session, or refuses it if the response is wrong or the client's role has no sessions left.
+     * Ignores sessions in other states.
      */
     void onProof(final Session session, final ProofFrame answer, final long nowNs) {
         if (session.state() != SessionState.CHALLENGED) {
