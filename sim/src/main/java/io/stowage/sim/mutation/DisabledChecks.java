@@ -59,6 +59,12 @@ final class DisabledChecks {
             edits.add(edit(SIMULATION + "StopInvariant", "onResult", Edit.returns(0)));
             edits.add(edit(SIMULATION + "StopInvariant", "check", Edit.returns(0)));
         }
+        if (invariant == Invariant.S19) {
+            // A stuck extent is not moved or converted either, and convergence checks that before it checks repairs.
+            edits.add(edit(SIMULATION + "ConversionInvariant", "unconverted", Edit.returns(0)));
+            edits.add(edit(SIMULATION + "SafetySimulation", "poorSpread", Edit.returns(0)));
+            edits.add(edit(SIMULATION + "MoveInvariant", "remoteExtent", Edit.returns(0)));
+        }
         return edits;
     }
 
