@@ -240,7 +240,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
     }
 
     /**
-     * Sends {@code frame}, which must be the one that {@code frames} built last, and returns its reply, discarding
+     * Sends {@code frame}, which must be the one that {@link #frames} built last, and returns its reply, discarding
      * others. Returns null after a timeout, a lost session or a leader change.
      */
     private @Nullable UnsafeBuffer exchange(final UnsafeBuffer frame) {
