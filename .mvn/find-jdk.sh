@@ -5,7 +5,7 @@
 #
 # The home is in stowage_java_home, its version in stowage_java_version.
 #
-# Order: JAVA_HOME, the java on the PATH, then the folders where installers put JVMs. Nothing fits: status 1, and
+# Order: JAVA_HOME, the bundled runtime, the java on the PATH, then the folders where installers put JVMs. Nothing fits: status 1, and
 # stowage_java_seen lists what was looked at, for the caller's message.
 
 stowage_java_seen=
@@ -33,7 +33,7 @@ stowage_java_fits() { # home, release, program
   [ "$stowage_release" -ge "$2" ]
 }
 
-stowage_find_java() { # release, program
+stowage_find_java() { # release, program, optionally a bundled runtime
   stowage_on_path=
   if stowage_on_path=$(command -v "$2" 2>/dev/null); then
     stowage_on_path=$(readlink -f "$stowage_on_path" 2>/dev/null || printf '%s' "$stowage_on_path")
@@ -42,7 +42,7 @@ stowage_find_java() { # release, program
   # The caller may run with file name expansion switched off.
   stowage_flags=$-
   set +f
-  set -- "$1" "$2" "${JAVA_HOME:-}" "$stowage_on_path" /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /opt/java/* \
+  set -- "$1" "$2" "${JAVA_HOME:-}" "${3:-}" "$stowage_on_path" /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /opt/java/* \
     /opt/jdk* /opt/*jdk* "${HOME:-/nonexistent}"/.sdkman/candidates/java/* "${HOME:-/nonexistent}"/.jdks/* \
     "${HOME:-/nonexistent}"/.local/share/mise/installs/java/* \
     /Library/Java/JavaVirtualMachines/*/Contents/Home "${HOME:-/nonexistent}"/Library/Java/JavaVirtualMachines/*/Contents/Home

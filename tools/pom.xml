@@ -173,7 +173,8 @@
             </goals>
             <configuration>
               <includedScopes>compile,runtime</includedScopes>
-              <excludedGroups>^io\.stowage$</excludedGroups>
+              <!-- Otherwise the list misses changes to other modules' dependencies. -->
+              <force>true</force>
             </configuration>
           </execution>
         </executions>
@@ -219,6 +220,20 @@
               <attach>false</attach>
               <changesEnabled>false</changesEnabled>
               <dataSet>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/src/main/packages/stowage-setup</src>
+                  <dst>/usr/bin/stowage-setup</dst>
+                  <mapper>
+                    <type>perm</type>
+                    <filemode>755</filemode>
+                  </mapper>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/src/main/packages/prepare-system.sh</src>
+                  <dst>/usr/share/stowage/lib/prepare-system.sh</dst>
+                </data>
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/src/main/deb/stowage</src>
@@ -295,7 +310,7 @@
                 </data>
                 <data>
                   <type>file</type>
-                  <src>${project.build.directory}/generated-sources/license/THIRD-PARTY.txt</src>
+                  <src>${project.build.directory}/THIRD-PARTY.txt</src>
                   <dst>/usr/share/doc/stowage/THIRD-PARTY.txt</dst>
                 </data>
                 <data>
@@ -338,6 +353,23 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/main/launcher/CacheableJar.java</argument>
                 <argument>${project.build.directory}/lib/picocli-${picocli.version}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>licence-texts</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/src/main/packages/LicenceTexts.java</argument>
+                <argument>${project.basedir}/..</argument>
+                <argument>${project.build.directory}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -8,6 +8,28 @@
   <baseDirectory>stowage-${project.version}</baseDirectory>
   <files>
     <file>
+      <source>${project.basedir}/src/main/packages/install</source>
+      <outputDirectory>.</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/src/main/packages/stowage-setup</source>
+      <outputDirectory>lib</outputDirectory>
+    </file>
+    <file>
+      <source>${project.basedir}/src/main/packages/prepare-system.sh</source>
+      <outputDirectory>lib</outputDirectory>
+    </file>
+    <file>
+      <source>${project.basedir}/src/main/deb/stowage</source>
+      <outputDirectory>lib</outputDirectory>
+      <destName>wrapper.sh</destName>
+    </file>
+    <file>
+      <source>${project.basedir}/src/main/deb/default</source>
+      <outputDirectory>systemd</outputDirectory>
+    </file>
+    <file>
       <source>${project.basedir}/../stowage</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
@@ -63,7 +85,7 @@
       <outputDirectory>.</outputDirectory>
     </file>
     <file>
-      <source>${project.build.directory}/generated-sources/license/THIRD-PARTY.txt</source>
+      <source>${project.build.directory}/THIRD-PARTY.txt</source>
       <outputDirectory>.</outputDirectory>
     </file>
     <file>

@@ -101,7 +101,8 @@ class DebianPackageIT {
         assertThat(files.stream()
                         .filter(file -> file.startsWith("-rwx"))
                         .map(file -> file.substring(file.lastIndexOf(' ') + 1)))
-                .containsExactlyInAnyOrder("./usr/bin/stowage", "./usr/share/stowage/bin/stowage");
+                .containsExactlyInAnyOrder(
+                        "./usr/bin/stowage", "./usr/bin/stowage-setup", "./usr/share/stowage/bin/stowage");
     }
 
     @Test
