@@ -105,6 +105,11 @@ public final class StandaloneServer implements AutoCloseable {
         return assembly.isRunning();
     }
 
+    /** Returns what the server is waiting for, or an empty string if it is ready. */
+    public String notReadyReason() {
+        return host.status().notReadyReason();
+    }
+
     /** Returns the fatal error that stopped the server, or null. */
     public @Nullable Throwable failure() {
         return assembly.failure();

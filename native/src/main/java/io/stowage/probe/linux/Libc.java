@@ -36,6 +36,12 @@ final class Libc {
         if (!Platform.current().isSupported()) {
             return refusing(descriptor, Platform.unsupportedReason());
         }
+        return portableDowncall(function, descriptor, options);
+    }
+
+    /** Like {@link #downcall}, for a call that does not depend on the {@link Platform}. */
+    static MethodHandle portableDowncall(
+            final String function, final FunctionDescriptor descriptor, final Linker.Option... options) {
         try {
             final Linker.Option[] all = Arrays.copyOf(options, options.length + 1);
             all[options.length] = Linker.Option.captureCallState(CallState.ERRNO);

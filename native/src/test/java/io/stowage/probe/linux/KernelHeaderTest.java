@@ -198,6 +198,9 @@ final class KernelHeaderTest {
         expected.put("NLA_ALIGNTO", (long) NetlinkLayout.ALIGNMENT_BYTES);
         expected.put("NLA_TYPE_MASK & 0xffff", (long) NetlinkLayout.NLA_TYPE_MASK);
         expected.put("AF_NETLINK", (long) NetlinkLayout.AF_NETLINK);
+        expected.put("AF_UNIX", (long) UnixDatagram.AF_UNIX);
+        expected.put("SOCK_DGRAM", (long) UnixDatagram.SOCK_DGRAM);
+        expected.put("MSG_DONTWAIT", (long) UnixDatagram.MSG_DONTWAIT);
         expected.put("SOCK_RAW", (long) NetlinkLayout.SOCK_RAW);
         expected.put("SOCK_CLOEXEC", (long) NetlinkLayout.SOCK_CLOEXEC);
         expected.put("NETLINK_ROUTE", (long) NetlinkLayout.NETLINK_ROUTE);

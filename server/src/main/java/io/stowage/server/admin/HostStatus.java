@@ -134,7 +134,8 @@ public final class HostStatus {
         return batchTimes;
     }
 
-    String notReadyReason() {
+    /** Returns what the host is waiting for, or an empty string if it is ready. */
+    public String notReadyReason() {
         final Throwable fault = failure.get();
         if (fault != null) {
             return "a restart, because it has stopped: " + fault.getMessage();

@@ -57,6 +57,11 @@ public final class ClusterMember implements AutoCloseable {
         return assembly.isRunning();
     }
 
+    /** Returns what the member is waiting for, or an empty string if it is ready. */
+    public String notReadyReason() {
+        return assembly.host().status().notReadyReason();
+    }
+
     /** Returns the fatal error that stopped the member, or null. */
     public @Nullable Throwable failure() {
         return assembly.failure();

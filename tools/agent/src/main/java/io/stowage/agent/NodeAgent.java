@@ -109,8 +109,7 @@ public final class NodeAgent implements AutoCloseable {
      * otherwise a tenth of the keepalive interval, clamped to between 5 and 100 ms.
      */
     public long pauseNs() {
-        return isSettled() && chunks.stream().noneMatch(chunk -> chunk.isDisconnected() && !chunk.isStopped())
-                ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
+        return isSteady() ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
                 : SHORTEST_PAUSE_NS;
     }
 
@@ -228,6 +227,15 @@ public final class NodeAgent implements AutoCloseable {
     /** Returns whether every chunk has had a keepalive acknowledged, has been stopped, or has no disk. */
     public boolean isSettled() {
         return chunks.stream().allMatch(chunk -> chunk.isAcknowledged() || chunk.isStopped() || chunk.isGone());
+    }
+
+    /** Returns whether the server has acknowledged a running chunk, and no other is connecting or reconnecting. */
+public boolean isReady() {
+return isSteady() && chunks.stream().anyMatch(chunk -> chunk.isAcknowledged() && !chunk.isStopped());
+}
+
+private boolean isSteady() {
+        return isSettled() && chunks.stream().noneMatch(chunk -> chunk.isDisconnected() && !chunk.isStopped());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.ReadinessReporter;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.connect.ConnectOptions;
@@ -49,13 +50,16 @@ public final class Agent implements Runnable {
         final Settings settings = settings(directory);
         final Path identity = DataDirectory.file(directory, DataDirectory.AGENT_IDENTITY);
         try (Running running = Running.until(seconds, spec.commandLine());
+                ReadinessReporter readiness = ReadinessReporter.start();
                 ServerConnection connection = Files.exists(identity) ? connect.openAs(identity) : connect.open();
                 NodeAgent agent = options.start(settings, directory, connection)) {
             connection.enableIdleBackoff();
             terminal.line("agent of node " + agent.dataIp() + " with "
                     + agent.chunks().size() + " chunks at " + connection.serverName());
             terminal.flush();
+            final String awaited = connection.serverName() + " to acknowledge its chunks";
             while (running.shouldContinue()) {
+                readiness.report(agent.isReady() ? "" : awaited);
                 if (hangup.take()) {
                     agent.reload(() -> options.over(settings(directory)));
                 }

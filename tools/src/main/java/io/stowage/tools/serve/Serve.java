@@ -9,6 +9,7 @@ import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.config.Key;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.ReadinessReporter;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.settings.ClusterSetting;
@@ -75,6 +76,7 @@ public final class Serve implements Runnable {
                     "--member needs cluster.members in the configuration; 'stowage init --members' writes it");
         }
         try (Running running = options.running();
+                ReadinessReporter readiness = ReadinessReporter.start();
                 ExitDeadline deadline = ExitDeadline.start("server", terminal);
                 StandaloneServer server = StandaloneServer.launch(ServerSettings.context(settings, directory)
                         .startAfresh(afresh)
@@ -85,6 +87,7 @@ public final class Serve implements Runnable {
             terminal.line(readyMessage(server));
             terminal.flush();
             while (running.shouldContinue() && server.isRunning()) {
+                readiness.report(server.notReadyReason());
                 running.sleep(WATCH_INTERVAL_NS);
             }
             throwIfFailed(server);
@@ -105,6 +108,7 @@ public final class Serve implements Runnable {
         DnsCache.useShortTtl();
         final Terminal terminal = Invocation.of(spec).terminal();
         try (Running running = options.running();
+                ReadinessReporter readiness = ReadinessReporter.start();
                 ExitDeadline deadline = ExitDeadline.start("member", terminal);
                 ClusterMember server = ClusterMember.launch(ServerSettings.memberContext(settings, directory, member)
                         .errorHandler(deadline))) {
@@ -113,6 +117,7 @@ public final class Serve implements Runnable {
                     + server.context().members().member(server.memberId()).ingress());
             terminal.flush();
             while (running.shouldContinue() && server.isRunning()) {
+                readiness.report(server.notReadyReason());
                 running.sleep(WATCH_INTERVAL_NS);
             }
             final Throwable failure = server.failure();
@@ -121,6 +126,7 @@ public final class Serve implements Runnable {
             }
             final String movedTo = server.movedTo();
             if (movedTo != null) {
+                readiness.endStartup();
                 terminal.line("the member list moved member " + server.memberId() + " to " + movedTo
                         + ", so it stops here; on the new host, run: stowage cluster replace-member "
                         + server.memberId());

@@ -1,0 +1,65 @@
+package io.stowage.probe.linux;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Sends to Unix datagram sockets, which Java's channels do not support. It is not limited to the architectures of
+ * {@link Platform}, because its constants and layout are the same on the other 64-bit Linux ports of Java.
+ */
+public final class UnixDatagram {
+    static final int AF_UNIX = 1;
+    static final int SOCK_DGRAM = 2;
+    static final int MSG_DONTWAIT = 0x40;
+
+    // int socket(int domain, int type, int protocol)
+    private static final MethodHandle SOCKET =
+            Libc.portableDowncall("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
+    // ssize_t sendto(int fd, const void *buffer, size_t length, int flags, const struct sockaddr *to, socklen_t size)
+    private static final MethodHandle SENDTO = Libc.portableDowncall(
+            "sendto", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT));
+    // int close(int fd)
+    private static final MethodHandle CLOSE = Libc.portableDowncall("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+
+    private UnixDatagram() {}
+
+    /**
+     * Sends one datagram without blocking.
+     *
+     * @param name the socket's path, or {@code @} followed by its abstract name
+     * @throws IOException if there is no such socket, or its queue is full
+     */
+    public static void send(final String name, final String text) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            final byte[] path = name.replaceFirst("^@", "\0").getBytes(StandardCharsets.UTF_8);
+            final MemorySegment address = arena.allocate((long) Short.BYTES + path.length, Short.BYTES);
+            address.set(JAVA_SHORT, 0, (short) AF_UNIX);
+            address.asSlice(Short.BYTES).copyFrom(MemorySegment.ofArray(path));
+            final MemorySegment message = arena.allocateFrom(JAVA_BYTE, text.getBytes(StandardCharsets.UTF_8));
+            final MemorySegment callState = CallState.allocate(arena);
+            final int socket = (int) SOCKET.invokeExact(callState, AF_UNIX, SOCK_DGRAM | NetlinkLayout.SOCK_CLOEXEC, 0);
+            if (socket < 0) {
+                throw new SystemCallException("open a Unix socket", CallState.errno(callState));
+            }
+            final long sent = (long) SENDTO.invokeExact(
+                    callState, socket, message, message.byteSize(), MSG_DONTWAIT, address, (int) address.byteSize());
+            final int errno = CallState.errno(callState);
+            final int _ = (int) CLOSE.invokeExact(callState, socket);
+            if (sent < 0) {
+                throw new SystemCallException("send to " + name, errno);
+            }
+        } catch (final Throwable e) {
+            throw Libc.failure(e);
+        }
+    }
+}
