@@ -109,7 +109,8 @@ public final class NodeAgent implements AutoCloseable {
      * otherwise a tenth of the keepalive interval, clamped to between 5 and 100 ms.
      */
     public long pauseNs() {
-        return isSteady() ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
+        return isSteady()
+                ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
                 : SHORTEST_PAUSE_NS;
     }
 
@@ -230,11 +231,11 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     /** Returns whether the server has acknowledged a running chunk, and no other is connecting or reconnecting. */
-public boolean isReady() {
-return isSteady() && chunks.stream().anyMatch(chunk -> chunk.isAcknowledged() && !chunk.isStopped());
-}
+    public boolean isReady() {
+        return isSteady() && chunks.stream().anyMatch(chunk -> chunk.isAcknowledged() && !chunk.isStopped());
+    }
 
-private boolean isSteady() {
+    private boolean isSteady() {
         return isSettled() && chunks.stream().noneMatch(chunk -> chunk.isDisconnected() && !chunk.isStopped());
     }
 
