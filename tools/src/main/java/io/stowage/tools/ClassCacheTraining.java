@@ -1,16 +1,23 @@
 package io.stowage.tools;
 
+import io.stowage.common.config.Settings;
 import io.stowage.engine.Engine;
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.cluster.ClusterMember;
 import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.Writer;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.JarURLConnection;
 import java.net.URL;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.jar.JarFile;
@@ -20,7 +27,8 @@ import java.util.jar.JarFile;
  * cache.
  *
  * <p>For the client cache, it runs read-only commands against the same server as the original command. The server cache
- * is trained on a dedicated server, which is started a second time to load its snapshot.
+ * is trained on a dedicated server, which is started a second time to load its snapshot, and on a cluster of one
+ * member with TLS.
  */
 final class ClassCacheTraining {
     /** The system property with which the launcher marks a training run. */
@@ -49,6 +57,7 @@ final class ClassCacheTraining {
     static void train(final String... args) {
         if (args[0].equals("serve")) {
             Stowage.run(nullTerminal(), args);
+            trainMember(Path.of(args[List.of(args).indexOf("--dir") + 1], "training"));
             load(SERVING, StandaloneServer.class, Engine.class);
             return;
         }
@@ -59,6 +68,43 @@ final class ClassCacheTraining {
             Stowage.run(nullTerminal(), line.toArray(String[]::new));
         }
         load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
+    }
+
+    /** Starts a member on loopback twice, and sends it a command over TLS each time. */
+    private static void trainMember(final Path files) {
+        final Path directory = files.resolve("member-0");
+        final String operator = files.resolve("clients/operator").toString();
+        try {
+            Stowage.run(
+                    nullTerminal(),
+                    "init",
+                    "--dir",
+                    files.toString(),
+                    "--tls",
+                    "--members",
+                    "0=127.0.0.1:" + unusedPort());
+            final Settings settings = Settings.load(
+                    directory.resolve(Settings.FILE),
+                    Map.of(
+                            "media.aeron-directory", files.resolve("aeron").toString(),
+                            "session.max-sessions", "16",
+                            "cluster.log-term-bytes", "8MiB",
+                            "cluster.log-segment-bytes", "8MiB"));
+            for (int start = 0; start < 2; start++) {
+                try (ClusterMember _ = ClusterMember.launch(ServerSettings.memberContext(settings, directory, null))) {
+                    Stowage.run(
+                            nullTerminal(), "pool", "create", "pool-" + start, "--dir", operator, "--timeout", "60");
+                }
+            }
+        } catch (final IOException | RuntimeException portOrDiskUnavailable) {
+            return; // Members then load their remaining classes from the jars.
+        }
+    }
+
+    private static int unusedPort() throws IOException {
+        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
     }
 
     /** Returns the options in {@code args} that select the server. */

@@ -3,6 +3,7 @@ package io.stowage.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stowage.faults.FreePorts;
 import io.stowage.faults.Subprocess;
 import io.stowage.faults.Subprocess.Result;
 import io.stowage.tools.Cli;
@@ -267,6 +268,25 @@ class LauncherIT {
                 .doesNotContain("JvmMetrics source", "BatchEvent source: file")
                 .as("machine code")
                 .doesNotContain("AOT code entries");
+
+        final String members = "0=127.0.0.1:" + (FreePorts.inARow(7) + 1);
+        assertThat(run(scratch, Map.of(), installed, "init", "--dir", "files", "--tls", "--members", members)
+                        .status())
+                .isZero();
+        final Result member = run(
+                scratch,
+                Map.of("XDG_CACHE_HOME", home, "STOWAGE_OPTS", "-Xlog:class+load:stdout"),
+                installed,
+                "serve",
+                "--dir",
+                "files/member-0",
+                "--seconds",
+                "0.1");
+
+        assertThat(member.out())
+                .contains(
+                        "io.aeron.cluster.ConsensusModuleAgent source: shared objects file",
+                        "sun.security.ssl.SSLContextImpl source: shared objects file");
     }
 
     private static List<Path> caches(final Path directory) throws IOException {
