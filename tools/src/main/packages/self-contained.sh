@@ -44,7 +44,7 @@ build_deb() {
   # Temurin needs only the C library, but a distribution's JDK also links to zlib and libstdc++.
   printf 'Source: stowage\n\nPackage: stowage\nArchitecture: any\n' >debian/control
   mapfile -t binaries < <(find "$runtime" -type f \( -name '*.so' -o -perm -u+x \))
-  libraries=$(dpkg-shlibdeps -O --warnings=0 "-l$runtime/lib" "-l$runtime/lib/server" "${binaries[@]}")
+  libraries=$(dpkg-shlibdeps -O --warnings=0 "-l$runtime/lib" "-l$runtime/lib/server" "${binaries[@]}" 2>warnings) || fail "$(cat warnings)"
   sed -i -e "s/^Architecture: .*/Architecture: $(dpkg --print-architecture)/" \
     -e "/^Depends: /s/openjdk-[^,]*/${libraries#shlibs:Depends=}/" \
     -e "s/^Installed-Size: .*/Installed-Size: $(du -sk --apparent-size $root | cut -f 1)/" $root/DEBIAN/control

@@ -42,10 +42,16 @@ class ReleaseIT {
 
     @Test
     void shouldHaveAChecksumForEachPackage() throws Exception {
+        final String machine = Command.run("uname", "-m").strip();
         assertThat(Command.run("env", "-C", release.toString(), "sha256sum", "--check", "SHA256SUMS")
                         .lines())
                 .containsExactlyInAnyOrder(
                         debianPackage.getFileName() + ": OK",
+                        "stowage_" + VERSION + '_'
+                                + Command.run("dpkg", "--print-architecture").strip() + ".deb: OK",
+                        "stowage-" + VERSION + "-1." + machine + ".rpm: OK",
+                        "stowage-" + VERSION + "-linux-" + machine + ".tar.gz: OK",
+                        "stowage-" + VERSION + "-compose.yaml: OK",
                         "stowage-" + VERSION + ".tar.gz: OK",
                         "stowage-" + VERSION + "-image.tar: OK",
                         "stowage-" + VERSION + ".cdx.json: OK");

@@ -27,6 +27,14 @@ class TarballIT {
     }
 
     @Test
+    void shouldContainTheLibrariesLicencesAndNotices() {
+        assertThat(root.resolve("THIRD-PARTY.txt"))
+                .content()
+                .contains("Eclipse Public License - v 2.0", "The Netty Project", "picocli were modified")
+                .contains("Legion of the Bouncy Castle", "embeds Protocol Buffers");
+    }
+
+    @Test
     void shouldContainTheSdkJavadoc() {
         assertThat(root.resolve("docs/javadoc/io/stowage/client/keeper/ExtentKeeper.html"))
                 .exists();
