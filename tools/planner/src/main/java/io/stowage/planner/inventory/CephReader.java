@@ -30,6 +30,8 @@ final class CephReader implements SystemReader {
     /** CRUSH weights are interpreted as TiB if they match the OSD sizes within this relative error. */
     private static final double WEIGHT_TOLERANCE = 0.05;
 
+    private static final List<String> FIGURES =
+            List.of("kb_used", "kb_used_data", "kb_used_omap", "kb_used_meta", "kb_avail");
     private static final Pattern HEALTH = Pattern.compile("\\bHEALTH_(WARN|ERR)\\b");
     private static final List<String> ZONE_TYPES = List.of("zone", "datacenter", "room", "region");
     private static final Pattern KIND_OF_DISK = Pattern.compile("(?i)ssd|hdd|nvme|sata|sas|flash");
@@ -51,12 +53,12 @@ final class CephReader implements SystemReader {
         final Map<String, ObjectNode> items = new LinkedHashMap<>();
         for (final InventoryFile file : files) {
             for (final JsonNode document : file.objects()) {
-                document.path("nodes").forEach(item -> join(items, item, file));
-                document.path("stray").forEach(item -> join(items, item, file));
+                document.path("nodes").forEach(item -> join(items, item, file, builder));
+                document.path("stray").forEach(item -> join(items, item, file, builder));
                 checkTotal(file, document, "kb", "total size", builder);
                 checkTotal(file, document, "kb_used", "total usage", builder);
             }
-            CephTable.read(file, builder).forEach(item -> join(items, item, file));
+            CephTable.read(file, builder).forEach(item -> join(items, item, file, builder));
             HEALTH.matcher(file.text())
                     .results()
                     .forEach(health -> builder.warn("Ceph reports " + health.group()
@@ -152,7 +154,11 @@ final class CephReader implements SystemReader {
         }
     }
 
-    private static void join(final Map<String, ObjectNode> items, final JsonNode item, final InventoryFile file) {
+    private static void join(
+            final Map<String, ObjectNode> items,
+            final JsonNode item,
+            final InventoryFile file,
+            final InventoryBuilder builder) {
         if (!(item instanceof ObjectNode fields) || !item.has("id")) {
             throw file.fault("an entry of its nodes has no id; save '" + COMMAND + "' again, unchanged");
         }
@@ -162,11 +168,29 @@ final class CephReader implements SystemReader {
                 throw file.fault("its " + name(item) + " is not the " + name(known) + " that was read before with id "
                         + Fields.text(item, "id") + "; name files of one cluster, saved at the same time");
             }
-            fields.properties().forEach(field -> known.putIfAbsent(field.getKey(), field.getValue()));
-            // Outputs from different moments may disagree.
-            if (Fields.text(item, "status").equals("down")) {
-                known.put("status", "down");
+            if (isOsd(item)) {
+                mergeOsd(known, fields, builder);
             }
+        }
+    }
+
+    private static void mergeOsd(final ObjectNode known, final ObjectNode again, final InventoryBuilder builder) {
+        RepeatedDisks.merge(name(known), known, again, KIB, List.of("kb"), FIGURES, builder);
+        if (again.has("reweight")
+                && (Fields.scaled(known, TIB, "reweight") == 0) != (Fields.scaled(again, TIB, "reweight") == 0)) {
+            throw RepeatedDisks.conflict(name(known), "as in and as out");
+        }
+        // An OSD may have a weight in each root, and old versions repeat one without a size with weight 0.
+        final long weight = Fields.scaled(again, TIB, "crush_weight");
+        if (weight != Disk.UNKNOWN
+                && Fields.scaled(again, KIB, "kb") != 0
+                && Math.abs(weight - Fields.scaled(known, TIB, "crush_weight")) > weight * WEIGHT_TOLERANCE) {
+            builder.warn("Listed twice with different CRUSH weights, of which the first counts", name(known));
+        }
+        final String status = Fields.text(again, "status");
+        if (!status.isEmpty() && !status.equals(Fields.text(known, "status"))) {
+            RepeatedDisks.warnOfStates(name(known), builder);
+            known.put("status", "down");
         }
     }
 

@@ -26,6 +26,15 @@ final class CsvFigures {
     private static final Pattern DECIMALS_OR_THOUSANDS = Pattern.compile("[1-9]\\d{0,2}([.,])\\d{3}");
     private static final Pattern DECIMALS = Pattern.compile("\\d+([.,])(?:\\d{1,2}|\\d{4,})");
 
+    /** Matches a size followed by a description, as in {@code 4TB NVMe SSD}. */
+    private static final Pattern DESCRIBED = Pattern.compile("(?i)([\\d.,'\\h]++[kmgtp]i?[bo])([\\h,(].*)");
+
+    /** Matches what makes a description significant: another size, a number of disks, or a word about their use. */
+    private static final Pattern QUALIFIER = Pattern.compile("(?i)[+*%\u00D7]|\\d\\h*([kmgtp]i?[bo]|[gtx])\\b"
+            + "|(?<![\\w.])(x?\\d{1,2}(pcs|disks|drives)?(?!\\w|\\.\\d)|x\\h+\\d|\\d+x)"
+            + "|\\b(raid|mirror|fail|fault|avail|(each|per|pair|dual|two|three|four|disks|drives|total|free|used"
+            + "|usable|spare|dead|down|out|broken|offline|missing|removed|planned)\\b)");
+
     private final InventoryFile file;
     private final CsvHeader header;
     private final List<CsvRow> rows;
@@ -62,8 +71,19 @@ final class CsvFigures {
                 .map(figure -> figure.group(1));
     }
 
+    private String withoutDescription(final CsvRow row, final CsvColumn column) {
+        final String cell = header.cell(row, column);
+        final Matcher described = DESCRIBED.matcher(cell);
+        return column == header.size()
+                        && described.matches()
+                        && !QUALIFIER.matcher(described.group(2)).find()
+                ? described.group(1)
+                : cell;
+    }
+
     private Matcher figure(final CsvRow row, final CsvColumn column) {
-        return FIGURE.matcher(InventoryBuilder.key(header.cell(row, column)).replace('\u2019', '\''));
+        return FIGURE.matcher(
+                InventoryBuilder.key(withoutDescription(row, column)).replace('\u2019', '\''));
     }
 
     /** Returns the number of disks that a row describes, or 1 if the table has no count column. */
@@ -80,6 +100,10 @@ final class CsvFigures {
     }
 
     long size(final CsvRow row) {
+        final String cell = header.cell(row, header.size());
+        if (!cell.equals(withoutDescription(row, header.size()))) {
+            builder.note("The words after these sizes are ignored", "'" + cell + "'");
+        }
         return read(row, header.size(), hints.unit(), "--unit TB or --unit TiB", 0);
     }
 
@@ -108,7 +132,7 @@ final class CsvFigures {
 
     /** Returns a cell's relative rounding error: half a unit of its last digit, divided by its value. */
     double roundingError(final CsvRow row, final CsvColumn column) {
-        final String digits = header.cell(row, column).replaceAll("\\D", "");
+        final String digits = withoutDescription(row, column).replaceAll("\\D", "");
         return digits.isEmpty() ? 0 : 0.5 / Math.max(1, Double.parseDouble(digits));
     }
 

@@ -182,7 +182,9 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
     }
 
     private void check(final InventoryFile file, final Map<CsvColumn, String> explicitHeadings) {
-        final String headings = "among the headings " + InventoryBuilder.abbreviatedList(row.cells());
+        final String headings = "among the headings "
+                + InventoryBuilder.abbreviatedList(
+                        row.cells().stream().filter(cell -> !cell.isEmpty()).toList());
         explicitHeadings.forEach((column, heading) -> {
             if (!has(column) && !heading.equalsIgnoreCase(Hints.NONE)) {
                 throw file.fault(row.line(), "there is no '" + heading + "' " + headings);

@@ -22,13 +22,13 @@ final class CsvReader implements SystemReader {
     private static final Pattern EMPTY_CELL =
             Pattern.compile("(?i)[-\\p{Pd}?:=+ \\u2500-\\u257F]*|#?n/?a|null|nan|none|unknown");
     private static final Map<Disk.State, Pattern> STATES = Map.of(
-            Disk.State.UP, Pattern.compile("|up|ok|in|online|active|healthy|live|inservice|aktiv"),
+            Disk.State.UP, Pattern.compile("|up|ok|in|online|active|healthy|live|inservice|aktiv|upin|inup"),
             Disk.State.MAINTENANCE, Pattern.compile("maintenance|wartung"),
-            Disk.State.DRAINING, Pattern.compile("draining|removing|decommissioning"),
+            Disk.State.DRAINING, Pattern.compile("draining|removing|decommissioning|upout|outup"),
             Disk.State.DOWN,
                     Pattern.compile(
-                            "down|dead|failed|lost|offline|defekt|faulted|faulty|broken|missing|unavail(able)?|ausgefallen"),
-            Disk.State.OUT, Pattern.compile("out|spare|retired|removed|decommissioned"));
+                            "down|dead|failed|lost|offline|defekt|faulted|faulty|broken|missing|unavail(able)?|ausgefallen|downin|indown"),
+            Disk.State.OUT, Pattern.compile("out|spare|retired|removed|decommissioned|downout|outdown"));
 
     @Override
     public String system() {
@@ -120,7 +120,11 @@ final class CsvReader implements SystemReader {
         private final Map<String, Integer> disksOfNode = new HashMap<>();
         private final Map<String, Integer> disksOfKind = new HashMap<>();
         private final Set<List<String>> seen = new HashSet<>();
+        private final Map<String, Integer> firstRunOfKind = new HashMap<>();
         private String nodeAbove = "";
+
+        /** The number of the current run of consecutive rows of one node. */
+        private int run;
 
         Sheet(final CsvHeader header, final CsvFigures figures, final CsvSums sums, final InventoryBuilder builder) {
             this.sums = sums;
@@ -136,6 +140,7 @@ final class CsvReader implements SystemReader {
         void skip(final CsvRow total) {
             if (!CsvSums.isLabelled(header, total)) {
                 nodeAbove = header.cell(total, CsvColumn.NODE);
+                run++;
             }
         }
 
@@ -178,8 +183,14 @@ final class CsvReader implements SystemReader {
             // Unnamed disks are identified by their index among identical disks, so that a second file does not add
             // them again.
             final String kind = node + '/' + deviceClass + '/' + size + '/';
+            final boolean isNamed = !name.isEmpty() && count == 1;
+            final Integer firstRun = isNamed ? null : firstRunOfKind.putIfAbsent(kind + count + '/' + name, run);
+            if (firstRun != null && (firstRun != run || count > 1)) {
+                builder.warn(
+                        "Listed again with the same size, and counted as more disks (remove any outdated rows)",
+                        place.node());
+            }
             for (int i = 0; i < count; i++) {
-                final boolean isNamed = !name.isEmpty() && count == 1;
                 builder.add(
                         isNamed ? node + '/' + name : kind + disksOfKind.merge(kind, 1, Integer::sum),
                         new Disk(
@@ -200,6 +211,7 @@ final class CsvReader implements SystemReader {
         private String node(final CsvRow row) {
             final String node = header.cell(row, CsvColumn.NODE);
             if (!node.isEmpty()) {
+                run += node.equals(nodeAbove) ? 0 : 1;
                 nodeAbove = node;
             } else if (nodeAbove.isEmpty() || text(row, CsvColumn.DISK).isEmpty()) {
                 throw figures.fault(
@@ -238,7 +250,9 @@ final class CsvReader implements SystemReader {
         }
 
         private Disk.State state(final CsvRow row) {
-            final String word = InventoryBuilder.key(text(row, CsvColumn.STATE));
+            // Ceph's states are pairs, such as "up / in" or "down (out)".
+            final String word = InventoryBuilder.key(text(row, CsvColumn.STATE))
+                    .replaceFirst("^(\\w+)[-/,;+&(](\\w+)\\)?$", "$1$2");
             return Stream.of(Disk.State.values())
                     .filter(state -> Objects.requireNonNull(STATES.get(state))
                             .matcher(word)

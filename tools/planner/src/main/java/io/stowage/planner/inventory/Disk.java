@@ -58,6 +58,10 @@ public record Disk(
         return new Disk(name, other, otherClass, capacityBytes, usedBytes, state, isEstimated, metadataBytes);
     }
 
+    Disk withState(final State other) {
+        return new Disk(name, place, deviceClass, capacityBytes, usedBytes, other, isEstimated, metadataBytes);
+    }
+
     Disk estimated(final long capacity, final long used, final long metadata) {
         return new Disk(name, place, deviceClass, capacity, used, state, true, metadata);
     }

@@ -36,6 +36,8 @@ final class InventoryBuilder {
     private final Map<String, String> spellings = new HashMap<>();
     private final Map<String, Set<String>> notes = new LinkedHashMap<>();
     private final Set<String> warnings = new HashSet<>();
+    private final Set<String> downOrOut = new HashSet<>();
+    private boolean hasRunningDisk;
     private Map<String, Long> maxAvailBytes = Map.of();
     private boolean hasMissingData;
     private @Nullable Redundancy redundancy;
@@ -127,11 +129,16 @@ final class InventoryBuilder {
     }
 
     /**
-     * Adds a disk. If {@code identity} was already added, the first entry stays unless only the new one is down; a
+     * Adds a disk. If {@code identity} was already added, {@link RepeatedDisks} merges the entries; a
      * different size or node is an error. A disk without a size is dropped if it is up or out; otherwise it is kept,
      * because its data may have to be copied elsewhere.
      */
     void add(final String identity, final Disk found) {
+        if (found.state() == Disk.State.DOWN || found.state() == Disk.State.OUT) {
+            downOrOut.add(key(identity));
+        } else {
+            hasRunningDisk = true;
+        }
         if (found.capacityBytes() <= 0 && found.state() == Disk.State.OUT) {
             note("Out of service and without a size, so left out", found.title());
             return;
@@ -146,14 +153,8 @@ final class InventoryBuilder {
         if (known == null) {
             count(disk);
         } else if (known.capacityBytes() == disk.capacityBytes()
-                && known.place().node().equals(disk.place().node())
-                && disk.state() == Disk.State.DOWN
-                && known.state() != Disk.State.DOWN) {
-            note("Listed more than once, and counted as down", disk.title());
-            disks.put(key(identity), disk);
-        } else if (known.capacityBytes() == disk.capacityBytes()
                 && known.place().node().equals(disk.place().node())) {
-            note("Listed more than once, and counted as first listed", disk.title());
+            disks.put(key(identity), RepeatedDisks.merge(known, disk, this));
         } else {
             throw new ToolException(known.title() + " has " + Text.count(known.capacityBytes())
                     + " bytes, and is listed again as " + disk.title() + " with " + Text.count(disk.capacityBytes())
@@ -214,8 +215,11 @@ final class InventoryBuilder {
 
     Inventory build(final String system) {
         if (disks.values().stream().allMatch(disk -> disk.state() == Disk.State.OUT || disk.capacityBytes() <= 0)) {
-            throw new ToolException(
-                    "read as " + system + ", the files list no " + words.disk() + " that has a size and is in use");
+            throw new ToolException("read as " + system + ", the files list "
+                    + (hasRunningDisk || downOrOut.isEmpty()
+                            ? "no " + words.disk() + " that has a size and is in use"
+                            : words.disks(downOrOut.size())
+                                    + ", all down or out; a plan needs at least one that is running"));
         }
         final Redundancy known = hints.redundancy() == null ? redundancy : hints.redundancy();
         final List<Disk> listed = disks.values().stream()

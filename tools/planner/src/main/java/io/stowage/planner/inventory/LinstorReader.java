@@ -63,11 +63,21 @@ final class LinstorReader implements SystemReader {
             throw files.getFirst().fault("it has no sizes; add the output of '" + COMMAND + "'");
         }
         final Map<String, JsonNode> nodes = new HashMap<>();
-        entries.stream()
-                .filter(LinstorReader::isNode)
-                .forEach(node -> nodes.put(InventoryBuilder.key(Fields.text(node, "name")), node));
+        final Map<String, Disk.State> states = new HashMap<>();
+        entries.stream().filter(LinstorReader::isNode).forEach(node -> {
+            final String name = Fields.text(node, "name");
+            nodes.merge(
+                    InventoryBuilder.key(name),
+                    node,
+                    (known, again) -> properties(again).isEmpty() ? known : again);
+            states.merge(
+                    InventoryBuilder.key(name),
+                    state(node),
+                    (one, other) -> RepeatedDisks.worse(name, one, other, builder));
+        });
         final Set<String> keys = new TreeSet<>();
         nodes.values().forEach(node -> keys.addAll(properties(node).keySet()));
+        keys.removeIf(key -> !key.startsWith(AUX));
         builder.note(
                 "LINSTOR lists no single disks: each storage pool of a node counts as one, and its name as the class");
         if (nodes.isEmpty()) {
@@ -79,6 +89,11 @@ final class LinstorReader implements SystemReader {
                 .flatMap(file -> DISCONNECTED.matcher(file.text()).results())
                 .map(warning -> InventoryBuilder.key(warning.group(1)))
                 .collect(Collectors.toSet());
+        final Map<String, List<LinstorBacking>> backings = entries.stream()
+                .filter(pool -> isPool(pool) && !isDiskless(pool))
+                .collect(Collectors.groupingBy(
+                        pool -> Fields.text(pool, "node_name"),
+                        Collectors.mapping(pool -> LinstorBacking.of(pool, properties(pool)), Collectors.toList())));
         final Map<String, String> nodeOfSpace = new HashMap<>();
         for (final JsonNode pool : entries) {
             if (!isPool(pool) || isDiskless(pool)) {
@@ -90,6 +105,10 @@ final class LinstorReader implements SystemReader {
             if (!space.isEmpty()
                     && !nodeOfSpace.computeIfAbsent(space, first -> host).equals(host)) {
                 builder.note("Shared by several nodes, and counted on the first", space);
+                continue;
+            }
+            if (LinstorBacking.of(pool, properties(pool))
+                    .isDuplicate(host, backings.getOrDefault(host, List.of()), builder)) {
                 continue;
             }
             final JsonNode node = nodes.getOrDefault(InventoryBuilder.key(host), MissingNode.getInstance());
@@ -111,7 +130,7 @@ final class LinstorReader implements SystemReader {
                             name,
                             total,
                             free == Disk.UNKNOWN ? Disk.UNKNOWN : Math.max(0, total - free),
-                            isDown ? Disk.State.DOWN : state(node),
+                            isDown ? Disk.State.DOWN : states.getOrDefault(InventoryBuilder.key(host), Disk.State.UP),
                             false));
         }
     }
@@ -141,7 +160,7 @@ final class LinstorReader implements SystemReader {
     }
 
     /**
-     * Returns a node's user-defined ({@code Aux/}) properties. They are a map in layout v1, and a list of key-value
+     * Returns the properties of a node or storage pool. They are a map in layout v1, and a list of key-value
      * pairs in v0.
      */
     private static Map<String, String> properties(final JsonNode node) {
@@ -152,7 +171,6 @@ final class LinstorReader implements SystemReader {
         } else {
             props.propertyNames().forEach(key -> all.put(key, Fields.text(props, key)));
         }
-        all.keySet().removeIf(key -> !key.startsWith(AUX));
         return all;
     }
 

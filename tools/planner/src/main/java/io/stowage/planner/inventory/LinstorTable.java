@@ -112,6 +112,7 @@ final class LinstorTable {
         entry.put("node_name", node).put("storage_pool_name", row.get("StoragePool"));
         entry.put("provider_kind", row.get("Driver")).put("shared_space", row.getOrDefault("SharedName", ""));
         entry.put("state", state);
+        entry.putObject("props").put(LinstorBacking.PROPERTY, row.getOrDefault("PoolName", ""));
         if (!LinstorReader.isDiskless(entry)) {
             putKib(entry, "free_capacity", row.getOrDefault("FreeCapacity", ""), file, line);
             putKib(entry, "total_capacity", row.getOrDefault("TotalCapacity", ""), file, line);

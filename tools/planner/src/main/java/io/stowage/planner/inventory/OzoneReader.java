@@ -43,13 +43,9 @@ final class OzoneReader implements SystemReader {
             warnIfTruncated(file, listed, builder);
             for (final ObjectNode datanode : listed) {
                 datanodes.merge(
-                        Fields.text(datanode, "uuidString", "uuid", "id", "hostName"), datanode, (known, again) -> {
-                            again.properties().forEach(field -> known.putIfAbsent(field.getKey(), field.getValue()));
-                            if (isDown(again)) {
-                                known.set("healthState", again.get("healthState"));
-                            }
-                            return known;
-                        });
+                        Fields.text(datanode, "uuidString", "uuid", "id", "hostName"),
+                        datanode,
+                        (known, again) -> merge(known, again, builder));
             }
         }
         if (datanodes.values().stream().allMatch(datanode -> capacity(datanode) == Disk.UNKNOWN)) {
@@ -73,6 +69,31 @@ final class OzoneReader implements SystemReader {
                 .properties()
                 .forEach(field -> flat.putIfAbsent(field.getKey(), field.getValue()));
         return flat;
+    }
+
+    private static ObjectNode merge(final ObjectNode known, final ObjectNode again, final InventoryBuilder builder) {
+        final String host = Fields.text(again, "hostName", "ipAddress", "id");
+        RepeatedDisks.merge(
+                host,
+                known,
+                again,
+                1,
+                List.of("ozoneCapacity", "capacity"),
+                List.of("ozoneUsed", "used", "remaining", "ozoneAvailable", "filesystemAvailable"),
+                builder);
+        for (final String field : List.of("opState", "persistedOpState")) {
+            if (known.hasNonNull(field)
+                    && again.hasNonNull(field)
+                    && !known.get(field).equals(again.get(field))) {
+                throw RepeatedDisks.conflict(
+                        host, "as " + Fields.text(known, field) + " and as " + Fields.text(again, field));
+            }
+        }
+        if (again.hasNonNull("healthState") && isDown(known) != isDown(again)) {
+            RepeatedDisks.warnOfStates(host, builder);
+            known.put("healthState", "DEAD");
+        }
+        return known;
     }
 
     private static void warnIfTruncated(

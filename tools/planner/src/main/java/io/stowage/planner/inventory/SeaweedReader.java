@@ -43,6 +43,10 @@ final class SeaweedReader implements SystemReader {
     public void read(final List<InventoryFile> files, final Hints hints, final InventoryBuilder builder) {
         final Listing listing = new Listing(builder);
         files.forEach(listing::read);
+        if (listing.disks.isEmpty()) {
+            throw files.getFirst()
+                    .fault("it has no 'Disk' lines; run 'volume.list' without -v, and save the whole output");
+        }
         // Volume servers that differ only in their port fail together.
         final Map<String, Set<String>> serversOfHost = listing.disks.stream()
                 .map(disk -> disk.place().node())
