@@ -3,8 +3,10 @@ package io.stowage.client;
 import io.stowage.codecs.wire.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -19,12 +21,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads certificates and private keys from PEM files, as written by OpenSSL, certbot and cert-manager. */
 final class Pem {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END ", Pattern.DOTALL);
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----");
     private static final byte SEQUENCE = 0x30;
     private static final byte OCTET_STRING = 0x04;
     private static final byte[] VERSION_ZERO = {0x02, 0x01, 0x00};
@@ -39,10 +41,11 @@ final class Pem {
 
     /** Reads all certificates of a file, in order. Throws if there is none. */
     static List<X509Certificate> certificates(final Path file) {
+        final String text = text(file, "x509");
         final List<X509Certificate> found = new ArrayList<>();
         try {
             final CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            for (final Block block : blocks(file)) {
+            for (final Block block : blocks(text)) {
                 if (block.label().equals("CERTIFICATE")) {
                     found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.bytes())));
                 }
@@ -51,9 +54,7 @@ final class Pem {
             throw new StowageException("a certificate in " + file + " is damaged; copy the file again");
         }
         if (found.isEmpty()) {
-            throw new StowageException(
-                    file + " contains no certificate; expected one that begins with -----BEGIN CERTIFICATE-----"
-                            + " (convert a binary one with 'openssl x509 -inform DER -in FILE')");
+            throw new StowageException(file + " contains no certificate; " + explainMissing(text, "CERTIFICATE"));
         }
         return found;
     }
@@ -62,11 +63,12 @@ final class Pem {
      * Reads the first private key of a file. It must be unencrypted and use the same algorithm as the given public key.
      */
     static PrivateKey key(final Path file, final PublicKey certified) {
-        final Block block = blocks(file).stream()
+        final String text = text(file, "pkey");
+        final Block block = blocks(text).stream()
                 .filter(each -> each.label().endsWith("PRIVATE KEY"))
                 .findFirst()
                 .orElseThrow(() -> new StowageException(
-                        file + " contains no private key; expected one that begins with -----BEGIN PRIVATE KEY-----"));
+                        file + " contains no private key; " + explainMissing(text, "PRIVATE KEY")));
         if (block.label().startsWith("ENCRYPTED") || block.text().contains("ENCRYPTED")) {
             throw new StowageException(
                     "the key in " + file + " has a passphrase; remove it with 'openssl pkey -in FILE -out NEW'");
@@ -104,21 +106,62 @@ final class Pem {
         return value.array();
     }
 
-    private static List<Block> blocks(final Path file) {
-        try {
-            final List<Block> blocks = new ArrayList<>();
-            for (final Matcher block = BLOCK.matcher(TextReader.read(file)); block.find(); ) {
-                blocks.add(new Block(block.group(1), block.group(2)));
+    /** Explains why a text has no block with the wanted label. */
+    private static String explainMissing(final String text, final String wanted) {
+        final List<String> labels = BEGIN.matcher(text)
+                .results()
+                .map(begin -> begin.group(1))
+                .distinct()
+                .toList();
+        for (final String label : labels) {
+            if (!text.contains("-----END " + label)) {
+                return "the line -----END " + label + "----- is missing, so copy the whole file again";
             }
-            return blocks;
+        }
+        final String expected = "expected one that begins with -----BEGIN " + wanted + "-----"
+                + (labels.isEmpty() ? "" : ", found " + String.join(", ", labels));
+        if (wanted.equals("CERTIFICATE") && labels.contains("PKCS7")) {
+            return expected + "; convert it with 'openssl pkcs7 -print_certs -in FILE -out NEW'";
+        }
+        // A TRUSTED CERTIFICATE is not read, because the restrictions that it may carry would be ignored.
+        return labels.contains("TRUSTED " + wanted)
+                ? expected + "; convert it with 'openssl x509 -in FILE -out NEW'"
+                : expected;
+    }
+
+    private static List<Block> blocks(final String text) {
+        return BLOCK.matcher(text)
+                .results()
+                .map(block -> new Block(block.group(1), block.group(2)))
+                .toList();
+    }
+
+    /** Reads a file. {@code converter} is the OpenSSL command to suggest if it is binary. */
+    private static String text(final Path file, final String converter) {
+        try {
+            return TextReader.read(file);
         } catch (final NoSuchFileException missing) {
             throw new StowageException(
                     "there is no file " + file + "; docs/operating/tls.md explains how to create certificates");
         } catch (final AccessDeniedException forbidden) {
             throw new StowageException(file + " is not readable by this user");
         } catch (final IOException unreadable) {
-            throw new StowageException(file + " cannot be read as a PEM file (" + unreadable.getMessage()
-                    + "); convert a binary certificate with 'openssl x509 -inform DER -in FILE'");
+            throw new StowageException(
+                    isDer(file)
+                            ? file + " is binary, not PEM; convert DER with 'openssl " + converter
+                                    + " -inform DER -in FILE -out NEW', or PKCS #12 with 'openssl pkcs12 -nodes -in FILE -out NEW'"
+                            : file + " cannot be read as a PEM file: " + unreadable.getMessage());
+        }
+    }
+
+    private static boolean isDer(final Path file) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.read() == SEQUENCE;
+        } catch (final IOException unreadable) {
+            return false;
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -61,7 +62,7 @@ public final class SecretsReader {
         int number = 0;
         for (final String line : text(file).split("\n", -1)) {
             number++;
-            readLine(file, number, NOISE.matcher(line).replaceAll("").strip(), byOwner);
+            readLine(file, number, line, byOwner);
         }
         if (byOwner.isEmpty()) {
             throw new IOException("the secrets file " + file + " holds no secret; create one with 'stowage init'");
@@ -93,8 +94,9 @@ public final class SecretsReader {
     }
 
     private static void readLine(
-            final Path file, final int number, final String line, final Map<String, List<byte[]>> byOwner)
+            final Path file, final int number, final String typed, final Map<String, List<byte[]>> byOwner)
             throws IOException {
+        final String line = NOISE.matcher(typed).replaceAll("").strip();
         if (line.isEmpty()) {
             return;
         }
@@ -104,7 +106,8 @@ public final class SecretsReader {
         if (equals < 0) {
             throw new IOException(where + "write it like EXTENT_MANAGER=<hex>");
         }
-        final String owner = ownerOf(where, line.substring(0, equals).strip());
+        final String owner =
+                ownerOf(where, typed.substring(0, typed.indexOf('=')).strip());
         final byte[] secret;
         try {
             secret = HexFormat.of().parseHex(line.substring(equals + 1).strip());
@@ -123,10 +126,11 @@ public final class SecretsReader {
         secrets.add(secret);
     }
 
-    private static String ownerOf(final String where, final String name) throws IOException {
+    private static String ownerOf(final String where, final String typed) throws IOException {
+        final String name = NOISE.matcher(typed).replaceAll("").strip().toUpperCase(Locale.ROOT);
         for (final Role role : Role.values()) {
-            if (role != Role.NULL_VAL && role != Role.SBE_UNKNOWN && role.name().equals(name)) {
-                return name;
+            if (role != Role.NULL_VAL && role != Role.SBE_UNKNOWN && role.name().equals(name.replace('-', '_'))) {
+                return role.name();
             }
         }
         if (MEMBER.matcher(name).matches()) {
@@ -135,7 +139,7 @@ public final class SecretsReader {
         // A name this long may be a secret on the wrong side of the '=', so keep it out of the message.
         final boolean mayBeSecret = name.length() >= 2 * MIN_LENGTH;
         throw new IOException(
-                where + (mayBeSecret ? "expected a role before the '='" : "there is no role '" + name + "'")
+                where + (mayBeSecret ? "expected a role before the '='" : "there is no role '" + typed + "'")
                         + "; the roles are EXTENT_MANAGER, CHUNK, SERVICE_MANAGER, OPERATOR, READ_ONLY and MEMBER, or"
                         + " MEMBER-0 for one member");
     }

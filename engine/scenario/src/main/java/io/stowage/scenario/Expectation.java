@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -47,12 +48,31 @@ final class Expectation {
     private static void checkNot(
             final JsonNode unexpected, final @Nullable ObjectNode lastReply, final Exchange exchange) {
         final Expectation wrong = new Expectation(unexpected);
+        wrong.requireValid(lastReply);
         try {
             wrong.check(lastReply, exchange);
         } catch (final BadLine expectedFailure) {
             return;
         }
         throw new BadLine("expected anything but " + unexpected);
+    }
+
+    /** Rejects a malformed expectation, whose failure would otherwise satisfy a {@code not}. */
+    private void requireValid(final @Nullable ObjectNode lastReply) {
+        if (expected.has(NOT) && expected.size() == 1) {
+            new Expectation(expected.get(NOT)).requireValid(lastReply);
+        } else if (expected.has(CHUNK) && expected.has(TIER)) {
+            final Fields fields = Fields.of(expected, "expect.not.", SPACE_FIELDS);
+            fields.uint32(CHUNK);
+            fields.oneOf(TIER, Tier.class);
+            ReplyNames.check("expect.not", expected, MissingNode.getInstance());
+        } else if (lastReply == null) {
+            throw new BadLine("nothing can be expected before the first command");
+        } else {
+            // A refusal may lack the fields of the usual reply.
+            ReplyNames.check(
+                    "expect.not", expected, ReplyReader.isOk(lastReply) ? lastReply : MissingNode.getInstance());
+        }
     }
 
     private void checkSpace(final Exchange exchange) {
@@ -118,7 +138,7 @@ final class Expectation {
     }
 
     /** Returns whether the expected value is a range, such as {@code {"atLeast":1,"atMost":5}}. */
-    private static boolean isBound(final JsonNode expected) {
+    static boolean isBound(final JsonNode expected) {
         return expected.isObject()
                 && !expected.isEmpty()
                 && expected.properties().stream()

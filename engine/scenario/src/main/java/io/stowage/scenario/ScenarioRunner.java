@@ -7,6 +7,7 @@ import java.io.Writer;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -54,6 +55,8 @@ public final class ScenarioRunner {
     /** Commands for which an identical consecutive line is sent as a duplicate, with the same correlation ID. */
     private static final Set<String> DELTAS = Set.of("spaceDelta", "updateProvision", "removeExtents");
 
+    private static final Pattern ARRAY_OF_OBJECTS = Pattern.compile("\\s*\\[\\s*(\\{|$)");
+
     private final ScenarioTarget target;
     private final Exchange exchange;
     private @Nullable ObjectNode lastReply;
@@ -99,6 +102,11 @@ public final class ScenarioRunner {
         return line;
     }
 
+    /** Returns whether any line so far was not blank. */
+    public boolean hasInput() {
+        return !lastText.isEmpty();
+    }
+
     private @Nullable String next(final BoundedLineReader lines) throws IOException {
         try {
             return lines.next();
@@ -119,6 +127,14 @@ public final class ScenarioRunner {
         if (text.isBlank()) {
             return "";
         }
+        if (lastText.isEmpty() && ARRAY_OF_OBJECTS.matcher(text).lookingAt()) {
+            throw new ScenarioException(
+                    line, "the input is a JSON array; write one object per line, as \"jq -c '.[]'\" does");
+        }
+        if (text.strip().equals("{")) {
+            throw new ScenarioException(
+                    line, "the object spans several lines; write one object per line, as 'jq -c .' does");
+        }
         isRepeatedLine = text.equals(lastText);
         lastText = text;
         try {
@@ -137,7 +153,11 @@ public final class ScenarioRunner {
             throw new BadLine("the line exceeds a limit: " + MAX_DEPTH + " levels of brackets, " + MAX_TOKENS
                     + " names and values, numbers of 1,000 digits");
         } catch (final JacksonException notJson) {
-            final String why = notJson.getOriginalMessage().lines().findFirst().orElse("");
+            final String why = notJson.getOriginalMessage()
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .replaceFirst(" \\([^(]*\\[Source: .*", "");
             final TokenStreamLocation place = notJson.getLocation();
             // The body of a request may have several lines.
             throw new BadLine("not JSON at " + (place.getLineNr() > 1 ? "line " + place.getLineNr() + ", " : "")

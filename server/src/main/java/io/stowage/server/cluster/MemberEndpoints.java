@@ -3,14 +3,16 @@ package io.stowage.server.cluster;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.server.ServerException;
 import io.stowage.server.session.ResponseChannel;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
  * The addresses of a cluster's members, written as {@code 0=host0:5710,1=host1:5710,2=host2:5710}. All members and
- * clients use the same text. Each member uses {@link #PORTS} consecutive ports, starting at its base port.
+ * clients use the same text. Each member uses six consecutive ports: {@link #PORTS} for Aeron, then one for datagrams.
  *
  * @param members the members, sorted by ID.
  */
@@ -102,15 +104,46 @@ public record MemberEndpoints(List<Member> members) {
                             "member " + member.id + " is named twice in '" + text + "'; give each its own id");
                 }
                 if (other.overlaps(member)) {
-                    throw new ServerException("members " + other.id + " and " + member.id + " share ports of "
-                            + member.host + ": each takes " + PORTS
-                            + " from its base port; leave at least that many between them");
+                    throw sharedPorts(other, member);
                 }
             }
             members.add(member);
         }
         members.sort(Comparator.comparingInt(Member::id));
         return new MemberEndpoints(members);
+    }
+
+    /**
+     * Parses the member list of a new cluster. Unlike {@link #parse}, which must accept the list of any running cluster,
+     * it recognises different spellings of one address. It does not resolve names, which may not exist yet.
+     */
+    public static MemberEndpoints parseNew(final String text) {
+        final MemberEndpoints all = parse(text);
+        for (final Member one : all.members) {
+            for (final Member other : all.members) {
+                if (!one.host.equalsIgnoreCase(other.host)
+                        && canonical(one.host).equals(canonical(other.host))
+                        && Math.abs(one.port - other.port) <= PORTS) {
+                    throw sharedPorts(one, other);
+                }
+            }
+        }
+        return all;
+    }
+
+    private static String canonical(final String host) {
+        final String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        try {
+            return (name.equals("localhost") ? InetAddress.getLoopbackAddress() : InetAddress.ofLiteral(name))
+                    .getHostAddress();
+        } catch (final IllegalArgumentException notAnAddress) {
+            return name;
+        }
+    }
+
+    private static ServerException sharedPorts(final Member one, final Member other) {
+        return new ServerException("members " + one.id + " and " + other.id + " share ports of " + other.host
+                + ": each takes " + (PORTS + 1) + " from its base port; leave at least that many between them");
     }
 
     private static Member member(final String part, final String text) {

@@ -107,7 +107,7 @@ class MemberEndpointsTest {
     void shouldRefuseMembersThatSharePorts() {
         assertThatThrownBy(() -> MemberEndpoints.parse("0=a:5710,1=A:5714"))
                 .isInstanceOf(ServerException.class)
-                .hasMessage("members 0 and 1 share ports of A: each takes 5 from its base port; leave at least"
+                .hasMessage("members 0 and 1 share ports of A: each takes 6 from its base port; leave at least"
                         + " that many between them");
     }
 

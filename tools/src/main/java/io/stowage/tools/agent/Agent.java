@@ -74,8 +74,7 @@ public final class Agent implements Runnable {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(directory),
                 Invocation.of(spec).overrides());
-        settings.unitWarnings()
-                .forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
+        settings.warnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
         return settings;
     }
 }

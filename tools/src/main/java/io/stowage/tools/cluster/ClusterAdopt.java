@@ -82,7 +82,7 @@ final class ClusterAdopt implements Runnable {
 
     @Override
     public void run() {
-        final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parse(members);
+        final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parseNew(members);
         final Adoption adoption = new Adoption(
                 Adoption.Source.ORIGINAL,
                 from,

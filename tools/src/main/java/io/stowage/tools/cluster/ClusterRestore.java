@@ -78,7 +78,7 @@ final class ClusterRestore implements Runnable {
 
     @Override
     public void run() {
-        final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parse(members);
+        final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parseNew(members);
         final Adoption adoption = new Adoption(
                 Adoption.Source.BACKUP,
                 from,

@@ -74,8 +74,7 @@ final class ShowConfig implements Runnable {
         final Settings settings = Settings.load(
                 connect.directory().configurationFile(connect.directory().ofServerOrMember()),
                 Invocation.of(spec).overrides());
-        settings.unitWarnings()
-                .forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
+        settings.warnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
         return new Listing<>(
                 List.of(Key.values()),
                 key -> Json.object(

@@ -102,7 +102,15 @@ public final class Init implements Runnable {
         }
         final Path path = directory.create();
         if (members != null) {
-            initMembers(path, MemberEndpoints.parse(members));
+            final MemberEndpoints endpoints = MemberEndpoints.parseNew(members);
+            initMembers(path, endpoints);
+            if (endpoints.datagramChannel().isEmpty()) {
+                Invocation.of(spec)
+                        .terminal()
+                        .error(
+                                "warning: each member takes " + (MemberEndpoints.PORTS + 1)
+                                        + " ports from its base port; one that lacks the last accepts no datagrams from chunks");
+            }
             return;
         }
         final Path configuration = LateSecrets.resolveDanglingLink(path.resolve(Settings.FILE));

@@ -72,7 +72,12 @@ public final class ScenarioCommand implements Runnable {
         final Terminal terminal = Invocation.of(spec).terminal();
         try (Reader reader =
                 file.equals(STANDARD_INPUT) ? terminal.in() : TextReader.of(Files.newInputStream(Path.of(file)))) {
-            new ScenarioRunner(target).run(reader, terminal.out());
+            final ScenarioRunner runner = new ScenarioRunner(target);
+            runner.run(reader, terminal.out());
+            if (!runner.hasInput()) {
+                throw new ToolException(
+                        (file.equals(STANDARD_INPUT) ? "standard input" : file) + " has no lines, so nothing was run");
+            }
         } catch (final ScenarioException e) {
             terminal.flush();
             throw new ToolException((file.equals(STANDARD_INPUT) ? "" : file + ": ") + e.getMessage(), e);

@@ -54,7 +54,7 @@ public final class ServerOptions {
             overrides.put(Key.SERVER_ENDPOINT, (host.isEmpty() ? "localhost" : host) + ':' + port);
         }
         final Settings all = settings.with(overrides);
-        all.unitWarnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
+        all.warnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
         return all;
     }
 

@@ -83,6 +83,7 @@ public final class Import implements Runnable {
 
     @Override
     public void run() {
+        requireLines();
         final Path path = directory.create();
         if (HostDirectory.hasServerState(path) || HostDirectory.hasClusterState(path)) {
             throw new ToolException(path + " holds a state already; choose an empty directory with --dir");
@@ -119,6 +120,24 @@ public final class Import implements Runnable {
                                         + ems.length + " extent managers; start it: stowage serve --dir " + path);
     }
 
+    private void requireLines() {
+        // The file is read more than once, and a pipe would be empty the second time.
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new ToolException(file + " is not a regular file; save the lines to one, and import that");
+        }
+        try (BufferedReader lines = open()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (!line.isBlank()) {
+                    return;
+                }
+            }
+        } catch (final IOException e) {
+            throw unreadable(e);
+        }
+        throw new ToolException(
+                file + " has no lines; repeat the export, or create an empty cluster with 'stowage init'");
+    }
+
     private record Imported(UUID clusterId, int lines, int chunks) {}
 
     private Imported fill(final StandaloneServer.Context context) {
@@ -150,11 +169,14 @@ public final class Import implements Runnable {
     private int[] ems() {
         final Set<Integer> ems = new TreeSet<>();
         try (BufferedReader lines = open()) {
-            int number = 0;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                number++;
-                if (line.contains("connectEm")) {
-                    ems.add(read(number, line).path("em").asInt(0));
+                try {
+                    if (line.contains("connectEm") && JSON.readTree(line).has("em")) {
+                        ems.add(JSON.readTree(line).path("em").asInt(0));
+                    }
+                } catch (final JacksonException malformed) {
+                    // The import fails at this line or an earlier one, and explains why.
+                    break;
                 }
             }
         } catch (final IOException e) {
@@ -175,7 +197,8 @@ public final class Import implements Runnable {
                         : read(number, reply).path("result").asString("OK");
                 if (!result.equals("OK")) {
                     throw new ToolException(
-                            file + ", line " + number + ": " + reply + "; correct it, and run the command again");
+                            file + ", line " + number + ": " + refusal(read(number, line), read(number, reply))
+                                    + "; correct it, and run the command again");
                 }
                 if (line.contains("registerChunk") && !reply.isEmpty()) {
                     requireId(number, read(number, line), read(number, reply));
@@ -188,6 +211,13 @@ public final class Import implements Runnable {
         } catch (final ScenarioException e) {
             throw new ToolException(file + ": " + e.getMessage(), e);
         }
+    }
+
+    private static String refusal(final JsonNode line, final JsonNode reply) {
+        return reply.path("reason").asString("").equals("UNKNOWN_POOL") && line.has("pool")
+                ? "there is no pool '" + line.path("pool").asString("") + "'"
+                : reply.path("message").asString("") + " ("
+                        + reply.path("result").asString("") + ')';
     }
 
     private void requireId(final int number, final JsonNode line, final JsonNode reply) {

@@ -215,7 +215,7 @@ class SettingsTest {
 
         assertThat(settings.nanos(Key.SESSION_TIMEOUT)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(5));
         final Path file = directory.resolve("stowage.conf");
-        assertThat(settings.unitWarnings())
+        assertThat(settings.warnings())
                 .containsExactly(
                         "session.timeout (" + file + ":1) is 5 milliseconds; write '5 s' if that is meant",
                         "journal.min-free-bytes (" + file + ":2) is 100 bytes; write '100 MiB' if that is meant");

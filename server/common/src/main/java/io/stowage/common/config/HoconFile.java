@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,15 +33,21 @@ final class HoconFile {
     /** Matches the start of another setting or section, or the end of the current section. */
     private static final Pattern NO_VALUE = Pattern.compile("\\s*(}|[\\w.-]+\\s*[=:{])");
 
+    private static final Pattern INI_SECTION = Pattern.compile("\\h*\\[\\h*([\\w.-]+)\\h*]\\h*([#;].*|//.*)?");
+    private static final Pattern UNQUOTED_COMMA =
+            Pattern.compile("\\h*[\\w.-]+\\h*[=:](?:(?!//)[^\"#\\[{,\\p{Pi}])++,\\h*+(?:(?!//)[^\"#=:{}])++" + BLANK);
+
     private HoconFile() {}
 
     /**
      * Reads and resolves a file. Throws {@link ToolException} with a one-line message if it is unreadable or malformed.
+     *
+     * @param warnings receives the {@link HoconWarnings} of the file and its includes.
      */
-    static Config read(final Path file) {
+    static Config read(final Path file, final List<String> warnings) {
         final String text = text(file);
         try {
-            return parse(List.of(file.normalize()), text).resolve();
+            return parse(List.of(file.normalize()), text, warnings).resolve();
         } catch (final ConfigException malformed) {
             throw new ToolException(
                     "the configuration file is not well formed: "
@@ -62,34 +69,47 @@ final class HoconFile {
     }
 
     /** Parses the text of the last file in a chain of includes. */
-    private static Config parse(final List<Path> files, final String text) {
+    private static Config parse(final List<Path> files, final String text, final List<String> warnings) {
         final Path file = files.getLast();
         // The top-level file is HOCON, regardless of its extension.
         final boolean isProperties = files.size() > 1 && file.toString().endsWith(".properties");
         try {
-            return ConfigFactory.parseString(
+            final Config config = ConfigFactory.parseString(
                     text,
                     ConfigParseOptions.defaults()
                             .setSyntax(isProperties ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF)
                             .setOriginDescription(file.toString())
-                            .setIncluder(new RelativeIncluder(files, null)));
+                            .setIncluder(new RelativeIncluder(files, warnings, null)));
+            if (!isProperties) {
+                warnings.addAll(HoconWarnings.of(file, text));
+            }
+            return config;
         } catch (final ConfigException malformed) {
-            requireValueBefore(file, text, malformed);
+            explainCommonMistake(file, text, malformed);
             throw malformed;
         }
     }
 
     /**
-     * Throws a clearer error if a setting at or before the reported line has no value. The parser looks for a missing
-     * value on the following lines, and so reports the wrong line.
+     * Throws a clearer error for a missing value, an INI section or an unquoted comma at or before the reported line.
+     * The parser notices these only on a later line.
      */
-    private static void requireValueBefore(final Path file, final String text, final ConfigException malformed) {
+    private static void explainCommonMistake(final Path file, final String text, final ConfigException malformed) {
         final ConfigOrigin origin = malformed.origin();
         if (origin == null || !origin.description().startsWith(file + ":")) {
             return;
         }
         final List<String> lines = text.lines().toList();
         for (int i = 0; i < Math.min(origin.lineNumber(), lines.size()); i++) {
+            final String where = "the configuration file is not well formed: " + file + ":" + (i + 1) + ": ";
+            final Matcher section = INI_SECTION.matcher(lines.get(i));
+            if (section.matches()
+                    && (i == 0 || !EMPTY_VALUE.matcher(lines.get(i - 1)).matches())) {
+                throw new ToolException(where + "write a section as '" + section.group(1) + " { ... }'", malformed);
+            }
+            if (UNQUOTED_COMMA.matcher(lines.get(i)).matches()) {
+                throw new ToolException(where + "put a value that contains a comma in quotes", malformed);
+            }
             if (EMPTY_VALUE.matcher(lines.get(i)).matches()
                     && lines.stream()
                             .skip(i + 1L)
@@ -120,12 +140,14 @@ final class HoconFile {
 
     /** Resolves includes relative to the including file, and detects cycles. */
     private record RelativeIncluder(
-            List<Path> files, @Nullable ConfigIncluder others) implements ConfigIncluder {
+            List<Path> files,
+            List<String> warnings,
+            @Nullable ConfigIncluder others) implements ConfigIncluder {
         private static final List<String> EXTENSIONS = List.of("", ".conf", ".json", ".properties");
 
         @Override
         public ConfigIncluder withFallback(final ConfigIncluder fallback) {
-            return new RelativeIncluder(files, fallback);
+            return new RelativeIncluder(files, warnings, fallback);
         }
 
         @Override
@@ -140,7 +162,8 @@ final class HoconFile {
                     return parse(
                                     Stream.concat(files.stream(), Stream.of(included))
                                             .toList(),
-                                    text(included))
+                                    text(included),
+                                    warnings)
                             .root();
                 }
             }

@@ -11,6 +11,7 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +57,10 @@ public final class Settings {
 
     private final Map<Key, Setting> byKey;
 
-    private Settings(final Map<Key, Setting> byKey) {
+    private final List<String> fileWarnings;
+
+    private Settings(final Map<Key, Setting> byKey, final List<String> fileWarnings) {
+        this.fileWarnings = List.copyOf(fileWarnings);
         this.byKey = byKey;
     }
 
@@ -104,16 +108,17 @@ public final class Settings {
         for (final Key key : Key.values()) {
             found.put(key, new Setting(rawValue(key, key.defaultText()), DEFAULT));
         }
+        final List<String> warnings = new ArrayList<>();
         if (file != null) {
-            addFile(found, file);
+            addFile(found, file, warnings);
         }
         addVariables(found, environment);
         addPaths(found, properties, "-D" + SYSTEM_PREFIX, "-D" + SYSTEM_PREFIX);
         if (recorded != null) {
-            addFile(found, recorded);
+            addFile(found, recorded, warnings);
         }
         addPaths(found, overrides, "-D ", "command line");
-        return new Settings(found);
+        return new Settings(found, warnings);
     }
 
     /**
@@ -169,7 +174,7 @@ public final class Settings {
                 all.put(key, new Setting(rawValue(key, value), "command line"));
             }
         });
-        return new Settings(all);
+        return new Settings(all, fileWarnings);
     }
 
     /** Returns a setting as a string. Throws {@link ToolException} if it is a list. */
@@ -182,7 +187,7 @@ public final class Settings {
 
     /** Parses a setting as a whole number. */
     public int count(final Key key) {
-        final long count = read(key, Quantity.COUNT::read);
+        final long count = read(key, Quantity.COUNT::readWithDecimalPoint);
         if (count > Integer.MAX_VALUE) {
             throw invalidValue(key, "it is larger than " + Integer.MAX_VALUE);
         }
@@ -191,7 +196,7 @@ public final class Settings {
 
     /** Parses a setting as a size, in bytes. */
     public long bytes(final Key key) {
-        return read(key, Quantity.SIZE::read);
+        return read(key, Quantity.SIZE::readWithDecimalPoint);
     }
 
     /** Parses a setting as a size in bytes, which must fit an {@code int}. */
@@ -205,7 +210,7 @@ public final class Settings {
 
     /** Parses a setting as a duration, in nanoseconds. */
     public long nanos(final Key key) {
-        return read(key, Quantity.TIME::read);
+        return read(key, Quantity.TIME::readWithDecimalPoint);
     }
 
     /** Parses a setting as a boolean: true, yes or on; false, no or off. */
@@ -310,10 +315,47 @@ public final class Settings {
     }
 
     /**
+     * Returns warnings about settings that probably do not mean what was intended. They are not errors, because a server
+     * that runs with them must still start after an upgrade.
+     */
+    public List<String> warnings() {
+        final List<String> all = new ArrayList<>(fileWarnings);
+        Stream.of(Key.values())
+                .filter(this::isSet)
+                .forEach(key -> ambiguity(key).ifPresent(all::add));
+        all.addAll(unitWarnings());
+        return all;
+    }
+
+    private Optional<String> ambiguity(final Key key) {
+        final Quantity quantity = switch (key.kind()) {
+            case COUNT -> Quantity.COUNT;
+            case SIZE -> Quantity.SIZE;
+            case DURATION -> Quantity.TIME;
+            default -> null;
+        };
+        return quantity == null
+                        || parseError(key, quantity::readWithDecimalPoint).isPresent()
+                ? Optional.empty()
+                : parseError(key, quantity::read)
+                        .map(why -> key.path() + " (" + source(key) + ") is " + text(key)
+                                + ", which is read with a decimal point, but " + why);
+    }
+
+    private Optional<String> parseError(final Key key, final Function<String, Long> reader) {
+        try {
+            final var _ = reader.apply(text(key));
+            return Optional.empty();
+        } catch (final IllegalArgumentException wrong) {
+            return Optional.of(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    /**
      * Returns warnings about sizes and durations that were given without a unit and are implausible as bytes or
      * milliseconds.
      */
-    public List<String> unitWarnings() {
+    private List<String> unitWarnings() {
         return Stream.of(Key.values())
                 .filter(key -> !suggestedValue(key).isEmpty())
                 .map(key -> key.path() + " (" + source(key) + ") is " + text(key)
@@ -348,12 +390,12 @@ public final class Settings {
         }
     }
 
-    private static void addFile(final Map<Key, Setting> found, final Path file) {
+    private static void addFile(final Map<Key, Setting> found, final Path file, final List<String> warnings) {
         if (!Files.isReadable(file)) {
             throw new ToolException("the configuration file " + file
                     + " cannot be read; check its name and permissions, or create one with 'stowage init'");
         }
-        HoconFile.read(file).entrySet().forEach(entry -> {
+        HoconFile.read(file, warnings).entrySet().forEach(entry -> {
             final String path = entry.getKey().replace("\"", "");
             final String where = entry.getValue().origin().description().replaceFirst(": ([0-9]+)$", ":$1");
             final Key key = Key.ofPath(path).orElseThrow(() -> unknown(path, where));

@@ -77,6 +77,15 @@ public enum Quantity {
      *     explains the problem.
      */
     public long read(final String text, final String unit) {
+        return parse(text, unit, false);
+    }
+
+    /** Like {@link #read(String)}, but takes the ambiguous point of {@code 2.000} as a decimal point. */
+    public long readWithDecimalPoint(final String text) {
+        return parse(text, defaultUnit, true);
+    }
+
+    private long parse(final String text, final String unit, final boolean isPointDecimal) {
         final String plain = normalise(text);
         final Matcher part = PART.matcher(plain);
         BigDecimal sum = BigDecimal.ZERO;
@@ -87,7 +96,7 @@ public enum Quantity {
             if (size == null || (end > 0 && (this != TIME || !Character.isDigit(plain.charAt(end))))) {
                 throw invalid();
             }
-            final BigDecimal number = number(part.group(1), size);
+            final BigDecimal number = number(part.group(1), size, isPointDecimal);
             if (size == 1 && number.stripTrailingZeros().scale() > 0) {
                 throw invalid();
             }
@@ -118,11 +127,12 @@ public enum Quantity {
 
     /**
      * Parses a number in which a comma or point may be a decimal or a thousands separator. An ambiguous comma, as in
-     * "1,500 GiB", is refused if the unit is larger than the default one.
+     * "1,500 GiB", is refused if the unit is larger than the default one. Otherwise a point is refused if
+     * it is followed by three digits that end in 0, as in "30.000".
      *
      * @param size the size of the number's unit; the result is not multiplied by it.
      */
-    private BigDecimal number(final String written, final long size) {
+    private BigDecimal number(final String written, final long size, final boolean isPointDecimal) {
         final boolean isCounted = size <= sizeOf(defaultUnit);
         final Matcher grouped = GROUPED.matcher(written);
         try {
@@ -132,7 +142,12 @@ public enum Quantity {
             final String separator = grouped.group(1);
             final boolean isOnlyOne = written.replaceAll("[0-9+-]", "").length() == 1;
             if (isOnlyOne && separator.equals(".")) {
-                return new BigDecimal(written);
+                final BigDecimal decimal = new BigDecimal(written);
+                if (isCounted && !isPointDecimal && written.endsWith("0")) {
+                    throw new IllegalArgumentException("it may mean " + written.replace(".", "") + " or "
+                            + decimal.stripTrailingZeros().toPlainString() + "; write one of them");
+                }
+                return decimal;
             }
             if (isOnlyOne && separator.equals(",") && !isCounted) {
                 throw new IllegalArgumentException("it may mean " + written.replace(",", "") + " or "

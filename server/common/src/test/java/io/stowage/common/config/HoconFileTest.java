@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,8 +46,10 @@ class HoconFileTest {
             throws IOException {
         final Path file = Files.write(directory.resolve("stowage.conf"), text.getBytes(charset));
 
-        assertThat(HoconFile.read(file).getString("agent.zone")).isEqualTo("Z\u00FCrich");
-        assertThat(HoconFile.read(file).getInt("agent.chunks")).isEqualTo(7);
+        assertThat(HoconFile.read(file, new ArrayList<>()).getString("agent.zone"))
+                .isEqualTo("Z\u00FCrich");
+        assertThat(HoconFile.read(file, new ArrayList<>()).getInt("agent.chunks"))
+                .isEqualTo(7);
     }
 
     @Test
@@ -55,7 +58,7 @@ class HoconFileTest {
                 directory.resolve("stowage.conf"),
                 TEXT.replace("Halle Z\u00FCrich", "").getBytes(ISO_8859_1));
 
-        assertThatThrownBy(() -> HoconFile.read(file))
+        assertThatThrownBy(() -> HoconFile.read(file, new ArrayList<>()))
                 .isInstanceOf(ToolException.class)
                 .hasMessage("the configuration file " + file
                         + " cannot be read: line 3 is not in UTF-8; save the text as UTF-8");
@@ -66,7 +69,7 @@ class HoconFileTest {
         final Path file = Files.writeString(
                 directory.resolve("stowage.conf"), "agent.chunks = 7\nserver.endpoint = \u201Clocalhost:1\u201D\n");
 
-        assertThatThrownBy(() -> HoconFile.read(file))
+        assertThatThrownBy(() -> HoconFile.read(file, new ArrayList<>()))
                 .isInstanceOf(ToolException.class)
                 .hasMessageStartingWith("the configuration file is not well formed: " + file + ": 2: ")
                 .hasMessageEndingWith("; the quotes in that line are typographic, write \"");
@@ -80,9 +83,12 @@ class HoconFileTest {
         final Path file =
                 Files.writeString(directory.resolve("stowage.conf"), "include \"more/all.conf\"\nagent.rack = r2");
 
-        assertThat(HoconFile.read(file).getString("agent.zone")).isEqualTo("east");
-        assertThat(HoconFile.read(file).getString("agent.rack")).isEqualTo("r2");
-        assertThat(HoconFile.read(file).getInt("limits.nodes")).isEqualTo(3);
+        assertThat(HoconFile.read(file, new ArrayList<>()).getString("agent.zone"))
+                .isEqualTo("east");
+        assertThat(HoconFile.read(file, new ArrayList<>()).getString("agent.rack"))
+                .isEqualTo("r2");
+        assertThat(HoconFile.read(file, new ArrayList<>()).getInt("limits.nodes"))
+                .isEqualTo(3);
     }
 
     @Test
@@ -91,15 +97,17 @@ class HoconFileTest {
         final Path file =
                 Files.writeString(directory.resolve("main.properties"), "include \"site\"\nagent { chunks = 7 }");
 
-        assertThat(HoconFile.read(file).getString("server.endpoint")).isEqualTo("localhost:1");
-        assertThat(HoconFile.read(file).getInt("agent.chunks")).isEqualTo(7);
+        assertThat(HoconFile.read(file, new ArrayList<>()).getString("server.endpoint"))
+                .isEqualTo("localhost:1");
+        assertThat(HoconFile.read(file, new ArrayList<>()).getInt("agent.chunks"))
+                .isEqualTo(7);
     }
 
     @Test
     void shouldRefuseAFileThatIncludesItself() throws IOException {
         final Path file = Files.writeString(directory.resolve("stowage.conf"), "include \"stowage\"");
 
-        assertThatThrownBy(() -> HoconFile.read(file))
+        assertThatThrownBy(() -> HoconFile.read(file, new ArrayList<>()))
                 .isInstanceOf(ToolException.class)
                 .hasMessage("the configuration file " + file + " includes itself");
     }
@@ -116,7 +124,7 @@ class HoconFileTest {
     void shouldReportTheLineWithAMissingValue(final String text) throws IOException {
         final Path file = Files.writeString(directory.resolve("stowage.conf"), text);
 
-        assertThatThrownBy(() -> HoconFile.read(file))
+        assertThatThrownBy(() -> HoconFile.read(file, new ArrayList<>()))
                 .hasMessageStartingWith(file + ":2: '")
                 .hasMessageContaining("has no value");
     }
@@ -126,6 +134,6 @@ class HoconFileTest {
         final Path file =
                 Files.writeString(directory.resolve("stowage.conf"), "agent.zone =\n  east\nagent.rack = a,b\n");
 
-        assertThatThrownBy(() -> HoconFile.read(file)).hasMessageContaining("not well formed");
+        assertThatThrownBy(() -> HoconFile.read(file, new ArrayList<>())).hasMessageContaining("not well formed");
     }
 }

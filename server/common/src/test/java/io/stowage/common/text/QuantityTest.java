@@ -98,6 +98,10 @@ class QuantityTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             COUNT | 10.5        | it is not a whole number
+            COUNT | 1.000       | it may mean 1000 or 1; write one of them
+            SIZE  | 512.000 B   | it may mean 512000 or 512; write one of them
+            SHARE | 850.000     | it may mean 850000 or 850; write one of them
+            TIME  | 1.500       | it may mean 1500 or 1.5; write one of them
             COUNT | 5 6         | it is not a whole number
             COUNT | 5k          | it is not a whole number
             COUNT | 1,2,3       | it is not a whole number

@@ -8,11 +8,13 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.ReportSpaceBeginEncoder;
 import io.stowage.codecs.ReportSpaceEndEncoder;
+import io.stowage.codecs.ReportSpaceRowsEncoder;
 import io.stowage.codecs.ReportSpreadEncoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.SpaceClasses;
 import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.common.text.ToolException;
 import io.stowage.engine.command.Frame;
 import io.stowage.tools.journal.whatif.ReportRows.Row;
 import io.stowage.tools.journal.whatif.SegmentPairs.Cell;
@@ -75,7 +77,8 @@ final class Frames {
             final List<Map.Entry<Cell, Row>> part = all.subList(first, Math.min(all.size(), first + ROWS_PER_FRAME));
             rowsOfSpace.wrap(scratch, false, version);
             for (final Map.Entry<Cell, Row> each : part) {
-                checksum += write(each.getKey(), each.getValue());
+                checksum +=
+                        write(each.getKey(), each.getValue(), 0, ReportSpaceRowsEncoder.RowsEncoder.segmentsMaxValue());
             }
             frames.add(withOriginalHeader(original, rowsOfSpace.encodedLength()));
         }
@@ -97,13 +100,18 @@ final class Frames {
         for (int first = 0; first < all.size(); first += ROWS_PER_FRAME) {
             final List<Map.Entry<Cell, Row>> part = all.subList(first, Math.min(all.size(), first + ROWS_PER_FRAME));
             rowsOfSpace.wrap(scratch, true, version);
-            part.forEach(each -> write(each.getKey(), each.getValue()));
+            part.forEach(each -> write(each.getKey(), each.getValue(), Integer.MIN_VALUE, Integer.MAX_VALUE));
             frames.add(withOriginalHeader(original, rowsOfSpace.encodedLength()));
         }
         return frames;
     }
 
-    private long write(final Cell cell, final Row row) {
+    private long write(final Cell cell, final Row row, final long minSegments, final long maxSegments) {
+        if (Math.min(row.segments(), row.rxSegments()) < minSegments
+                || Math.max(row.segments(), row.rxSegments()) > maxSegments) {
+            throw new ToolException("the replay cannot continue: with these settings, the segment count of chunk "
+                    + Integer.toUnsignedString(cell.chunk()) + " does not fit the 32 bits of a space report");
+        }
         return rowsOfSpace.row(
                 cell.chunk(), cell.spaceClass(), row.segments(), row.bytes(), row.rxSegments(), row.rxBytes());
     }
