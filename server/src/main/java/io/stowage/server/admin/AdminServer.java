@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
  * unauthenticated, and listens on loopback by default.
  */
 public final class AdminServer implements AutoCloseable {
+    /** The header with which {@code /readyz} says that the server is starting, so that it is worth waiting for. */
+    public static final String STARTING_HEADER = "Stowage-Starting";
+
     private static final Logger LOGGER = LoggerFactory.getLogger(AdminServer.class);
     private static final Answer UNKNOWN_HOST = Answer.text(
             HTTP_FORBIDDEN,
@@ -121,9 +124,11 @@ public final class AdminServer implements AutoCloseable {
 
     private static Answer ready(final HostStatus status) {
         final String notReadyReason = status.notReadyReason();
-        return notReadyReason.isEmpty()
-                ? Answer.text(HTTP_OK, "ready\n")
-                : Answer.text(HTTP_UNAVAILABLE, "waits for " + notReadyReason + '\n');
+        if (notReadyReason.isEmpty()) {
+            return Answer.text(HTTP_OK, "ready\n");
+        }
+        final Answer notReady = Answer.text(HTTP_UNAVAILABLE, "waits for " + notReadyReason + '\n');
+        return status.isStarting() ? notReady.with(STARTING_HEADER, "true") : notReady;
     }
 
     private static Answer version(final HostStatus status, final String version) {

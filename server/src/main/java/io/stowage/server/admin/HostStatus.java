@@ -20,6 +20,7 @@ public final class HostStatus {
     private volatile Supplier<@Nullable Throwable> failure = () -> null;
     private volatile BooleanSupplier hasReloadFailed = () -> false;
     private volatile BooleanSupplier isLeading = () -> false;
+    private volatile BooleanSupplier isStarting = () -> true;
     private volatile BooleanSupplier isStalled = () -> false;
     private volatile LongSupplier overflowCount = () -> 0;
     private volatile @Nullable ServerCounters counters;
@@ -55,6 +56,15 @@ public final class HostStatus {
      */
     public void leadsWhen(final BooleanSupplier value) {
         isLeading = value;
+    }
+
+    /** Sets the test for whether the host is still starting, which is true until this is called. */
+    public void startsWhile(final BooleanSupplier value) {
+        isStarting = value;
+    }
+
+    boolean isStarting() {
+        return isStarting.getAsBoolean();
     }
 
     /** Sets the test for whether the engine thread is blocked, in which case the host is not ready. */

@@ -57,6 +57,11 @@ public final class ClusterMember implements AutoCloseable {
         return assembly.isRunning();
     }
 
+    /** Returns whether the member awaits its first leader. False if no majority has appeared within the startup timeout. */
+    public boolean isStarting() {
+        return assembly.isStarting();
+    }
+
     /** Returns what the member is waiting for, or an empty string if it is ready. */
     public String notReadyReason() {
         return assembly.host().status().notReadyReason();

@@ -201,6 +201,7 @@ public final class ServerAssembly implements AutoCloseable {
         status.endedBy(this::failure);
         status.leadsWhen(this::isRunning);
         status.waitsFor(this::notReadyReason);
+        status.startsWhile(() -> false);
     }
 
     /**

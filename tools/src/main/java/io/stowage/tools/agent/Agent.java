@@ -51,7 +51,7 @@ public final class Agent implements Runnable {
         final Path identity = DataDirectory.file(directory, DataDirectory.AGENT_IDENTITY);
         try (Running running = Running.until(seconds, spec.commandLine());
                 ReadinessReporter readiness = ReadinessReporter.start();
-                ServerConnection connection = Files.exists(identity) ? connect.openAs(identity) : connect.open();
+                ServerConnection connection = Files.exists(identity) ? connect.openAs(identity) : open(running);
                 NodeAgent agent = options.start(settings, directory, connection)) {
             connection.enableIdleBackoff();
             terminal.line("agent of node " + agent.dataIp() + " with "
@@ -68,6 +68,11 @@ public final class Agent implements Runnable {
                 }
             }
         }
+    }
+
+    private ServerConnection open(final Running running) {
+        connect.startup().onlyWhile(running::shouldContinue);
+        return connect.open();
     }
 
     private Settings settings(final Path directory) {

@@ -19,6 +19,7 @@ import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Progress;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.connect.StartupWait;
 import io.stowage.tools.connect.TlsOptions;
 import io.stowage.tools.settings.ConfigurationFile;
 import java.nio.file.Path;
@@ -158,7 +159,11 @@ final class ClusterBackupCommand implements Runnable {
                 options.timeoutNs(),
                 ClientSecrets.of(options.secrets(settings)),
                 null)) {
-            final SnapshotFile saved = BackupDownload.run(connection.api(), backupDirectory);
+            final SnapshotFile saved = new StartupWait(terminal::error, options.timeoutNs())
+                    .retry(
+                            () -> (connect == null && options.directory().isServerStarting())
+                                    || connection.api().isStarting(),
+                            () -> BackupDownload.run(connection.api(), backupDirectory));
             terminal.line(
                     json
                             ? Json.line(Json.object("position", saved.position(), "bytes", saved.bytes()))

@@ -14,7 +14,7 @@ final class ClusterLeader extends MembersCommand {
 
     @Override
     public void run() {
-        final MembersView view = view(localMemberDirectories());
+        final MembersView view = viewWithLeader(localMemberDirectories());
         final MembersView.Row leader = view.rows().stream()
                 .filter(row -> row.member() == view.leader())
                 .findFirst()

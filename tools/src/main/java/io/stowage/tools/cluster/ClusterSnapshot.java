@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.common.connect.NoAnswerException;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.log.LeaderSnapshot;
@@ -19,7 +20,10 @@ final class ClusterSnapshot extends MembersCommand {
 
     @Override
     public void run() {
-        take();
+        connect().whenStarted(() -> {
+            take();
+            return true;
+        });
         terminal().line("snapshot requested on all members and completed on the leader");
     }
 
@@ -39,10 +43,10 @@ final class ClusterSnapshot extends MembersCommand {
             return;
         }
         final MembersView view = view(localDirectories);
-        throw new ToolException(
-                view.leader() < 0
-                        ? "no member leads at the moment; try again once 'stowage cluster status' shows a leader"
-                        : "the leader, member " + view.leader()
-                                + ", is not on this machine; run this on its machine, or over TLS");
+        throw view.leader() < 0
+                ? new NoAnswerException(
+                        "no member leads at the moment; try again once 'stowage cluster status' shows a leader")
+                : new ToolException("the leader, member " + view.leader()
+                        + ", is not on this machine; run this on its machine, or over TLS");
     }
 }

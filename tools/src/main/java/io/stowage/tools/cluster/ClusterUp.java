@@ -10,6 +10,7 @@ import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.settings.MemberFiles;
+import io.stowage.tools.settings.StartupLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,14 +80,16 @@ final class ClusterUp implements Runnable {
             throw new ParameterException(
                     spec.commandLine(), "--members must be 1, 3 or 5, not " + count + ": a majority decides");
         }
-        final List<Path> directories = directories(createRoot());
+        final Path parent = createRoot();
         final List<MemberProcess> processes = new ArrayList<>();
-        try (Running running = Running.until(seconds, spec.commandLine())) {
+        try (Running running = Running.until(seconds, spec.commandLine());
+                StartupLock startup = StartupLock.acquire(parent)) {
+            final List<Path> directories = directories(parent);
             try {
                 for (int member = 0; member < directories.size(); member++) {
                     processes.add(start(member, directories));
                 }
-                supervise(running, processes, directories);
+                supervise(running, startup, processes, directories);
                 print(Invocation.of(spec).terminal(), "stopping the members");
             } finally {
                 // Stop all members together: a remaining member would wait for the others.
@@ -138,7 +141,11 @@ final class ClusterUp implements Runnable {
                 member, directories.get(member), Invocation.of(spec).overrides());
     }
 
-    private void supervise(final Running running, final List<MemberProcess> processes, final List<Path> directories) {
+    private void supervise(
+            final Running running,
+            final StartupLock startup,
+            final List<MemberProcess> processes,
+            final List<Path> directories) {
         final Terminal terminal = Invocation.of(spec).terminal();
         print(
                 terminal,
@@ -152,6 +159,9 @@ final class ClusterUp implements Runnable {
             if (System.nanoTime() - nextPollNs >= 0) {
                 restartExited(terminal, running, processes, directories);
                 leader = printLeaderChange(terminal, leader, processes, directories);
+                if (leader >= 0) {
+                    startup.release();
+                }
                 nextPollNs = System.nanoTime() + POLL_INTERVAL_NS;
             }
         }

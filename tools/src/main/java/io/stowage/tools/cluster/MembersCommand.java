@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.ServerChannel;
 import io.stowage.common.config.Settings;
+import io.stowage.common.connect.NoAnswerException;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -63,6 +64,21 @@ abstract class MembersCommand implements Runnable {
      * follower does not detect dead members.
      */
     MembersView view(final List<Path> localDirectories) {
+        return connect.whenStarted(() -> viewNow(localDirectories));
+    }
+
+    /** Like {@link #view}, but throws if there is no leader and no member is starting. */
+    MembersView viewWithLeader(final List<Path> localDirectories) {
+        return connect.whenStarted(() -> {
+            final MembersView view = viewNow(localDirectories);
+            if (view.leader() < 0) {
+                throw noLeader();
+            }
+            return view;
+        });
+    }
+
+    private MembersView viewNow(final List<Path> localDirectories) {
         final MembersView own = MembersView.queryLocal(localDirectories);
         if (own != null && own.isFromLeader()) {
             return own;
@@ -76,7 +92,7 @@ abstract class MembersCommand implements Runnable {
             census = overAeron(channel, localDirectories);
             if (own == null && joining.isEmpty() && census.running().isEmpty()) {
                 throw localDirectories.isEmpty()
-                        ? new ToolException(
+                        ? new NoAnswerException(
                                 "no member answers at " + channel + "; start them, or check hosts, ports and firewalls")
                         : noResponse(localDirectories);
             }
@@ -86,7 +102,7 @@ abstract class MembersCommand implements Runnable {
     }
 
     static ToolException noLeader() {
-        return new ToolException(
+        return new NoAnswerException(
                 "no member leads at the moment; a majority of the members has to run and reach each other");
     }
 
@@ -146,11 +162,11 @@ abstract class MembersCommand implements Runnable {
     private ToolException noResponse(final List<Path> members) {
         final Path path = connect.directory().path();
         if (MembersView.isAnyAlive(members)) {
-            return new ToolException("a member in " + path
+            return new NoAnswerException("a member in " + path
                     + " is running but does not answer: it is starting, or waiting for a majority; check that the others are"
                     + " running and can reach each other, and try again");
         }
-        return new ToolException("no member answers in " + path
+        return new NoAnswerException("no member answers in " + path
                 + "; start it with 'stowage serve', or try on the machine of another one");
     }
 }

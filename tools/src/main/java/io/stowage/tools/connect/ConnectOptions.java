@@ -6,11 +6,14 @@ import io.stowage.codecs.wire.Protocol;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ClientSecrets;
 import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.connect.StartupProbe;
 import io.stowage.common.connect.Target;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.MediaContext;
 import io.stowage.server.config.Key;
 import io.stowage.server.driver.MediaDriverProcess;
+import io.stowage.server.driver.UdpEndpoint;
+import io.stowage.server.host.HostDirectory;
 import io.stowage.server.session.Secrets;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.settings.DataDirectory;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,6 +33,10 @@ import picocli.CommandLine.Spec;
 /** A picocli mixin with the options that select and authenticate to a server. */
 public final class ConnectOptions {
     private static final double MAX_TIMEOUT_SECONDS = 3_600;
+    private static final long STARTUP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+
+    /** How much later than this command a server may take its lock, as in {@code stowage up & stowage status}. */
+    private static final long LAUNCH_GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -60,8 +68,11 @@ public final class ConnectOptions {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "How long to wait for a session and for each answer. Default: 5.")
+            description =
+                    "How long to wait for a session and for each answer. Default: 5, or 60 for a server that is starting.")
     private double timeoutSeconds = 5;
+
+    private @Nullable StartupWait startup;
 
     public ConnectOptions() {}
 
@@ -80,8 +91,71 @@ public final class ConnectOptions {
         return (long) (timeoutSeconds * TimeUnit.SECONDS.toNanos(1));
     }
 
-    /** Opens a connection to the selected server, which the caller must close. */
+    /** Opens a connection to the selected server, which the caller must close. Waits for a server that is starting. */
     public ServerConnection open() {
+        final boolean isStandalone = !isTls() && (requested().isEmpty() || Target.isIpc(requested()));
+        if (!isStandalone) {
+            return whenStarted(this::openNow);
+        }
+        if (directory.isSpecified()) {
+            StartupWait.beginsWithin(LAUNCH_GRACE_NS, () -> Files.exists(directory.path()));
+        }
+        return startup()
+                .retry(() -> isStarting() || StartupWait.beginsWithin(LAUNCH_GRACE_NS, this::isStartingHere), () -> {
+                    // Wait first: another server may have the default port, and 'up' answers before it has chunks.
+                    startup().await(this::isStartingHere);
+                    return openNow();
+                });
+    }
+
+    /** Runs a request, and repeats it while it gets no answer because the server or a member is starting. */
+    public <T> T whenStarted(final Supplier<T> request) {
+        return startup().retry(isStartingHere(), this::isStarting, request);
+    }
+
+    /** Returns this command's wait for a server that is starting. */
+    public StartupWait startup() {
+        if (startup == null) {
+            startup = new StartupWait(
+                    Invocation.of(spec).terminal()::error,
+                    spec.commandLine().getParseResult().hasMatchedOption("--timeout")
+                            ? timeoutNs()
+                            : STARTUP_TIMEOUT_NS);
+        }
+        return startup;
+    }
+
+    private boolean isStartingHere() {
+        return (connect == null || Target.isIpc(connect)) && directory.isServerStarting();
+    }
+
+    private boolean isStarting() {
+        if (isStartingHere()) {
+            return true;
+        }
+        if (isTls()) {
+            try (ServerConnection connection = openNow()) {
+                return connection.api().isStarting();
+            }
+        }
+        final String server = requested();
+        if (!server.isEmpty()) {
+            return StartupProbe.isStarting(server);
+        }
+        final int port = directory.isSpecified()
+                ? UdpEndpoint.parse(settings().string(Key.SERVER_ENDPOINT)).port()
+                : Protocol.DEFAULT_PORT;
+        // A readable directory with a server's state would have shown the lock.
+        return port != 0
+                && !(directory.isSpecified() && HostDirectory.hasServerState(directory.path()))
+                && StartupProbe.isStarting("localhost:" + port);
+    }
+
+    private String requested() {
+        return connect == null ? configured(settings()) : connect;
+    }
+
+    private ServerConnection openNow() {
         final long timeoutNs = timeoutNs();
         final Path path = directory.ofServerOrMember();
         final Settings settings = settings();
@@ -118,7 +192,7 @@ public final class ConnectOptions {
 
     /** Returns whether {@link #open} connects over TLS. */
     public boolean isTls() {
-        return tls.isRequested() || Target.isTls(connect == null ? configured(settings()) : connect);
+        return tls.isRequested() || Target.isTls(requested());
     }
 
     /** Returns the value of {@code --connect}, or null if it was not given. */
@@ -146,11 +220,13 @@ public final class ConnectOptions {
     /** Opens an operator or read-only session on the connection. */
     public BlockingOperator operator(final ServerConnection connection) {
 
-        try {
-            return connection.operator();
-        } catch (final StowageException refused) {
-            throw connection.explain(refused);
-        }
+        return whenStarted(() -> {
+            try {
+                return connection.operator();
+            } catch (final StowageException refused) {
+                throw connection.explain(refused);
+            }
+        });
     }
 
     /** Returns the Aeron directory of the server or member that uses a data directory. */

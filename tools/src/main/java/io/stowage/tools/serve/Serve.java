@@ -14,6 +14,7 @@ import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.settings.ClusterSetting;
 import io.stowage.tools.settings.ServerSettings;
+import io.stowage.tools.settings.StartupLock;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,7 @@ public final class Serve implements Runnable {
                     "--member needs cluster.members in the configuration; 'stowage init --members' writes it");
         }
         try (Running running = options.running();
+                StartupLock startup = StartupLock.acquire(directory);
                 ReadinessReporter readiness = ReadinessReporter.start();
                 ExitDeadline deadline = ExitDeadline.start("server", terminal);
                 StandaloneServer server = StandaloneServer.launch(ServerSettings.context(settings, directory)
@@ -84,6 +86,7 @@ public final class Serve implements Runnable {
             if (afresh.length > 0) {
                 terminal.error(defaultsWarning());
             }
+            startup.release();
             terminal.line(readyMessage(server));
             terminal.flush();
             while (running.shouldContinue() && server.isRunning()) {
@@ -108,6 +111,7 @@ public final class Serve implements Runnable {
         DnsCache.useShortTtl();
         final Terminal terminal = Invocation.of(spec).terminal();
         try (Running running = options.running();
+                StartupLock startup = StartupLock.acquire(directory);
                 ReadinessReporter readiness = ReadinessReporter.start();
                 ExitDeadline deadline = ExitDeadline.start("member", terminal);
                 ClusterMember server = ClusterMember.launch(ServerSettings.memberContext(settings, directory, member)
@@ -117,6 +121,9 @@ public final class Serve implements Runnable {
                     + server.context().members().member(server.memberId()).ingress());
             terminal.flush();
             while (running.shouldContinue() && server.isRunning()) {
+                if (!server.isStarting()) {
+                    startup.release();
+                }
                 readiness.report(server.notReadyReason());
                 running.sleep(WATCH_INTERVAL_NS);
             }

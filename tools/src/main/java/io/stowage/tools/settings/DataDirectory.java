@@ -90,6 +90,18 @@ public final class DataDirectory {
         }
     }
 
+    /** Returns whether a server or member is starting in this directory, or in the one whose {@code clients} it is among. */
+    public boolean isServerStarting() {
+        final Path path = path();
+        final Path parent = path.getParent();
+        final Path root = parent != null && parent.endsWith("clients")
+                ? parent.resolve("..").normalize()
+                : path;
+        return StartupLock.isHeld(path)
+                || StartupLock.isHeld(root)
+                || (Files.isReadable(root) && MemberFiles.find(root).stream().anyMatch(StartupLock::isHeld));
+    }
+
     /** Returns whether the directory was specified with {@code --dir} or the environment variable. */
     public boolean isSpecified() {
         return directoryOption != null || !variable().isEmpty();

@@ -17,6 +17,7 @@ import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.serve.Serve;
 import io.stowage.tools.serve.ServerOptions;
 import io.stowage.tools.settings.ServerSettings;
+import io.stowage.tools.settings.StartupLock;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +62,9 @@ public final class Up implements Runnable {
         final Terminal terminal = Invocation.of(spec).terminal();
         final Settings settings = serverOptions.settings();
         final Path directory = serverOptions.directory().create();
-        Logs.toFile(directory.resolve(LOG));
-        try (Running running = serverOptions.running()) {
+        try (Running running = serverOptions.running();
+                StartupLock startup = StartupLock.acquire(directory)) {
+            Logs.toFile(directory.resolve(LOG));
             terminal.line("Starting on " + directory + " (log: " + LOG + " there)");
             terminal.flush();
             final StandaloneServer server = StandaloneServer.launch(ServerSettings.context(settings, directory));
@@ -77,6 +79,7 @@ public final class Up implements Runnable {
                     // False if stopped before the chunks were accepted, in which case their sizes are unknown.
                     if (agent.isSettled()) {
                         firstStart.sizeExtents(agent);
+                        startup.release();
                         welcome(terminal, agent, directory, server.adminUrl());
                         serve(terminal, running, operator, agent, server);
                     }

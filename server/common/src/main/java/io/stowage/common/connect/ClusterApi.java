@@ -110,6 +110,11 @@ public final class ClusterApi {
                                 .collect(Collectors.joining(". "))));
     }
 
+    /** Returns whether any of the listed servers reports that it is starting. */
+    public boolean isStarting() {
+        return StartupProbe.isAnyStarting(endpoints, endpoint -> open(endpoint, StartupProbe.PATH, null));
+    }
+
     /** Makes all members take a snapshot, and waits until the leader has it. */
     public void snapshot() {
         sendToLeader("POST", "snapshot", null);
@@ -231,19 +236,13 @@ public final class ClusterApi {
             final @Nullable String query,
             final Duration readTimeout)
             throws IOException {
-        final HttpsURLConnection connection = open(endpoint, route, query);
+        final HttpsURLConnection connection = open(endpoint, "/v1/" + route, query);
         try {
-            connection.setSSLSocketFactory(sockets);
             connection.setInstanceFollowRedirects(false);
             connection.setRequestMethod(method);
             connection.setConnectTimeout(millis(timeout));
 
             connection.setReadTimeout(millis(readTimeout));
-            final byte[] secret = secrets.of(role);
-            if (secret.length > 0) {
-                connection.setRequestProperty(
-                        "Authorization", "Bearer " + HexFormat.of().formatHex(secret));
-            }
             final int status = connection.getResponseCode();
             try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST
                     ? connection.getInputStream()
@@ -255,12 +254,20 @@ public final class ClusterApi {
         }
     }
 
-    private static HttpsURLConnection open(final TlsEndpoint endpoint, final String route, final @Nullable String query)
+    private HttpsURLConnection open(final TlsEndpoint endpoint, final String path, final @Nullable String query)
             throws IOException {
         try {
-            return (HttpsURLConnection) new URI("https", endpoint.toString(), "/v1/" + route, query, null)
-                    .toURL()
-                    .openConnection(Proxy.NO_PROXY);
+            final HttpsURLConnection connection =
+                    (HttpsURLConnection) new URI("https", endpoint.toString(), path, query, null)
+                            .toURL()
+                            .openConnection(Proxy.NO_PROXY);
+            connection.setSSLSocketFactory(sockets);
+            final byte[] secret = secrets.of(role);
+            if (secret.length > 0) {
+                connection.setRequestProperty(
+                        "Authorization", "Bearer " + HexFormat.of().formatHex(secret));
+            }
+            return connection;
         } catch (final URISyntaxException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -90,8 +90,7 @@ public final class ServerConnection implements AutoCloseable {
         } catch (final AeronException e) {
             CloseHelper.close(own);
             throw new NoAnswerException(
-                    target.name() + " does not answer in " + directory + "; if it is starting, try again in a moment",
-                    e);
+                    target.name() + " does not answer in " + directory + "; check that it is running", e);
         }
     }
 

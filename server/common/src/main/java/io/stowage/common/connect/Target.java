@@ -107,7 +107,7 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
      * localhost on the default port.
      */
     public static Target choose(final String spec, final Path directory, final String aeronDirectory) {
-        final boolean isLocal = spec.equals(IPC) || spec.equals(Protocol.IPC_CHANNEL);
+        final boolean isLocal = isIpc(spec);
         if (isLocal || spec.isEmpty()) {
             if (MediaDriverProcess.isAlive(aeronDirectory)) {
                 return new Target(Protocol.IPC_CHANNEL, aeronDirectory, "the server of " + directory, directory);
@@ -160,12 +160,22 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
 
     /** Returns the UDP endpoints of a target given as HOST:PORT or as a member list; otherwise an empty list. */
     List<HostPort> udpEndpoints() {
-        if (ServerChannel.isCluster(channel)) {
-            return MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1)).members().stream()
+        return udpEndpoints(channel.equals("aeron:udp?endpoint=" + name) ? name : channel);
+    }
+
+    /** The same, for an address as the user gave it. */
+    static List<HostPort> udpEndpoints(final String spec) {
+        if (ServerChannel.isCluster(spec)) {
+            return MemberEndpoints.parse(spec.substring(spec.indexOf(':') + 1)).members().stream()
                     .map(member -> HostPort.parse(member.ingress()))
                     .toList();
         }
-        return channel.equals("aeron:udp?endpoint=" + name) ? List.of(HostPort.parse(name)) : List.of();
+        return isIpc(spec) || isTls(spec) || spec.startsWith("aeron:") ? List.of() : List.of(server(spec));
+    }
+
+    /** Returns whether a server address means the local server's shared memory. */
+    public static boolean isIpc(final String spec) {
+        return spec.equals(IPC) || spec.equals(Protocol.IPC_CHANNEL);
     }
 
     /**

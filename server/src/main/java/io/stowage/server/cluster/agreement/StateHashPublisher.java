@@ -32,13 +32,14 @@ public final class StateHashPublisher implements AutoCloseable {
     private static final long SESSION_POLL_MS = 10;
     private static final long RETRY_DELAY_MS = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Consecutive failures before a warning is logged. An election alone causes one or two. */
+    /** Consecutive failures before a warning is logged. */
     private static final int FAILURES_TO_REPORT = 4;
 
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     private final ClusterMemberContext ctx;
     private final MemberNameResolver names;
+    private final BooleanSupplier hasLeader;
     private final boolean isOn;
     /** A random ID for this run of the member, used as the upper half of its correlation IDs. */
     private final long start;
@@ -55,7 +56,12 @@ public final class StateHashPublisher implements AutoCloseable {
         boolean trySend(MemberSession session);
     }
 
-    private StateHashPublisher(final ClusterMemberContext ctx, final MemberNameResolver names, final boolean isOn) {
+    private StateHashPublisher(
+            final ClusterMemberContext ctx,
+            final MemberNameResolver names,
+            final BooleanSupplier hasLeader,
+            final boolean isOn) {
+        this.hasLeader = hasLeader;
         this.ctx = ctx;
         this.names = names;
         this.isOn = isOn;
@@ -70,14 +76,15 @@ public final class StateHashPublisher implements AutoCloseable {
      * @param ctx the member's settings; its media driver must be running.
      * @return the publisher, to be closed before the media driver.
      */
-    public static StateHashPublisher start(final ClusterMemberContext ctx, final MemberNameResolver names) {
+    public static StateHashPublisher start(
+            final ClusterMemberContext ctx, final MemberNameResolver names, final BooleanSupplier hasLeader) {
         final boolean isWanted = ctx.members().size() > 1 || ctx.upgradePolicy() == UpgradePolicy.AUTO;
         final boolean canAuthenticate = ctx.canProveItself();
         if (isWanted && !canAuthenticate) {
             LOGGER.warn("this member cannot compare state hashes or agree to a higher feature level: there is no"
                     + " secret for the role MEMBER; add one to the secrets of all members, as 'stowage init' does");
         }
-        final StateHashPublisher publisher = new StateHashPublisher(ctx, names, isWanted && canAuthenticate);
+        final StateHashPublisher publisher = new StateHashPublisher(ctx, names, hasLeader, isWanted && canAuthenticate);
         if (publisher.isOn) {
             publisher.task.start();
         }
@@ -203,7 +210,8 @@ public final class StateHashPublisher implements AutoCloseable {
     }
 
     private void count(final boolean isSent, final String problem) {
-        failuresInARow = isSent ? 0 : failuresInARow + 1;
+        // Nothing can be sent without a leader, and a stalled election has its own warning.
+        failuresInARow = isSent || !hasLeader.getAsBoolean() ? 0 : failuresInARow + 1;
         if (failuresInARow == FAILURES_TO_REPORT) {
             LOGGER.warn(
                     "this member's state hash could not be sent to the others for a while: {}; retrying",

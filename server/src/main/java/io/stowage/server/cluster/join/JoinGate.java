@@ -128,6 +128,12 @@ public final class JoinGate implements AutoCloseable {
         }
     }
 
+    /** Returns whether no majority replies, although the time for the members to start has passed. */
+    public boolean isMajorityOverdue() {
+        final MembershipWatch current = watch;
+        return current != null && current.isMajorityOverdue();
+    }
+
     /** Returns what the member is waiting for before it may vote, or an empty string once it has started. */
     public String awaited() {
         final PendingJoin current = pending;

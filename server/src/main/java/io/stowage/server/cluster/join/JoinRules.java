@@ -58,7 +58,7 @@ record JoinRules(
         if (!own.hasHistory()
                 && !earlier.containsValue(true)
                 && lastKnown.stream().filter(own::isOfSameCluster).noneMatch(PeerState::hasHistory)) {
-            return isWaitOver && cluster().count() + earlier.size() >= majority()
+            return isWaitOver && reachesMajority()
                     ? new Join(own.identity(), false)
                     : new Wait("the other members, to learn whether the cluster has a log");
         }
@@ -176,6 +176,11 @@ record JoinRules(
                 && cluster()
                         .allMatch(peer ->
                                 isVoter.test(peer) || (own.hasHistory() && peer.condition() != Condition.INTACT));
+    }
+
+    /** Returns whether this member and those that reply are a majority. */
+    boolean reachesMajority() {
+        return cluster().count() + earlier.size() >= majority();
     }
 
     /** Returns this member and the replying members of the same cluster. */

@@ -50,6 +50,7 @@ final class MembershipWatch implements AutoCloseable {
     private volatile long hadLeaderAtNs = System.nanoTime();
     private long hadNoDuplicateAtNs = System.nanoTime();
     private long checkedLogAtNs = System.nanoTime();
+    private final long startNs = System.nanoTime();
     private boolean hasReadOrigin;
     private boolean hasReportedGap;
 
@@ -95,6 +96,11 @@ final class MembershipWatch implements AutoCloseable {
      */
     boolean hasAllVoters() {
         return hasAllVoters;
+    }
+
+    /** Returns whether no majority replies, although the time for the members to start has passed. Thread-safe. */
+    boolean isMajorityOverdue() {
+        return System.nanoTime() - startNs > ctx.elections().startupCanvassTimeoutNs() && !rules().reachesMajority();
     }
 
     private boolean needsArchiveOf(final int id) {

@@ -50,6 +50,7 @@ final class PendingJoin {
     private volatile String awaited = "the other members";
     private long awaitedSinceNs = startNs;
     private String logged = "";
+    private boolean hasWarnedOfMajority;
 
     PendingJoin(
             final ClusterMemberContext ctx,
@@ -96,6 +97,13 @@ final class PendingJoin {
     boolean await(final PeriodicTask task) throws IOException {
         do {
             final JoinRules rules = watch.rules();
+            if (!hasWarnedOfMajority && watch.isMajorityOverdue()) {
+                hasWarnedOfMajority = true;
+                LOGGER.warn(
+                        "member {} reaches no majority of the members (members that reply: {}); start them, and check hosts, ports and firewalls",
+                        ctx.memberId(),
+                        replying(rules));
+            }
             switch (decide(rules)) {
                 case JoinRules.Wait wait ->
                     report(wait.awaited() + " (" + own.log().cause() + "; members that reply: " + replying(rules)

@@ -22,6 +22,7 @@ final class ConsensusCounters {
     private final AtomicCounter control;
     private final AtomicCounter election;
     private final AtomicCounter role;
+    private final AtomicCounter term;
 
     private ConsensusCounters(final UnsafeBuffer values, final ConsensusModule.Context module) {
         commitPosition =
@@ -30,6 +31,7 @@ final class ConsensusCounters {
         control = new AtomicCounter(values, module.controlToggleCounter().id());
         election = new AtomicCounter(values, module.electionStateCounter().id());
         role = new AtomicCounter(values, module.clusterNodeRoleCounter().id());
+        term = new AtomicCounter(values, module.leadershipTermIdCounter().id());
     }
 
     /** Maps the counters of a running module. The mapping is released by garbage collection. */
@@ -48,6 +50,10 @@ final class ConsensusCounters {
     /** Returns the number of snapshots that the module has completed. */
     long snapshots() {
         return snapshots.get();
+    }
+
+    long term() {
+        return term.get();
     }
 
     boolean isLeading() {

@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 final class ElectionStallDetector {
     enum Verdict {
         WAIT,
+        /** Log the wait without a warning, because the members may still be starting. */
+        STARTING,
         /** Log a warning with the member's election state. */
         REPORT,
         REJOIN
@@ -38,6 +40,9 @@ final class ElectionStallDetector {
     private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final long timeoutNs;
+    /** The stall that is normal in the first election; 0 after it. */
+    private long startupAllowanceNs;
+
     private long lastCheckNs;
     private long lastProgress;
     private long stalledNs;
@@ -45,7 +50,8 @@ final class ElectionStallDetector {
     private long reportNs;
     private long rejoinTimeoutNs;
 
-    ElectionStallDetector(final long electionTimeoutNs, final long nowNs) {
+    ElectionStallDetector(final long electionTimeoutNs, final long startupTimeoutNs, final long nowNs) {
+        startupAllowanceNs = startupTimeoutNs + REPORT_AFTER * electionTimeoutNs;
         timeoutNs = electionTimeoutNs;
         lastCheckNs = nowNs;
         rejoinTimeoutNs = REJOIN_AFTER * timeoutNs;
@@ -62,6 +68,7 @@ final class ElectionStallDetector {
         final long passedNs = Math.min(nowNs - lastCheckNs, LONGEST_PAUSE_NS);
         lastCheckNs = nowNs;
         if (step == ElectionState.CLOSED) {
+            startupAllowanceNs = 0;
             rejoinTimeoutNs = REJOIN_AFTER * timeoutNs;
         }
         if (step == ElectionState.CLOSED || progress != lastProgress) {
@@ -77,6 +84,10 @@ final class ElectionStallDetector {
             return Verdict.REJOIN;
         }
         if (stalledNs >= reportNs) {
+            if (stalledNs < startupAllowanceNs) {
+                reportNs = startupAllowanceNs;
+                return Verdict.STARTING;
+            }
             reportNs *= 2;
             return Verdict.REPORT;
         }

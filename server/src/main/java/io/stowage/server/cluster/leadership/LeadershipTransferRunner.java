@@ -73,7 +73,8 @@ public final class LeadershipTransferRunner implements AutoCloseable {
         this.transfer = transfer;
         this.core = core;
         this.appliedPosition = appliedPosition;
-        this.joining = new ElectionStallDetector(ctx.elections().electionTimeoutNs(), System.nanoTime());
+        this.joining = new ElectionStallDetector(
+                ctx.elections().electionTimeoutNs(), ctx.elections().startupCanvassTimeoutNs(), System.nanoTime());
         this.failed = failed;
         this.terminated = terminated;
         this.others = new ReachableFollowers(clusterDirectory, ctx.elections().queryTimeoutNs());
@@ -143,6 +144,10 @@ public final class LeadershipTransferRunner implements AutoCloseable {
         final long applied = appliedPosition.getAsLong();
         final ElectionStallDetector.Verdict verdict = joining.check(step, committed + applied, System.nanoTime());
         if (verdict == ElectionStallDetector.Verdict.WAIT) {
+            return;
+        }
+        if (verdict == ElectionStallDetector.Verdict.STARTING) {
+            LOGGER.info("member {} is still starting, at step {} of the election", ctx.memberId(), step);
             return;
         }
         LOGGER.warn(

@@ -27,6 +27,7 @@ public final class MemberCore implements AutoCloseable {
     private volatile @Nullable ConsensusCounters counters;
     private volatile @Nullable Aeron aeron;
     private volatile boolean isActive;
+    private volatile boolean hadLeader;
 
     public MemberCore(final Launcher launcher) {
         this.launcher = launcher;
@@ -94,7 +95,22 @@ public final class MemberCore implements AutoCloseable {
     /** Returns whether the member is in the cluster and its election has ended. */
     public boolean hasLeader() {
         final ConsensusCounters current = counters;
-        return current != null && !current.isElecting();
+        final boolean hasLeader = current != null && !current.isElecting();
+        if (hasLeader && !hadLeader) {
+            hadLeader = true;
+        }
+        return hasLeader;
+    }
+
+    /** Returns whether {@link #hasLeader}, which the member's watches poll, has ever been true. */
+    public boolean hasEverHadLeader() {
+        return hadLeader || hasLeader();
+    }
+
+    /** Returns the term of the current leader, or -1 during an election and while out of the cluster. */
+    public long currentTerm() {
+        final ConsensusCounters current = counters;
+        return current == null || current.isElecting() ? Aeron.NULL_VALUE : current.term();
     }
 
     /** Returns whether the consensus module is the leader, even if the service has not noticed yet. */

@@ -15,8 +15,6 @@ import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Dispatches leadership changes and member messages to a member's components. Leadership transfers and state hashes
@@ -27,9 +25,7 @@ import org.slf4j.LoggerFactory;
  * leader themselves.
  */
 final class MemberCoordinator {
-    private static final Logger LOGGER = LoggerFactory.getLogger(MemberCoordinator.class);
 
-    private final int memberId;
     private final ClusterReplies replies;
     private final LeadershipControl leadership;
     private final StateHashes hashes;
@@ -44,7 +40,7 @@ final class MemberCoordinator {
             final ClusterSessions sessions,
             final ClusterReplies replies,
             final @Nullable ChunkFeed chunkFeed) {
-        this.memberId = ctx.memberId();
+
         this.replies = replies;
         this.leadership =
                 new LeadershipControl(ctx.memberId(), host.transfer(), host.maintenance(), engine, sessions, replies);
@@ -70,13 +66,7 @@ final class MemberCoordinator {
      * Sets the new leadership term for replies, and schedules a comparison of state hashes. Every member does so at the
      * same position of the replicated log.
      */
-    void beginTerm(final int leader, final long termId, final long logPosition) {
-        LOGGER.info(
-                "member {}: member {} leads, in term {} from position {} of the replicated log",
-                memberId,
-                leader,
-                termId,
-                logPosition);
+    void beginTerm(final long termId, final long logPosition) {
         replies.leadershipTermId(termId);
         hashes.beginTerm(logPosition);
     }

@@ -9,6 +9,7 @@ import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.status.MemberStatuses;
 import io.stowage.server.host.AuthenticationMonitor;
 import io.stowage.server.lifecycle.ErrorRelay;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param maintenance detects maintenance of the member's node.
  * @param names resolves the members' addresses.
  * @param hashPublisher publishes the member's state hashes.
+ * @param currentTerm supplies the term of the current leader, or -1 during an election.
  * @param datagramListener the datagram listener for chunks, or null.
  * @param status the status that the admin listener serves.
  * @param authenticationMonitor tracks problems with listeners and credentials.
@@ -35,6 +37,7 @@ public record MemberHost(
         MaintenanceWatch maintenance,
         MemberNameResolver names,
         StateHashPublisher hashPublisher,
+        LongSupplier currentTerm,
         @Nullable MemberDatagramListener datagramListener,
         HostStatus status,
         AuthenticationMonitor authenticationMonitor,

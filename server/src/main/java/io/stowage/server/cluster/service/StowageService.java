@@ -87,6 +87,7 @@ public final class StowageService implements ClusteredService {
     private final RequestValidator validator;
     private final ChunkEntries chunkEntries;
     private final MemberAudit audit;
+    private final TermLogger termLogger;
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final RaiseMembersDecoder raise = new RaiseMembersDecoder();
     private @Nullable Cluster cluster;
@@ -96,8 +97,7 @@ public final class StowageService implements ClusteredService {
     private @Nullable MemberCounters counters;
     private @Nullable ChunkFeed chunkFeed;
     private boolean isBusy;
-    private boolean hasWarnedOfSettings;
-    private long leadershipTermId;
+
     private long droppedCount;
     private long refusedCount;
     private long queryCount;
@@ -111,6 +111,7 @@ public final class StowageService implements ClusteredService {
         this.disk = new MemberDisk(ctx, engine);
         this.upgrade = new FeatureLevelUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
         this.host = host;
+        this.termLogger = new TermLogger(LOGGER, ctx.memberId(), host.currentTerm());
         this.failure = host.failure();
         this.progress = host.progress();
         this.logPages = new LogPageReclaimer(
@@ -153,7 +154,7 @@ public final class StowageService implements ClusteredService {
             coordinator = new MemberCoordinator(ctx, host, engine, sessions, begun, chunkFeed);
             if (snapshotImage != null) {
                 load(snapshotImage);
-                leadershipTermId = termOfSnapshot(started);
+                termLogger.onSnapshot(termOfSnapshot(started));
             }
             final boolean isFirstState = snapshotImage == null && engine.isStarted();
             if (isFirstState) {
@@ -310,8 +311,8 @@ public final class StowageService implements ClusteredService {
                         + ", but members of Stowage count milliseconds; start all members with this program");
             }
             progress.leader(leaderMemberId, leadershipTermId);
-            this.leadershipTermId = leadershipTermId;
-            coordinator().beginTerm(leaderMemberId, leadershipTermId, logPosition);
+            termLogger.onTerm(leaderMemberId, leadershipTermId, logPosition);
+            coordinator().beginTerm(leadershipTermId, logPosition);
             if (engine.isStarted()) {
                 // Reschedule by the new leader's clock. If the previous one was hours ahead, so is the pending tick.
                 scheduleTick(timestamp + ctx.tickIntervalMs());
@@ -353,6 +354,7 @@ public final class StowageService implements ClusteredService {
                     + (chunkFeed == null ? 0 : chunkFeed.work(nowNs))
                     + host.status().queries().answer(engine);
             progress.logPosition(cluster().logPosition());
+            termLogger.poll();
             if (workCount > 0) {
                 publishCounters();
             }
@@ -477,7 +479,7 @@ public final class StowageService implements ClusteredService {
         }
         final int level = raise.level();
         if (upgrade.raise(level, (int) raise.release(), raiseEntry(timestamp))) {
-            LOGGER.info("member {}: feature level {} is in effect", ctx.memberId(), level);
+            termLogger.onFeatureLevel(level);
         }
         if (replies().isLeading()) {
             replies().accept(session, validator.correlationId(), engine.position());
@@ -605,13 +607,8 @@ public final class StowageService implements ClusteredService {
             throw new ServerException("the leader belongs to cluster " + theirs + ", this member to " + ctx.clusterId()
                     + "; configure the same cluster on all members");
         }
-        if (principal.rulesHash() != ctx.rulesHash() && !hasWarnedOfSettings) {
-            hasWarnedOfSettings = true;
-            LOGGER.warn(
-                    "the leader of term {} differed from this member in its limits or other settings that must"
-                            + " match: unless they have been changed since, make them equal on all members; a member that"
-                            + " differs from the majority stops when state hashes are compared",
-                    leadershipTermId);
+        if (principal.rulesHash() != ctx.rulesHash()) {
+            termLogger.onSettingsMismatch();
         }
     }
 

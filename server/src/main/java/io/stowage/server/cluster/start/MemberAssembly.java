@@ -161,6 +161,7 @@ public final class MemberAssembly implements AutoCloseable {
         logStart();
         gate.open();
         status.waitsFor(this::notReadyReason);
+        status.startsWhile(this::isStarting);
     }
 
     /**
@@ -184,7 +185,8 @@ public final class MemberAssembly implements AutoCloseable {
                     transfer,
                     new MaintenanceWatch(ctx.node(), names.address(ctx.memberId())),
                     names,
-                    opened.keep(StateHashPublisher.start(ctx, names)),
+                    opened.keep(StateHashPublisher.start(ctx, names, core::hasLeader)),
+                    core::currentTerm,
                     datagramListener,
                     host.status(),
                     host.authenticationMonitor(),
@@ -340,6 +342,10 @@ public final class MemberAssembly implements AutoCloseable {
 
     public MemberProgress memberProgress() {
         return memberProgress;
+    }
+
+    public boolean isStarting() {
+        return isRunning() && !core.hasEverHadLeader() && !gate.isMajorityOverdue();
     }
 
     public boolean isRunning() {

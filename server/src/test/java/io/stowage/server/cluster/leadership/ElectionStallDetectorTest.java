@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ElectionStallDetectorTest {
-    private final ElectionStallDetector detector = new ElectionStallDetector(TimeUnit.SECONDS.toNanos(2), 0);
+    private ElectionStallDetector detector = new ElectionStallDetector(TimeUnit.SECONDS.toNanos(2), 0, 0);
     private final List<String> verdicts = new ArrayList<>();
     private long second;
     private long position;
@@ -70,6 +70,16 @@ class ElectionStallDetectorTest {
         remainIn(ElectionState.CLOSED, 100);
 
         assertThat(verdicts).isEmpty();
+    }
+
+    @Test
+    void shouldAllowTheStartupTimeoutOnlyInTheFirstElection() {
+        detector = new ElectionStallDetector(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(60), 0);
+        remainIn(ElectionState.CANVASS, 99);
+        remainIn(ElectionState.CLOSED, 1);
+        remainIn(ElectionState.CANVASS, 10);
+
+        assertThat(verdicts).containsExactly("10 STARTING", "70 REPORT", "110 REPORT");
     }
 
     private void remainIn(final ElectionState step, final int seconds) {

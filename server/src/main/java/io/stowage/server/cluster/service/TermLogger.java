@@ -1,0 +1,77 @@
+package io.stowage.server.cluster.service;
+
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+
+/**
+ * Logs the leader, the feature level and differing settings once the service has reached the current term. A replay
+ * or catch-up therefore logs nothing that later entries have superseded. Confined to the service thread.
+ */
+final class TermLogger {
+    private static final long NONE = -1;
+
+    private final Logger logger;
+    private final int memberId;
+    private final LongSupplier currentTerm;
+    private long term = NONE;
+    private long termPosition;
+    private long unloggedLeader = NONE;
+    private long unloggedLevel = NONE;
+    private boolean hasUnloggedMismatch;
+    private boolean hasWarned;
+
+    TermLogger(final Logger logger, final int memberId, final LongSupplier currentTerm) {
+        this.logger = logger;
+        this.memberId = memberId;
+        this.currentTerm = currentTerm;
+    }
+
+    void onSnapshot(final long termId) {
+        term = termId;
+    }
+
+    void onTerm(final int leader, final long termId, final long logPosition) {
+        term = termId;
+        termPosition = logPosition;
+        unloggedLeader = leader;
+        hasUnloggedMismatch = false;
+    }
+
+    void onFeatureLevel(final int level) {
+        unloggedLevel = level;
+    }
+
+    /** Records that the leader of the term being applied had other settings than this member. */
+    void onSettingsMismatch() {
+        hasUnloggedMismatch = !hasWarned;
+    }
+
+    /** Logs what is pending, if the term being applied is the current one. Called in each duty cycle. */
+    void poll() {
+        final boolean isPending = unloggedLeader != NONE || unloggedLevel != NONE || hasUnloggedMismatch;
+        if (!isPending || term != currentTerm.getAsLong()) {
+            return;
+        }
+        if (unloggedLeader != NONE) {
+            logger.info(
+                    "member {}: member {} leads, in term {} from position {} of the replicated log",
+                    memberId,
+                    unloggedLeader,
+                    term,
+                    termPosition);
+            unloggedLeader = NONE;
+        }
+        if (unloggedLevel != NONE) {
+            logger.info("member {}: feature level {} is in effect", memberId, unloggedLevel);
+            unloggedLevel = NONE;
+        }
+        if (hasUnloggedMismatch) {
+            logger.warn(
+                    "the leader of term {} differs from this member in its limits or other settings that must match:"
+                            + " make them equal on all members; a member that differs from the majority stops when state hashes are compared",
+                    term);
+            hasUnloggedMismatch = false;
+            hasWarned = true;
+        }
+    }
+}
