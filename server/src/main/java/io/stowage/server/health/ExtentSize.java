@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public record ExtentSize(long bytes, long reservePpm) {
     private static final long ALL_PPM = 1_000_000;
 
-    static ExtentSize of(final List<ConfigRow> config) {
+    public static ExtentSize of(final List<ConfigRow> config) {
         final Map<ConfigKey, Long> values =
                 config.stream().collect(Collectors.toMap(ConfigRow::key, ConfigRow::value, (first, unknown) -> first));
         return new ExtentSize(

@@ -122,6 +122,10 @@ final class OutcomeText {
                 "assumed",
                 PoolText.assumedSpread(pool.before().headroom(), words)
                         + " today, and over those in service afterwards; moves that only improve the spread are not counted");
+        final FailureRisk riskAfter = pool.riskAfter(summary);
+        if (riskAfter != null) {
+            paragraphs.put("risk", "afterwards: " + riskAfter.text(summary));
+        }
         lines.add("");
         paragraphs.forEach((label, text) -> lines.add(Text.wrap("  " + padded(label, 10), text, width)));
         return lines;

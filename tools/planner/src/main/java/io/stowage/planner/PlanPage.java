@@ -21,14 +21,19 @@ record PlanPage(InventorySummary summary, List<PoolFigures> today) implements Pa
     @Override
     public Map<String, @Nullable Object> json() {
         return Json.object(
-                "understood", summary.json(),
-                "today", today.stream().map(this::json).toList());
+                "understood",
+                summary.json(),
+                "today",
+                today.stream().map(this::json).toList(),
+                "riskEstimate",
+                FailureRisk.json(FailureRisk.ofCluster(today, summary)));
     }
 
     private Map<String, @Nullable Object> json(final PoolFigures pool) {
         final Map<String, @Nullable Object> json = pool.json(summary.redundancy());
         json.put(
                 "cephMaxAvailBytes", summary.maxAvailBytes().get(pool.headroom().name()));
+        json.put("riskEstimate", FailureRisk.json(FailureRisk.of(pool, pool, summary)));
         return json;
     }
 
@@ -44,6 +49,12 @@ record PlanPage(InventorySummary summary, List<PoolFigures> today) implements Pa
             lines.add("  no disk has reported its size yet");
         }
         today.forEach(pool -> lines.addAll(PoolText.of(pool, summary, width)));
+        final FailureRisk risk = FailureRisk.ofCluster(today, summary);
+        if (risk != null
+                && today.stream().filter(pool -> pool.layout().bytes() > 0).count() > 1) {
+            lines.add("  the whole cluster:");
+            lines.add(Text.wrap("    risk      ", risk.text(summary), width));
+        }
         return String.join("\n", lines);
     }
 }

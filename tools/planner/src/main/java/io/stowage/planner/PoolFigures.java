@@ -4,10 +4,12 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.WidthsRow;
 import io.stowage.common.status.SafetyJson;
 import io.stowage.common.text.Json;
 import io.stowage.planner.inventory.Redundancy;
 import io.stowage.planner.inventory.Vocabulary;
+import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.PoolSafety;
@@ -43,7 +45,8 @@ record PoolFigures(
         LossRow worst,
         String worstName,
         boolean areNodesApart,
-        @Nullable PoolSafety reported) {
+        @Nullable PoolSafety reported,
+        DataLayout layout) {
     private static final double MILLION = 1e6;
 
     /** Returns the sandbox's current figures for each pool and tier that has capacity. */
@@ -56,6 +59,9 @@ record PoolFigures(
         final List<HeadroomRow> headrooms = queries.ignoringLicence().headroom();
         final List<LossRow> losses = queries.worstLosses();
         final boolean areNodesApart = MinSpread.isNode(queries.config());
+        final long extentBytes = ExtentSize.of(queries.config()).bytes();
+        final Map<List<Object>, Long> widths = queries.extentWidths().stream()
+                .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
         final List<PoolFigures> pools = new ArrayList<>();
         for (int i = 0; i < headrooms.size(); i++) {
             final PoolSafety reported = sandbox.reported().pools().stream()
@@ -76,7 +82,12 @@ record PoolFigures(
                     worst,
                     name(sandbox, fleet, worst.chunk()),
                     areNodesApart,
-                    reported));
+                    reported,
+                    DataLayout.of(
+                            rows,
+                            fleet,
+                            widths.getOrDefault(List.<Object>of(headroom.pool(), headroom.tier()), 0L),
+                            extentBytes)));
         }
         return pools;
     }

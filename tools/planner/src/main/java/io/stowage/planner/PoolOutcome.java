@@ -27,7 +27,13 @@ record PoolOutcome(
         return days == null || days > MAX_DAYS ? null : today.plusDays(days);
     }
 
-    Map<String, @Nullable Object> json(final @Nullable Redundancy redundancy, final LocalDate today) {
+    @Nullable
+    FailureRisk riskAfter(final InventorySummary summary) {
+        return after == null ? null : FailureRisk.of(before, after, summary);
+    }
+
+    Map<String, @Nullable Object> json(final InventorySummary summary, final LocalDate today) {
+        final Redundancy redundancy = summary.redundancy();
         final LossRisk risk = moves.risk();
         return Json.object(
                 "pool",
@@ -58,6 +64,8 @@ record PoolOutcome(
                 moves.isFeasible() ? seconds : null,
                 "loss",
                 risk == null ? null : risk.json(),
+                "riskEstimate",
+                FailureRisk.json(riskAfter(summary)),
                 "roomDays",
                 days,
                 "roomUntil",

@@ -50,6 +50,10 @@ final class PoolText {
         lines.add(Text.wrap(
                 "    rebuild   ", summary.lacksUsage() ? "not known without the usage" : rebuild(pool, words), width));
         lines.add(Text.wrap("    assumed   ", assumedSpread(headroom, words), width));
+        final String risk = FailureRisk.text(pool, summary);
+        if (!risk.isEmpty()) {
+            lines.add(Text.wrap("    risk      ", risk, width));
+        }
         final Undersized undersized = summary.undersized(headroom.name());
         if (undersized != null) {
             lines.add(1, Text.wrap("    copies    ", undersized.sentence(words), width));

@@ -4,7 +4,6 @@ import io.stowage.common.text.Json;
 import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
-import io.stowage.planner.inventory.Redundancy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
     @Override
     public Object json() {
-        final Redundancy redundancy = today.summary().redundancy();
+
         final Growth growth = forecast.growth();
         final Map<String, @Nullable Object> json = Json.object(
                 "whatIf",
@@ -40,7 +39,7 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
                                                 forecast.today()),
                         "pools",
                                 forecast.pools().stream()
-                                        .map(pool -> pool.json(redundancy, forecast.today()))
+                                        .map(pool -> pool.json(today.summary(), forecast.today()))
                                         .toList()));
         json.putAll(today.json());
         return json;

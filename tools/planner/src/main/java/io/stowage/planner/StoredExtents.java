@@ -1,0 +1,62 @@
+package io.stowage.planner;
+
+import io.stowage.server.health.DomainLevel;
+import io.stowage.planner.inventory.Redundancy;
+import io.stowage.server.health.PoolSafety;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The extents that a risk estimate assumes in one tier of a pool. In a mixed pool, all count as having the greatest
+ * width and the lowest tolerance, which overestimates the risk.
+ *
+ * @param width the segments of an extent.
+ * @param tolerated how many of them may be lost.
+ * @param netBytes the user data of all extents.
+ */
+record StoredExtents(long count, int width, int tolerated, long netBytes, Source source) {
+    /** Where the number of tolerated failures comes from. */
+    enum Source {
+        /** The inventory, its default, or {@code --redundancy}. */
+        REDUNDANCY,
+        /** The extent managers' spread reports. */
+        REPORTS,
+        /** Nothing is known, so the lowest tolerance of any redundancy of that width applies. */
+        MINIMUM
+    }
+
+    /** Returns null if the pool has no data, or its width is unknown. */
+    static @Nullable StoredExtents of(final PoolFigures pool, final @Nullable Redundancy declared) {
+        final DataLayout layout = pool.layout();
+        final long widths = layout.widths() == 0 && declared != null ? 1L << declared.segments() : layout.widths();
+        if (widths == 0 || layout.bytes() == 0) {
+            return null;
+        }
+        final int width = Long.SIZE - 1 - Long.numberOfLeadingZeros(widths);
+        if (declared != null && widths == 1L << declared.segments()) {
+            return of(layout, width, width - declared.dataSegments(), Source.REDUNDANCY);
+        }
+        final PoolSafety safety = pool.reported();
+        final OptionalInt reported = safety == null ? OptionalInt.empty() : safety.survives(DomainLevel.CHUNK);
+        final int most = Long.numberOfTrailingZeros(widths) - 1;
+        return of(
+                layout,
+                width,
+                Math.min(most, reported.orElse(1)),
+                reported.isPresent() ? Source.REPORTS : Source.MINIMUM);
+    }
+
+    private static StoredExtents of(
+            final DataLayout layout, final int width, final int tolerated, final Source source) {
+        final long netBytes = layout.bytes() / width * (width - tolerated);
+        // Thin extents are more than their bytes suggest, and reserved ones have no reported segments yet.
+        final long count =
+                Math.max(Math.ceilDiv(layout.segments(), width), Math.ceilDiv(netBytes, layout.extentBytes()));
+        return new StoredExtents(count, width, tolerated, netBytes, source);
+    }
+
+    /** Returns the fewest simultaneous failures that can lose data. */
+    int failures() {
+        return tolerated + 1;
+    }
+}
