@@ -10,6 +10,7 @@ import io.stowage.server.session.Refusals.Lockout;
 import io.stowage.server.session.SessionContext;
 import io.stowage.server.tls.TlsListener;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -160,5 +161,11 @@ public final class AuthenticationMonitor implements AutoCloseable {
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);
         logRefusals();
+    }
+
+    /** Returns whether the machine is known to have at most one user, so that running without secrets raises no finding. */
+    public boolean isSingleUserMachine() {
+        final Path accounts = sessions.accountsFile();
+        return accounts != null && Files.isReadable(accounts) && Accounts.countUsers(accounts) <= 1;
     }
 }

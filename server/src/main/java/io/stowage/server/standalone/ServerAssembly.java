@@ -57,6 +57,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Builds and starts a standalone server on a {@link Host}. Steps that can fail quickly come first: port, directory,
@@ -319,17 +320,20 @@ public final class ServerAssembly implements AutoCloseable {
             LOGGER.warn(UdpEndpoint.UNENCRYPTED_WARNING);
         }
         if (ctx.sessions().secrets().isEmpty()) {
-            LOGGER.warn(
-                    "no secrets are configured: any local user is accepted in any role, and remote clients are"
-                            + " refused{}; run 'stowage init --add-secrets'",
-                    udp == null
-                                    || udp.host()
-                                            .equals(UdpEndpoint.parse(
-                                                            ctx.media().endpoint())
-                                                    .host())
-                            ? ""
-                            : ", so that the server listens on " + udp.host() + " and not on "
-                                    + ctx.media().endpoint());
+            final String restriction = udp == null
+                            || udp.host()
+                                    .equals(UdpEndpoint.parse(ctx.media().endpoint())
+                                            .host())
+                    ? ""
+                    : ", so that the server listens on " + udp.host() + " and not on "
+                            + ctx.media().endpoint();
+            final boolean isHealthy =
+                    restriction.isEmpty() && host.authenticationMonitor().isSingleUserMachine();
+            LOGGER.atLevel(isHealthy ? Level.INFO : Level.WARN)
+                    .log(
+                            "no secrets are configured: any local user is accepted in any role, and remote clients are"
+                                    + " refused{}; run 'stowage init --add-secrets'",
+                            restriction);
         }
     }
 

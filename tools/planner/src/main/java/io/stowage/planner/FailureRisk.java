@@ -130,11 +130,12 @@ record FailureRisk(
             sentences.add(disks.text(words.disk()));
         }
         if (extents != null) {
-            sentences.add("Assumes permanent failures at random, and " + Text.count(extents.count(), "extent")
+            sentences.add("Assumes permanent failures at random, and "
+                    + Text.count(extents.count(), summary.disks().isEmpty() ? "extent" : "piece")
                     + " of up to " + Text.bytes(extentBytes)
                     + (summary.disks().isEmpty() ? "" : ", placed by Stowage and not by your system")
                     + "; each tolerates the loss of " + extents.tolerated() + " of "
-                    + Text.count(extents.width(), "segment")
+                    + extents.width() + (extents.width() == extents.failures() ? " copies" : " copies or shards")
                     + switch (extents.source()) {
                         case REDUNDANCY -> ".";
                         case REPORTS -> ", the lowest reported.";

@@ -1,7 +1,7 @@
 package io.stowage.planner;
 
-import io.stowage.server.health.DomainLevel;
 import io.stowage.planner.inventory.Redundancy;
+import io.stowage.server.health.DomainLevel;
 import io.stowage.server.health.PoolSafety;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;

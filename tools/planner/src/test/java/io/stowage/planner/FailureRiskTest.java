@@ -3,6 +3,8 @@ package io.stowage.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.Survival;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Tier;
@@ -12,9 +14,11 @@ import io.stowage.common.text.Page;
 import io.stowage.planner.inventory.Inventory;
 import io.stowage.planner.inventory.PastedInventory;
 import io.stowage.planner.inventory.Redundancy;
+import io.stowage.server.health.PoolSafety;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -32,7 +36,7 @@ class FailureRiskTest {
         assertThat(text(onePool))
                 .contains(
                         "an estimate on the safe side. If 3 of 1,000 nodes fail together: 19 % probability of data loss, expected loss 53.6 MiB",
-                        "extents of up to 256 MiB, placed by Stowage")
+                        "pieces of up to 256 MiB, placed by Stowage")
                 .doesNotContain("whole cluster");
         assertThat(text(pools))
                 .containsSubsequence(
@@ -83,7 +87,51 @@ class FailureRiskTest {
 
             assertThat(text(TODAY.page(
                             sandbox, InventorySummary.of("server", sandbox, Redundancy.DEFAULT), Instant.EPOCH)))
-                    .contains("2 of 6 nodes", "5,000 extents of up to 64 MiB", "1 of 6 segments, the minimum");
+                    .contains("2 of 6 nodes", "5,000 extents of up to 64 MiB", "1 of 6 copies or shards, the minimum");
+        }
+    }
+
+    @Test
+    void shouldTakeTheToleranceFromSpreadReports() {
+        try (Sandbox original = InventoryLoader.load(PastedInventory.read(table(4, 4)));
+                Sandbox copy = StateCopy.ofServer(original.queries())) {
+            final PoolFigures pool = PoolFigures.of(copy).getFirst();
+            final SpreadRow row = Objects.requireNonNull(pool.reported()).row();
+            final Survival two = new Survival(0, 0, 1_000, 0);
+            final SpreadRow known = new SpreadRow(
+                    row.pool(),
+                    row.tier(),
+                    true,
+                    0,
+                    two,
+                    two,
+                    two,
+                    two,
+                    two,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    row.repair(),
+                    row.locality(),
+                    row.tiering());
+            final PoolFigures reported = new PoolFigures(
+                    pool.headroom(),
+                    4,
+                    0,
+                    "",
+                    0,
+                    pool.worst(),
+                    "",
+                    true,
+                    new PoolSafety("p0", known, "", 1, 1),
+                    pool.layout());
+            final InventorySummary summary = InventorySummary.of("server", copy, null);
+
+            assertThat(FailureRisk.text(pool, summary)).contains("2 of 4 nodes", "the minimum");
+            assertThat(FailureRisk.text(reported, summary)).contains("3 of 4 nodes", "the lowest reported");
         }
     }
 

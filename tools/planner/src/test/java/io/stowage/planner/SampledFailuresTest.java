@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.ReportSpaceEndEncoder;
@@ -16,7 +17,6 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.FeatureLevel;
-import io.stowage.client.space.SpaceClass;
 import io.stowage.planner.inventory.Redundancy;
 import java.util.ArrayList;
 import java.util.BitSet;
