@@ -22,7 +22,7 @@ public final class Cli {
          * Asserts that the command succeeded with empty standard error, and returns its standard output parsed as JSON.
          */
         public JsonNode json() {
-            assertThat(err).isEmpty();
+            assertThat(errors()).isEmpty();
             assertThat(status).isZero();
             return parse(out);
         }
@@ -30,16 +30,21 @@ public final class Cli {
         /** Asserts the exit status and that standard error has exactly one line, and returns that line. */
         public String errorLine(final int expectedStatus) {
             assertThat(status).as("status; %s", err).isEqualTo(expectedStatus);
-            final List<String> lines = err.lines().toList();
+            final List<String> lines = errors().lines().toList();
             assertThat(lines).hasSize(1);
             return lines.getFirst();
         }
 
         /** Asserts that the command succeeded with empty standard error, and returns its standard output. */
         public String text() {
-            assertThat(err).isEmpty();
+            assertThat(errors()).isEmpty();
             assertThat(status).isZero();
             return out;
+        }
+
+        /** Returns standard error without the notice of a wait for a starting server, which depends on timing. */
+        private String errors() {
+            return err.replaceFirst("^the server is starting; waiting.*\\R", "");
         }
     }
 
