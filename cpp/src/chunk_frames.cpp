@@ -27,6 +27,7 @@ void putDisk(codecs::KeepAlive &message, const DiskHealth &disk) {
         .linkBestMegabits(disk.linkBestMegabits)
         .diskKelvin(disk.kelvin)
         .diskWarnings(disk.warnings)
+        .diskExtendedWarnings(disk.extendedWarnings & DiskHealth::kExtended)
         .diskSpareUsedPercent(static_cast<std::uint8_t>(std::max(0, kAllPercent - disk.sparePercent)))
         .diskWearPercent(disk.wearPercent)
         .putDiskName(std::string_view(disk.name).substr(0, codecs::KeepAlive::diskNameLength()));

@@ -453,11 +453,11 @@ TEST(ChunkClient, SendsNoKeepaliveAfterItsMeasurementFoundTheDiskGone) {
 TEST(ChunkClient, TellsOfItsDisk) {
     Pair pair;
     pair.context.measure = [](stowage::Measurement &measurement) {
-        measurement.disk = {"a-name-of-more-than-16", 7, 90, stowage::DiskHealth::kSpareLow, 4, 12, 2, 311, 1'000, 25'000};
+        measurement.disk = {"a-name-of-more-than-16", 7, 90, stowage::DiskHealth::kSpareLow, 4, 12, 2, 311, 1'000, 25'000, 0x41};
     };
     pair.run(3s);
     EXPECT_EQ(pair.server.diskName, "a-name-of-more-t");
-    EXPECT_EQ(pair.server.diskFigures, (std::vector<std::uint32_t>{90, 7, 2, 1'000, 25'000, 311, 1, 96, 12}));
+    EXPECT_EQ(pair.server.diskFigures, (std::vector<std::uint32_t>{90, 7, 2, 1'000, 25'000, 311, 1, 96, 12, 0x40}));
 }
 
 TEST(ChunkClient, MayBeClosedByWhatItCalls) {

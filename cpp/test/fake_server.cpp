@@ -190,7 +190,8 @@ void FakeServer::onKeepAlive(std::size_t length) {
     diskName = message.getDiskNameAsString();
     diskFigures = {message.diskLatencyMicros(), message.diskModel(),        message.diskMediaErrors(),
                    message.linkMegabits(),      message.linkBestMegabits(), message.diskKelvin(),
-                   message.diskWarnings(),      message.diskSpareUsedPercent(), message.diskWearPercent()};
+                   message.diskWarnings(),      message.diskSpareUsedPercent(), message.diskWearPercent(),
+                   message.diskExtendedWarnings()};
     KeepAlive::Tiers &tiers = message.tiers();
     while (tiers.hasNext()) {
         capacityBytes = tiers.next().total();

@@ -137,7 +137,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(135);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(136);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(32);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(5);
@@ -195,7 +195,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(135);
+        return static_cast<std::uint16_t>(136);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -2085,6 +2085,74 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *diskExtendedWarningsMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t diskExtendedWarningsId() SBE_NOEXCEPT
+    {
+        return 35;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t diskExtendedWarningsSinceVersion() SBE_NOEXCEPT
+    {
+        return 5;
+    }
+
+    SBE_NODISCARD bool diskExtendedWarningsInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= diskExtendedWarningsSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t diskExtendedWarningsEncodingOffset() SBE_NOEXCEPT
+    {
+        return 135;
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskExtendedWarningsNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT8;
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskExtendedWarningsMinValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint8_t>(0);
+    }
+
+    static SBE_CONSTEXPR std::uint8_t diskExtendedWarningsMaxValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint8_t>(254);
+    }
+
+    static SBE_CONSTEXPR std::size_t diskExtendedWarningsEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t diskExtendedWarnings() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 5)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 135, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    KeepAlive &diskExtendedWarnings(const std::uint8_t value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 135, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
     class Tiers
     {
     private:
@@ -3155,6 +3223,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("loadMeasured": )";
     builder << '"' << writer.loadMeasured() << '"';
+
+    builder << ", ";
+    builder << R"("diskExtendedWarnings": )";
+    builder << +writer.diskExtendedWarnings();
 
     builder << ", ";
     {

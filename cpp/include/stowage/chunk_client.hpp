@@ -68,6 +68,8 @@ struct DiskHealth {
     static constexpr std::uint8_t kSpareLow = 1, kTemperature = 2, kUnreliable = 4, kReadOnly = 8, kBackupFailed = 16;
     /// Another bit of `warnings`: reads or writes have failed lately. It counts until keepalives have a latency again, and not this bit.
     static constexpr std::uint8_t kIoErrors = 128;
+    /// The bits of NVMe's critical warning that belong in `extendedWarnings`, because they mean something else in `warnings`.
+    static constexpr std::uint8_t kExtended = 0xC0;
 
     std::string name;                 ///< As in "nvme3n1"; the first 16 bytes are sent.
     std::uint32_t model = 0;          ///< Shared by disks whose latencies may be compared.
@@ -79,6 +81,7 @@ struct DiskHealth {
     std::uint16_t kelvin = 0;
     std::uint32_t linkMegabits = 0;
     std::uint32_t linkBestMegabits = 0;  ///< The most that the link has had.
+    std::uint8_t extendedWarnings = 0;   ///< See kExtended. From feature level 5 on, the data is moved away.
 };
 
 /// What a chunk measured of itself. It also keeps the fence that was the newest when the measurement began: the server must

@@ -653,6 +653,7 @@
     <field name="diskWearPercent" id="32" type="uint8" sinceVersion="3" description="Share of the rated endurance that is used; may exceed 100"/>
     <field name="diskName" id="33" type="DeviceName" sinceVersion="3" description="Device name on the node, such as nvme3n1"/>
     <field name="loadMeasured" id="34" type="BooleanType" sinceVersion="4" description="The chunk measures its IOPS and bandwidth, so four zeros mean idle. Otherwise they mean unknown"/>
+    <field name="diskExtendedWarnings" id="35" type="uint8" sinceVersion="5" description="NVMe critical warning bits whose values mean something else in diskWarnings: 64 indeterminate personality state, 128 reserved by NVMe. Ignored below feature level 5"/>
     <group name="tiers" id="14" dimensionType="groupSizeEncoding" description="Tiers that it offers; a tier that is not listed is not offered">
       <field name="total" id="15" type="uint64" description="Total capacity, bytes"/>
       <field name="failed" id="16" type="uint64" description="of which failed, bytes"/>
@@ -1790,6 +1791,7 @@
       <field name="score" id="16" type="uint8" description="Effective health score, 0 to 100: the percentage of the chunk's capacity that is used as its weight; at 0 its data is moved away"/>
       <field name="deservedScore" id="17" type="uint8" description="The score without the limit of DISK_HEALTH_SHARE_PPM"/>
       <field name="ailment" id="18" type="Ailment" description="Why deservedScore is below 100"/>
+      <field name="diskExtendedWarnings" id="19" type="uint8" presence="optional" sinceVersion="5" description="NVMe critical warning bits whose values mean something else in diskWarnings: 64 indeterminate personality state, 128 reserved by NVMe. Null: none"/>
     </group>
   </sbe:message>
 

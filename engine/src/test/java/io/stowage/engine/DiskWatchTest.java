@@ -385,6 +385,23 @@ class DiskWatchTest {
         assertThat(scores()).isEqualTo(Map.of(1, expected == Ailment.FAILING ? 0 : 50));
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, 0x40, true", "5, 0x80, true", "5, 0x3F, false", "4, 0x40, false"})
+    void shouldCountExtendedWarningsFromLevelFive(final int level, final short bits, final boolean isFailing) {
+        fixture.close();
+        fixture = new MoveFixture(level);
+        addChunks(5, 0);
+        final Consumer<KeepAliveEncoder> warning =
+                disk -> disk.diskLatencyMicros(FAST_MICROS).diskExtendedWarnings(bits);
+        assertThat(isUnlogged(warning)).isEqualTo(!isFailing);
+
+        reportDisk(1, warning);
+        advancePeriods(1);
+        assertThat(scores()).as("only I/O errors count at once").isEmpty();
+        advancePeriods(2);
+        assertThat(scores()).isEqualTo(isFailing ? Map.of(1, 0) : Map.of());
+    }
+
     @Test
     void shouldEmptyTheDyingDiskOfAWornFleet() {
         addChunks(8, 10);

@@ -187,7 +187,8 @@ class SnapshotFormatTest {
         final KeepAliveWriter alive = local.keepAlive(fixture.sender(Role.CHUNK, 2, 1), -1);
         alive.fields().diskLatencyMicros(500).diskWarnings((short) 1);
         alive.tier(Tier.CAPACITY, 20 * GIB);
-        local.require(local.submit(alive.encodedLength()));
+        local.require(local.submit(asOfVersion(
+                4, local.buffer(), alive.encodedLength(), KeepAliveEncoder.diskExtendedWarningsEncodingOffset())));
         local.require(local.submit(local.begin(new RebalanceWindowEncoder(), fixture.operator())
                 .startMinute(60)
                 .endMinute(300)
@@ -227,20 +228,21 @@ class SnapshotFormatTest {
                     .kind(CommandKind.SINK)
                     .allowed(0);
             heartbeat.unusableCount(0);
-            return asOfVersion02(buffer, heartbeat.encodedLength(), EmHeartbeatEncoder.unrecoverableEncodingOffset());
+            return asOfVersion(2, buffer, heartbeat.encodedLength(), EmHeartbeatEncoder.unrecoverableEncodingOffset());
         });
     }
 
     /**
-     * Removes the fields added after version 0.2 from a command, and returns its new length. Log positions depend on
+     * Removes the fields added after a schema version from a command, and returns its new length. Log positions depend on
      * frame lengths, and the state contains log positions.
      */
-    private static int asOfVersion02(final UnsafeBuffer buffer, final int length, final int blockLength) {
+    private static int asOfVersion(
+            final int version, final UnsafeBuffer buffer, final int length, final int blockLength) {
         final int wholeBlock = new MessageHeaderDecoder().wrap(buffer, 0).blockLength();
         final byte[] groups = new byte[length - wholeBlock];
         buffer.getBytes(MessageHeaderEncoder.ENCODED_LENGTH + wholeBlock, groups);
         buffer.putBytes(MessageHeaderEncoder.ENCODED_LENGTH + blockLength, groups);
-        new MessageHeaderEncoder().wrap(buffer, 0).blockLength(blockLength).version(2);
+        new MessageHeaderEncoder().wrap(buffer, 0).blockLength(blockLength).version(version);
         return blockLength + groups.length;
     }
 
@@ -278,7 +280,7 @@ class SnapshotFormatTest {
             fixture.header(alive.wrap(buffer, chunk, -1).header(), Role.CHUNK, chunk, 1);
             alive.tier(Tier.CAPACITY, 20 * GIB);
             alive.peer(peer).lossPerMille(300);
-            return asOfVersion02(buffer, alive.encodedLength(), KeepAliveEncoder.diskLatencyMicrosEncodingOffset());
+            return asOfVersion(2, buffer, alive.encodedLength(), KeepAliveEncoder.diskLatencyMicrosEncodingOffset());
         });
     }
 
@@ -306,8 +308,8 @@ class SnapshotFormatTest {
                     final int chunk, final long incarnation, final long fence, final long total, final long thinUsed) {
                 final KeepAliveWriter alive = local.keepAlive(sender(Role.CHUNK, chunk, incarnation), fence);
                 alive.tier(Tier.CAPACITY, total).thinUsedNormal(thinUsed);
-                return local.submit(asOfVersion02(
-                        local.buffer(), alive.encodedLength(), KeepAliveEncoder.diskLatencyMicrosEncodingOffset()));
+                return local.submit(asOfVersion(
+                        2, local.buffer(), alive.encodedLength(), KeepAliveEncoder.diskLatencyMicrosEncodingOffset()));
             }
         };
     }

@@ -37,6 +37,10 @@ public record DiskHealthReport(
     public static final int READ_ONLY = 1 << 3;
     /** Critical warning: the power-loss protection of the drive's cache has failed. */
     public static final int BACKUP_FAILED = 1 << 4;
+    /** Critical warning: the drive's persistent memory region has become read-only or unreliable. */
+    public static final int PERSISTENT_MEMORY_READ_ONLY = 1 << 5;
+    /** Critical warning, since NVMe 2.3: the state of the drive's personality settings is indeterminate. */
+    public static final int INDETERMINATE_PERSONALITY = 1 << 6;
 
     /** The wear at which the rated endurance is used up. */
     public static final int WORN_PERCENT = 100;
@@ -47,7 +51,8 @@ public record DiskHealthReport(
             "reliability degraded",
             "read-only",
             "power-loss protection failed",
-            "persistent memory read-only");
+            "persistent memory read-only",
+            "indeterminate personality state");
 
     /** Returns a description of each critical warning bit that is set. */
     public List<String> warnings() {

@@ -48,6 +48,24 @@ class DiskHealthTest {
     }
 
     @Test
+    void shouldDistinguishNvmeBitSixFromTheAtaFlag() throws IOException {
+        ScenarioJournal.writeAtNewestLevel(directory, Files.readString(SCENARIO) + """
+                {"command":"keepAlive","chunk":1,"fence":"last","diskWarnings":68,"tiers":{"CAPACITY":{"total":4398046511104}}}
+                {"command":"keepAlive","chunk":6,"fence":"last","diskExtendedWarnings":64,"tiers":{"CAPACITY":{"total":4398046511104}}}
+                {"tick":10000}
+                {"tick":10000}
+                {"tick":10000}
+                """);
+        try (TestServer server = TestServer.launch(directory)) {
+            assertThat(server.run("chunk", "show", "1").text()).contains(": SMART predicts failure, replace it");
+            assertThat(server.run("chunk", "show", "6").text())
+                    .contains(": indeterminate personality state, replace it", "score 0");
+            assertThat(server.run("chunk", "show", "6", "--json").out())
+                    .containsIgnoringWhitespaces("\"warnings\":0,\"extendedWarnings\":64");
+        }
+    }
+
+    @Test
     void shouldExplainTheLowerWeightOfADegradedChunk() throws IOException {
         final ScenarioJournal log = ScenarioJournal.writeAtNewestLevel(directory, Files.readString(SCENARIO) + """
                 {"command":"reserveForAllocation","em":21,"version":2,"items":[\

@@ -15,7 +15,8 @@ import io.stowage.codecs.DisksReplyDecoder;
  * @param ailment why {@code deservedScore} is below 100.
  * @param latencyMicros the latency of a small read; updated only when it changes by more than a third.
  * @param peersLatencyMicros the mean latency of comparable disks; 0 if there are too few.
- * @param warnings the NVMe critical warning bits.
+ * @param warnings the six lowest NVMe critical warning bits; 64 if 4 comes from an ATA disk; 128 for I/O errors. The
+ *     second byte has the {@link #extendedWarnings()}.
  * @param sparePercent the remaining spare capacity; 100 if not reported.
  * @param wearPercent the used share of the disk's rated endurance.
  * @param mediaErrors the number of media errors in the disk's lifetime.
@@ -38,7 +39,19 @@ public record DiskRow(
         int kelvin,
         long linkMegabits,
         long linkBestMegabits) {
+    /**
+     * Returns the two highest NVMe critical warning bits: 64 indeterminate personality state, 128 reserved.
+     *
+     * @return the bits; 0 below feature level 5.
+     */
+    public int extendedWarnings() {
+        return warnings >>> Byte.SIZE;
+    }
+
     static DiskRow of(final DisksReplyDecoder.RowsDecoder row) {
+        final int extended = row.diskExtendedWarnings() == DisksReplyDecoder.RowsDecoder.diskExtendedWarningsNullValue()
+                ? 0
+                : row.diskExtendedWarnings();
         return new DiskRow(
                 (int) row.chunk(),
                 row.diskName(),
@@ -47,7 +60,7 @@ public record DiskRow(
                 row.ailment(),
                 row.diskLatencyMicros(),
                 row.peersLatencyMicros(),
-                row.diskWarnings(),
+                row.diskWarnings() | (extended << Byte.SIZE),
                 Math.max(0, 100 - row.diskSpareUsedPercent()),
                 row.diskWearPercent(),
                 row.diskMediaErrors(),

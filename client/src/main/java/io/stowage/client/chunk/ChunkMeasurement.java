@@ -192,7 +192,8 @@ public final class ChunkMeasurement {
      * @param warnings the NVMe critical warning bits: 1 spare low, 2 temperature, 4 reliability degraded (also for an
      *     ATA disk that predicts its failure), 8 read-only, 16 power-loss protection failed. Any of these but 2 causes
      *     the data to be moved away, except that 4 alone, with full wear, full spare and no errors, only marks the disk
-     *     as worn.
+     *     as worn. 64 means that 4 comes from an ATA disk, so pass only the six lowest bits of an NVMe disk here, and
+     *     the others to {@link #extendedWarnings}.
      * @param sparePercent the remaining spare capacity; 100 if unknown.
      * @param wearPercent the used share of the rated endurance; 0 if unknown.
      * @param mediaErrors the number of media errors in the disk's lifetime.
@@ -210,6 +211,18 @@ public final class ChunkMeasurement {
         disk.wearPercent = wearPercent;
         disk.mediaErrors = mediaErrors;
         disk.kelvin = kelvin;
+        return this;
+    }
+
+    /**
+     * Sets the NVMe critical warning bits that {@link #smart} cannot take: 64 indeterminate personality state, and 128,
+     * which NVMe reserves. From feature level 5 on, either causes the data to be moved away.
+     *
+     * @param criticalWarning NVMe's critical warning; its six lowest bits are ignored.
+     * @return this measurement.
+     */
+    public ChunkMeasurement extendedWarnings(final int criticalWarning) {
+        disk.extendedWarnings = criticalWarning;
         return this;
     }
 
@@ -271,7 +284,11 @@ public final class ChunkMeasurement {
         load(0, 0, 0, 0);
         isLoadMeasured = false;
         running(0, 0, 0, 0);
-        disk("", 0, 0).smart(0, DiskFigures.ALL_PERCENT, 0, 0, 0).link(0, 0).ioErrors(false);
+        disk("", 0, 0)
+                .smart(0, DiskFigures.ALL_PERCENT, 0, 0, 0)
+                .extendedWarnings(0)
+                .link(0, 0)
+                .ioErrors(false);
         warning = false;
         peerCount = 0;
     }

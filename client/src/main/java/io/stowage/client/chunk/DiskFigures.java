@@ -1,6 +1,7 @@
 package io.stowage.client.chunk;
 
 import io.stowage.codecs.KeepAliveEncoder;
+import io.stowage.codecs.wire.Protocol;
 
 /**
  * The disk and network link values of a {@link ChunkMeasurement}. Values that are too large for their message fields
@@ -16,6 +17,7 @@ final class DiskFigures {
     int model;
     long latencyMicros;
     int warnings;
+    int extendedWarnings;
     int sparePercent = ALL_PERCENT;
     int wearPercent;
     long mediaErrors;
@@ -33,6 +35,7 @@ final class DiskFigures {
                 .linkBestMegabits(clamp(linkBestMegabits))
                 .diskKelvin(Math.clamp(kelvin, 0, KeepAliveEncoder.diskKelvinMaxValue()))
                 .diskWarnings((short) ((warnings & 0xFF) | (hasIoErrors ? IO_ERRORS : 0)))
+                .diskExtendedWarnings((short) (extendedWarnings & Protocol.EXTENDED_DISK_WARNINGS))
                 .diskSpareUsedPercent((short) (ALL_PERCENT - Math.clamp(sparePercent, 0, ALL_PERCENT)))
                 .diskWearPercent((short) Math.clamp(wearPercent, 0, KeepAliveEncoder.diskWearPercentMaxValue()));
         for (int i = 0; i < Math.min(name.length(), KeepAliveEncoder.diskNameLength()); i++) {

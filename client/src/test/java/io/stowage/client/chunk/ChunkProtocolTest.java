@@ -182,6 +182,16 @@ class ChunkProtocolTest {
     }
 
     @Test
+    void shouldSendExtendedWarningsSeparately() {
+        connectedProtocol(measurement -> measurement.extendedWarnings(0x81).smart(0x44, 100, 0, 0, 350))
+                .poll(nowNs);
+
+        final KeepAliveDecoder keepAlive = takeKeepAlive();
+        assertThat(keepAlive.diskWarnings()).isEqualTo((short) 0x44);
+        assertThat(keepAlive.diskExtendedWarnings()).isEqualTo((short) 0x80);
+    }
+
+    @Test
     void shouldSendWhatItMeasured() {
         final ChunkProtocol protocol = connectedProtocol(this::measure);
         protocol.poll(nowNs);

@@ -28,6 +28,9 @@ public final class Protocol {
      */
     public static final int MAX_GROUP_ENTRIES = 16_384;
 
+    /** The bits of NVMe's critical warning that are sent in {@code diskExtendedWarnings} instead of {@code diskWarnings}. */
+    public static final int EXTENDED_DISK_WARNINGS = 0xC0;
+
     /** The most segments in one {@code PlacementCheckQuery}. */
     public static final int MAX_CHECKED_SEGMENTS = 1_024;
 

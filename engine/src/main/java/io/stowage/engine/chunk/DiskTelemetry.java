@@ -1,6 +1,7 @@
 package io.stowage.engine.chunk;
 
 import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DiskTable.Field;
@@ -76,7 +77,7 @@ final class DiskTelemetry {
         disks.set(chunk, Field.LINK_MEGABITS, isReported ? clampToInt(keepAlive.linkMegabits()) : 0);
         disks.set(chunk, Field.LINK_BEST_MEGABITS, isReported ? clampToInt(keepAlive.linkBestMegabits()) : 0);
         disks.set(chunk, Field.KELVIN, isReported ? keepAlive.diskKelvin() : 0);
-        disks.set(chunk, Field.WARNINGS, isReported ? keepAlive.diskWarnings() : 0);
+        disks.set(chunk, Field.WARNINGS, isReported ? warnings(keepAlive) : 0);
         disks.set(chunk, Field.SPARE_USED_PERCENT, isReported ? keepAlive.diskSpareUsedPercent() : 0);
         disks.set(chunk, Field.WEAR_PERCENT, isReported ? keepAlive.diskWearPercent() : 0);
         for (int i = 0; i < DiskTable.NAME_LENGTH; i++) {
@@ -98,13 +99,20 @@ final class DiskTelemetry {
         disks.set(chunk, Field.PERIODS_BEFORE_ERROR, errorDelta == 1 ? periods + 1 : 0);
     }
 
-    private static boolean reportsAny(final KeepAliveDecoder keepAlive) {
+    private int warnings(final KeepAliveDecoder keepAlive) {
+        final boolean hasExtended = cluster.level() >= FeatureLevel.V0_5
+                && keepAlive.actingVersion() >= KeepAliveDecoder.diskExtendedWarningsSinceVersion();
+        final int extended = hasExtended ? keepAlive.diskExtendedWarnings() & Protocol.EXTENDED_DISK_WARNINGS : 0;
+        return keepAlive.diskWarnings() | (extended << DiskTable.EXTENDED_WARNINGS_SHIFT);
+    }
+
+    private boolean reportsAny(final KeepAliveDecoder keepAlive) {
         return keepAlive.actingVersion() >= KeepAliveDecoder.diskNameSinceVersion()
                 && (keepAlive.diskLatencyMicros()
                                 | keepAlive.diskMediaErrors()
                                 | keepAlive.linkMegabits()
                                 | keepAlive.diskKelvin()
-                                | keepAlive.diskWarnings()
+                                | warnings(keepAlive)
                                 | keepAlive.diskSpareUsedPercent()
                                 | keepAlive.diskWearPercent()
                                 | keepAlive.diskName(0))
@@ -124,7 +132,7 @@ final class DiskTelemetry {
                 && clampToInt(keepAlive.diskMediaErrors()) == disks.get(chunk, Field.MEDIA_ERRORS)
                 && clampToInt(keepAlive.linkMegabits()) == disks.get(chunk, Field.LINK_MEGABITS)
                 && clampToInt(keepAlive.linkBestMegabits()) == disks.get(chunk, Field.LINK_BEST_MEGABITS)
-                && keepAlive.diskWarnings() == disks.get(chunk, Field.WARNINGS)
+                && warnings(keepAlive) == disks.get(chunk, Field.WARNINGS)
                 && keepAlive.diskSpareUsedPercent() == disks.get(chunk, Field.SPARE_USED_PERCENT)
                 && keepAlive.diskWearPercent() == disks.get(chunk, Field.WEAR_PERCENT)
                 && isSameName(keepAlive, chunk);

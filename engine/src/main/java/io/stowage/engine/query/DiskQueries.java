@@ -55,6 +55,8 @@ final class DiskQueries {
     }
 
     private void encode(final DisksReplyEncoder.RowsEncoder row, final int chunk) {
+        final int warnings = disks.get(chunk, Field.WARNINGS);
+        final short extended = (short) (warnings >>> DiskTable.EXTENDED_WARNINGS_SHIFT);
         row.chunk(chunks.id(chunk))
                 .peersLatencyMicros(disks.get(chunk, Field.PEERS_LATENCY_MICROS))
                 .diskLatencyMicros(disks.get(chunk, Field.LATENCY_MICROS))
@@ -63,7 +65,9 @@ final class DiskQueries {
                 .linkMegabits(disks.get(chunk, Field.LINK_MEGABITS))
                 .linkBestMegabits(disks.get(chunk, Field.LINK_BEST_MEGABITS))
                 .diskKelvin(disks.get(chunk, Field.KELVIN))
-                .diskWarnings((short) disks.get(chunk, Field.WARNINGS))
+                .diskWarnings((short) (warnings & 0xFF))
+                .diskExtendedWarnings(
+                        extended == 0 ? DisksReplyEncoder.RowsEncoder.diskExtendedWarningsNullValue() : extended)
                 .diskSpareUsedPercent((short) disks.get(chunk, Field.SPARE_USED_PERCENT))
                 .diskWearPercent((short) disks.get(chunk, Field.WEAR_PERCENT))
                 .score((short) disks.score(chunk))

@@ -26,6 +26,9 @@ public final class DiskTable extends RowTable {
     /** The bit of {@link Field#WARNINGS} for reads or writes that fail. */
     public static final int IO_ERRORS = 1 << 7;
 
+    /** The position of a keepalive's extended warnings in {@link Field#WARNINGS}, from feature level 5 on. */
+    public static final int EXTENDED_WARNINGS_SHIFT = Byte.SIZE;
+
     private static final int STRIDE = lengthOf(Field.values().length);
 
     /**

@@ -89,6 +89,7 @@ public final class FeatureLevel {
      *   <li>The data movement modes depend on a tier's usable space rather than its whole capacity.
      *   <li>Client credentials can be revoked.
      *   <li>Administrative changes are recorded in the audit trail.
+     *   <li>A disk with an extended NVMe warning is failing.
      *   <li>A chunk with space for only one segment also frees space for a drain.
      *   <li>A pool name of only spaces is refused, and so is giving a node a new location while the domain table is
      *       full.

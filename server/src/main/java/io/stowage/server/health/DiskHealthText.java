@@ -65,13 +65,18 @@ public final class DiskHealthText {
 
     private static String failures(final DiskRow disk) {
         final List<String> words = new ArrayList<>();
-        final int bits = disk.warnings();
+        final int bits = disk.warnings() & 0xFF;
         add(words, (bits & DiskTable.IO_ERRORS) != 0, "I/O errors");
         add(words, (bits & DiskHealthReport.SPARE_LOW) != 0, "spare " + disk.sparePercent() + " %");
         add(words, (bits & DiskHealthReport.RELIABILITY_DEGRADED) != 0, "SMART predicts failure");
         add(words, (bits & DiskHealthReport.READ_ONLY) != 0, "read-only");
         add(words, (bits & DiskHealthReport.BACKUP_FAILED) != 0, "its power-loss protection has failed");
-        return words.isEmpty() ? "critical warning " + bits : String.join(", ", words);
+        add(words, (bits & DiskHealthReport.PERSISTENT_MEMORY_READ_ONLY) != 0, "persistent memory read-only");
+        add(
+                words,
+                (disk.extendedWarnings() & DiskHealthReport.INDETERMINATE_PERSONALITY) != 0,
+                "indeterminate personality state");
+        return words.isEmpty() ? "critical warning " + (bits | disk.extendedWarnings()) : String.join(", ", words);
     }
 
     private static String effect(final DiskRow disk) {

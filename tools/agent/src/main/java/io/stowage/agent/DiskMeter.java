@@ -2,6 +2,7 @@ package io.stowage.agent;
 
 import io.stowage.agent.SmartHistory.Smart;
 import io.stowage.client.chunk.ChunkMeasurement;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.probe.DiskHealth;
 import io.stowage.probe.DiskHealthProbe;
 import io.stowage.probe.DiskHealthReport;
@@ -66,6 +67,7 @@ final class DiskMeter {
                         smart.celsius()
                                 .map(celsius -> celsius + KELVIN_AT_0_CELSIUS)
                                 .orElse(0));
+                measurement.extendedWarnings(smart.report().criticalWarning().orElse(0));
             }
         }
     }
@@ -97,14 +99,16 @@ final class DiskMeter {
     }
 
     /**
-     * Returns a disk's NVMe critical warning bits. Adds the degraded-reliability bit if the disk is failing and no bit
-     * other than temperature is set, as for ATA disks, which have no such bits.
+     * Returns a disk's NVMe critical warning bits, without the extended ones. Adds the degraded-reliability bit if the
+     * disk is failing and no bit other than temperature is set, as for ATA disks, which have no such bits.
      */
     static int warnings(final DiskHealthReport smart) {
         final int bits = smart.criticalWarning().orElse(0);
         final boolean isUnexplained = smart.failing() && (bits & ~DiskHealthReport.TEMPERATURE) == 0;
         final boolean isWorn = smart.percentageUsed().orElse(0) >= DiskHealthReport.WORN_PERCENT;
-        return isUnexplained ? bits | DiskHealthReport.RELIABILITY_DEGRADED | (isWorn ? ATA_VERDICT : 0) : bits;
+        return isUnexplained
+                ? bits | DiskHealthReport.RELIABILITY_DEGRADED | (isWorn ? ATA_VERDICT : 0)
+                : bits & ~Protocol.EXTENDED_DISK_WARNINGS;
     }
 
     boolean hasEnded() {

@@ -61,6 +61,13 @@ class DiskMeterTest {
                 .isEqualTo(DiskHealthReport.SPARE_LOW);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0x40, 0", "0x44, 4", "0x80, 0", "0xFF, 0x3F"})
+    void shouldNotReportNvmeBitsAsAnAtaStatusOrIoErrors(final int criticalWarning, final int sent) {
+        assertThat(DiskMeter.warnings(report(Reading.measured(criticalWarning), true)))
+                .isEqualTo(sent);
+    }
+
     @Test
     void shouldUpdateTheReportedLoadOnlyAfterALargeChange() {
         assertThat(DiskActivity.withHysteresis(0, 3, 8)).isZero();
