@@ -14,6 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Builds the JSON Schemas for the input of {@link RequestLine} and {@link FrameWriter}. */
 final class RequestSchemas {
+    /** No enumeration that filters rows can have more values. */
+    private static final int MAX_FILTER_VALUES = 256;
+
     private final SchemaComponents components;
 
     RequestSchemas(final SchemaComponents components) {
@@ -39,7 +42,12 @@ final class RequestSchemas {
                     false);
         }
         for (final SchemaField state : RowFilter.fieldsOf(message)) {
-            add(schema, state.name(), list(components.enumeration(state), "Only rows with one of these values"), false);
+            add(
+                    schema,
+                    state.name(),
+                    list(components.enumeration(state), "Only rows with one of these values")
+                            .put("maxItems", MAX_FILTER_VALUES),
+                    false);
         }
         if (sender == Sender.EXTENT_MANAGER || sender == Sender.CHUNK) {
             add(schema, Exchange.INCARNATION, int64("Increase it when a new process takes over. Default: 1"), false);

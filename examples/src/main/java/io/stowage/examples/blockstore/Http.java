@@ -8,10 +8,15 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 
 /** Runs the JDK's HTTP server for the volume service and the storage daemon. */
 final class Http {
+    private static final Pattern HOST =
+            Pattern.compile("(\\[[\\p{XDigit}:.]+]|([\\w.~!$&'()*+,;=-]|%\\p{XDigit}{2})*+)(:\\d*)?");
+
     /**
      * Handles a request and returns the response body, or the rest of the body if the handler has already started the
      * response.
@@ -34,6 +39,7 @@ final class Http {
             int status = HttpURLConnection.HTTP_OK;
             byte[] body;
             try {
+                requireHost(request);
                 body = handler.handle(request);
             } catch (final IllegalArgumentException | IllegalStateException | StowageException refused) {
                 final boolean isInvalid = refused instanceof IllegalArgumentException;
@@ -52,6 +58,17 @@ final class Http {
         });
         server.start();
         return server;
+    }
+
+    /** Checks the Host header as RFC 9112 requires, which the JDK's server does not. */
+    private static void requireHost(final HttpExchange request) {
+        final List<String> hosts = request.getRequestHeaders().get("Host");
+        final boolean isValid = hosts == null
+                ? request.getProtocol().equals("HTTP/1.0")
+                : hosts.size() == 1 && HOST.matcher(hosts.getFirst()).matches();
+        if (!isValid) {
+            throw new IllegalArgumentException("send exactly one valid Host header");
+        }
     }
 
     static byte[] text(final String text) {

@@ -2,13 +2,17 @@ package io.stowage.examples.blockstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +39,30 @@ class StorageDaemonTest {
             assertThat(accepts(store, "POST", 2))
                     .as("a block after a first write replaced the segment")
                     .isFalse();
+        }
+    }
+
+    @Test
+    void shouldRequireOneValidHost() throws IOException {
+        final HttpServer server = Http.serve("127.0.0.1", 0, _ -> new byte[0]);
+        try {
+            for (final String head : List.of("1.1", "1.1\r\nHost: a b", "1.0\r\nHost: a\r\nHost: a")) {
+                assertThat(get(server, head)).as(head).startsWith("HTTP/1.1 400");
+            }
+            for (final String head : List.of("1.0", "1.1\r\nHost: a_b", "1.1\r\nHost: [::1]:1")) {
+                assertThat(get(server, head)).as(head).startsWith("HTTP/1.1 200");
+            }
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private static String get(final HttpServer server, final String versionAndHeaders) throws IOException {
+        try (Socket socket =
+                new Socket(server.getAddress().getAddress(), server.getAddress().getPort())) {
+            socket.getOutputStream()
+                    .write(Http.text("GET / HTTP/" + versionAndHeaders + "\r\nConnection: close\r\n\r\n"));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

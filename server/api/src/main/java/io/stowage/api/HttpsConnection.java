@@ -5,7 +5,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
@@ -18,8 +17,11 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.stowage.codecs.ResultCode;
 import io.stowage.server.door.Caller;
+import io.stowage.server.http.HostHeader;
 import io.stowage.server.http.RequestDecoder;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -36,7 +38,9 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** How long the connection stays open after the final response, so that the client can read it and close. */
     private static final Duration LINGER = Duration.ofSeconds(2);
 
-    private static final int MAX_ADDRESS_BYTES = 2 << 10;
+    /** Fits the longest query of the OpenAPI description, which has 16,384 times {@code segments=4294967294&}. */
+    private static final int MAX_LINE_BYTES = 384 << 10;
+
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
     /**
@@ -66,6 +70,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     private long declaredBytes;
     private boolean keepsAlive;
     private boolean hasInputEnded;
+    private boolean hasLongLine;
 
     /**
      * True if the client may still be sending a refused body. Most clients read the response only after sending the
@@ -92,9 +97,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     static RequestDecoder newDecoder(final HttpsLimits limits) {
         return new RequestDecoder(
-                new HttpDecoderConfig()
-                        .setMaxInitialLineLength(MAX_ADDRESS_BYTES)
-                        .setMaxHeaderSize(MAX_HEADER_BYTES),
+                new HttpDecoderConfig().setMaxInitialLineLength(MAX_LINE_BYTES).setMaxHeaderSize(MAX_HEADER_BYTES),
                 DROPPED_BODIES * limits.bodyBytes());
     }
 
@@ -130,8 +133,20 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
             if (state == State.IDLE || state == State.READING) {
                 final var _ = context.close();
             }
+        } else if (event == RequestDecoder.Event.LONG_LINE) {
+            onLongLine(context);
         }
         context.fireUserEventTriggered(event);
+    }
+
+    private void onLongLine(final ChannelHandlerContext context) {
+        if (state == State.WORKING || state == State.WRITING) {
+            decoder.dropTheRest();
+        } else if (listener.longLines().tryAcquire(context.channel(), () -> request == null, System.nanoTime())) {
+            hasLongLine = true;
+        } else {
+            refuse(context, Refused.busy("too many requests with a long target are in progress (POST /v1 needs none)"));
+        }
     }
 
     @Override
@@ -178,7 +193,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
                     HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
                     "the body is longer than " + limits.bodyBytes() + " bytes, the most that a request may have");
         }
-        admitted.permit().hold(bytes);
+        admitted.permit().hold(Math.max(bytes, admitted.target().length()));
     }
 
     /** Refuses a request that has not fully arrived. The connection accepts no further requests. */
@@ -190,6 +205,10 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void send(final ChannelHandlerContext context, final ApiResponse answer) {
+        if (hasLongLine) {
+            // Only closing the connection frees the buffer of the line.
+            decoder.dropTheRest();
+        }
         final boolean isLast = !keepsAlive || decoder.isDropping() || hasInputEnded;
         final FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, answer.status(), Unpooled.wrappedBuffer(answer.body()));
@@ -251,10 +270,19 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Refuses malformed HTTP. Netty's error message is not passed on, because it may quote a header with a secret. */
     private static void requireDecoded(final HttpObject part) {
-        if (part.decoderResult().cause() instanceof TooLongFrameException) {
+        final Throwable cause = part.decoderResult().cause();
+        if (cause instanceof TooLongHttpLineException && part instanceof HttpRequest) {
+            throw Refused.malformed(
+                    HttpResponseStatus.REQUEST_URI_TOO_LONG,
+                    "the request line is longer than " + MAX_LINE_BYTES + " bytes");
+        }
+        if (cause instanceof TooLongHttpHeaderException) {
             throw Refused.malformed(
                     HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
-                    "the address may have " + MAX_ADDRESS_BYTES + " bytes, and the headers " + MAX_HEADER_BYTES);
+                    "the headers are longer than " + MAX_HEADER_BYTES + " bytes");
+        }
+        if (cause instanceof HostHeader.InvalidHostException) {
+            throw Refused.malformed(String.valueOf(cause.getMessage()));
         }
         if (part.decoderResult().isFailure()) {
             throw Refused.malformed("this is not well-formed HTTP/1.1, whose lines end in CR LF; a client of frames"

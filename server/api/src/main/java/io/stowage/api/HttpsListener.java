@@ -38,6 +38,7 @@ public final class HttpsListener implements HttpsSide {
     private final Map<Role, RequestQuota> quotas = new EnumMap<>(Role.class);
     private final Map<Role, RequestQuota> pollQuotas = new EnumMap<>(Role.class);
     private final Map<Role, RequestQuota> pageQuotas = new EnumMap<>(Role.class);
+    private final LongLineQuota longLines = new LongLineQuota();
     private final ThreadPoolExecutor threads;
     private final SessionPool sessions;
     private final HttpsRequests requests;
@@ -85,6 +86,10 @@ public final class HttpsListener implements HttpsSide {
     public void accept(final Channel channel, final Caller caller) {
         final RequestDecoder decoder = HttpsConnection.newDecoder(limits);
         HttpPipeline.install(channel, decoder, new HttpsConnection(this, caller, decoder, limits));
+    }
+
+    LongLineQuota longLines() {
+        return longLines;
     }
 
     /**

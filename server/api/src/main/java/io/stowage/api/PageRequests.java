@@ -12,6 +12,7 @@ import io.stowage.server.door.Caller;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.http.Answer;
 import io.stowage.server.http.Request;
+import io.stowage.server.http.RequestDecoder;
 import io.stowage.server.http.Route;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,12 +43,17 @@ final class PageRequests {
         this.credentials = credentials;
     }
 
-    /** Returns the request if it reads a page, or else null. */
+    /** Returns the request if it reads a page, or else null. Throws {@link Refused} if its target is too long for one. */
     @Nullable
     Request match(final HttpRequest request) {
         if (request.uri().startsWith("/v1")
                 || !(request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD))) {
             return null;
+        }
+        if (request.uri().length() > RequestDecoder.LONG_LINE_BYTES) {
+            throw Refused.malformed(
+                    HttpResponseStatus.REQUEST_URI_TOO_LONG,
+                    "the target of a page may have " + RequestDecoder.LONG_LINE_BYTES + " bytes");
         }
         final Request page = Request.ofTls(request.method().name(), request.uri(), request.headers());
         return page != null && host.pages().containsKey(page.path()) ? page : null;

@@ -6,12 +6,14 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.scenario.RequestLine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,8 +49,13 @@ record RequestHead(
     private static final int LONGEST_KEY = 255;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}");
 
+    /** Enough for the longest list and the other fields of its query. */
+    private static final int MAX_PARAMETERS = Protocol.MAX_GROUP_ENTRIES + 1_024;
+
     static RequestHead of(final HttpRequest request) {
-        final QueryStringDecoder address = new QueryStringDecoder(request.uri());
+        // The decoder silently drops the parameters beyond its limit, so one more is needed to detect that.
+        final QueryStringDecoder address =
+                new QueryStringDecoder(request.uri(), StandardCharsets.UTF_8, true, MAX_PARAMETERS + 1);
         final String path;
         final Map<String, List<String>> parameters;
         try {
@@ -56,6 +63,11 @@ record RequestHead(
             parameters = address.parameters();
         } catch (final IllegalArgumentException badEscape) {
             throw Refused.malformed("the address has a '%' without two hexadecimal digits behind it");
+        }
+        if (parameters.values().stream().mapToInt(List::size).sum() > MAX_PARAMETERS) {
+            throw Refused.malformed(
+                    HttpResponseStatus.REQUEST_URI_TOO_LONG,
+                    "the target has too many parameters; a list may have " + Protocol.MAX_GROUP_ENTRIES + " entries");
         }
         if (!path.equals(ROOT) && !path.startsWith(ROOT + "/")) {
             throw Refused.malformed(HttpResponseStatus.NOT_FOUND, "there is no such address; " + USAGE);

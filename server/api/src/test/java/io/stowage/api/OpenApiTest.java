@@ -164,7 +164,7 @@ class OpenApiTest {
      * Encodes the fields as a query string the way generated clients do: a list repeats the parameter name for each
      * value.
      */
-    private static String query(final JsonNode fields) {
+    static String query(final JsonNode fields) {
         final StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
         fields.forEachEntry((name, value) -> (value.isArray() ? value.valueStream() : Stream.of(value))
                 .forEach(each -> query.add(name + "=" + each.asString())));

@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -75,6 +76,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private State state = State.RECEIVING;
     private InputStream body = InputStream.nullInputStream();
     private @Nullable Request request;
+    private @Nullable Throwable decodingError;
     private boolean isReadyToSend;
     private boolean isClosed;
     private long lastProgressNs;
@@ -109,6 +111,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         if (part instanceof HttpRequest head && isWellFormed(head)) {
             request = Request.of(head.method().name(), head.uri(), head.headers());
         }
+        decodingError = part.decoderResult().cause();
         state = State.WAITING;
         decoder.dropTheRest();
         channel.config().setAutoRead(false);
@@ -258,6 +261,20 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     @Nullable
     Request request() {
         return request;
+    }
+
+    /** Returns the response to a malformed request. */
+    Answer refusal() {
+        if (decodingError instanceof TooLongHttpLineException) {
+            return Answer.text(
+                    HttpResponseStatus.REQUEST_URI_TOO_LONG.code(),
+                    "the request line is longer than " + MAX_HEAD_BYTES + " bytes\n");
+        }
+        return Answer.text(
+                HttpResponseStatus.BAD_REQUEST.code(),
+                decodingError instanceof HostHeader.InvalidHostException invalid
+                        ? invalid.getMessage() + "\n"
+                        : "not an HTTP/1 request of at most " + MAX_HEAD_BYTES + " bytes\n");
     }
 
     String path() {

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The rules of HTTP/1.1 that the admin port and the JSON API share.
  *
  * <ul>
+ *   <li>A request without a valid {@link HostHeader} is marked as malformed.
  *   <li>An absolute target is reduced to its path and query, and its authority replaces {@code Host} (RFC 9112, 3.2.2).
  *   <li>The response to HEAD keeps its headers and loses its body.
  *   <li>Every final response has a {@code Date}.
@@ -79,12 +80,21 @@ public final class HttpPipeline {
         public void channelRead(final ChannelHandlerContext context, final Object message) {
             if (message instanceof HttpRequest request && method == null) {
                 method = request.method();
-                final Matcher target = ABSOLUTE_TARGET.matcher(request.uri());
-                if (request.decoderResult().isSuccess() && target.matches()) {
-                    reduce(request, target.group(1), '/' + target.group(2));
+                if (request.decoderResult().isSuccess()) {
+                    resolveHost(request);
                 }
             }
             context.fireChannelRead(message);
+        }
+
+        private static void resolveHost(final HttpRequest request) {
+            final Matcher target = ABSOLUTE_TARGET.matcher(request.uri());
+            final boolean isAbsolute = target.matches();
+            if (!HostHeader.isValidIn(request) || (isAbsolute && !HostHeader.isValidAuthority(target.group(1)))) {
+                request.setDecoderResult(DecoderResult.failure(new HostHeader.InvalidHostException()));
+            } else if (isAbsolute) {
+                reduce(request, target.group(1), '/' + target.group(2));
+            }
         }
 
         private static void reduce(final HttpRequest request, final String authority, final String path) {

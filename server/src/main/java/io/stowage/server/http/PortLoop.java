@@ -1,6 +1,5 @@
 package io.stowage.server.http;
 
-import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
@@ -178,8 +177,7 @@ final class PortLoop {
     private @Nullable Answer route(final Connection connection) {
         final Request request = connection.request();
         if (request == null) {
-            return Answer.text(
-                    HTTP_BAD_REQUEST, "not an HTTP/1 request of at most " + Connection.MAX_HEAD_BYTES + " bytes\n");
+            return connection.refusal();
         }
         final Route route = routes.get(request.path());
         if (route == null) {

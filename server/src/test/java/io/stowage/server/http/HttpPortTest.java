@@ -65,7 +65,7 @@ class HttpPortTest {
 
     @Test
     void shouldEvictFromAddressWithMostConnections() throws IOException {
-        final Socket oldest = send(OTHER_IP, "GET /livez HTTP/1.1\r\n");
+        final Socket oldest = send(OTHER_IP, "GET /livez HTTP/1.1\r\nHost: a\r\n");
         final Socket first = send(CLIENT_IP, "");
         for (int i = 0; i < HttpPort.MAX_IDLE + 50; i++) {
             send(CLIENT_IP, i % 2 == 0 ? "" : "GET /li");
@@ -108,10 +108,11 @@ class HttpPortTest {
 
     @Test
     void shouldNotQueueRequestsForCostlyPage() throws IOException {
-        final Socket first = send(CLIENT_IP, "GET /costly HTTP/1.1\r\n\r\n");
+        final Socket first = send(CLIENT_IP, "GET /costly HTTP/1.1\r\nHost: a\r\n\r\n");
         assertThat(get("/livez")).endsWith("alive");
 
-        assertThat(readToEnd(send(OTHER_IP, "GET /costly HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503");
+        assertThat(readToEnd(send(OTHER_IP, "GET /costly HTTP/1.1\r\nHost: a\r\n\r\n")))
+                .startsWith("HTTP/1.1 503");
 
         slowPage.complete(Answer.text(200, "made"));
         assertThat(readToEnd(first)).endsWith("made");
@@ -123,7 +124,7 @@ class HttpPortTest {
         final List<Socket> waiting = new ArrayList<>();
         for (int i = 0; i < HttpPort.MAX_WAITING; i++) {
             final String from = "127.0.0." + (1 + i / HttpPort.MAX_WAITING_PER_ADDRESS);
-            waiting.add(send(from, "GET /slow HTTP/1.1\r\n\r\n"));
+            waiting.add(send(from, "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n"));
             if (i == HttpPort.MAX_WAITING_PER_ADDRESS - 1) {
                 assertThat(get("/livez")).endsWith("alive");
                 assertThat(get("/slow")).startsWith("HTTP/1.1 503");
@@ -131,7 +132,8 @@ class HttpPortTest {
         }
 
         assertThat(get("/other?made")).endsWith("made");
-        assertThat(readToEnd(send("127.0.0.99", "GET /slow HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503");
+        assertThat(readToEnd(send("127.0.0.99", "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n")))
+                .startsWith("HTTP/1.1 503");
         slowPage.complete(Answer.text(200, "at last"));
         assertThat(waiting).allSatisfy(socket -> assertThat(readToEnd(socket)).endsWith("at last"));
     }
@@ -159,9 +161,10 @@ class HttpPortTest {
 
     @Test
     void shouldDecompressOnlyIfClientDoesNotAcceptGzip() throws IOException {
-        final String plain = readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nAccept-Encoding: gzip;q=0\r\n\r\n"));
+        final String plain =
+                readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nHost: a\r\nAccept-Encoding: gzip;q=0\r\n\r\n"));
         final String compressed =
-                readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nACCEPT-ENCODING: br, gzip\r\n\r\n"));
+                readToEnd(send(CLIENT_IP, "GET /large HTTP/1.1\r\nHost: a\r\nACCEPT-ENCODING: br, gzip\r\n\r\n"));
 
         assertThat(plain.substring(0, 200))
                 .contains("Content-Length: " + LARGE_BYTES)
@@ -177,15 +180,15 @@ class HttpPortTest {
         for (final String malformed : List.of(
                 "\n\nnonsense\n\n",
                 "GET /livez HTTP/2.0\r\n\r\n",
-                "GET http://local\0host/livez HTTP/1.1\r\n\r\n",
-                "GET /livez?" + "a".repeat(9_000) + " HTTP/1.1\r\nA: " + "a".repeat(9_000) + "\r\n\r\n",
+                "GET http://local\0host/livez HTTP/1.1\r\nHost: a\r\n\r\n",
+                "GET /livez?" + "a".repeat(9_000) + " HTTP/1.1\r\nHost: a\r\nA: " + "a".repeat(9_000) + "\r\n\r\n",
                 "GET /livez\r\n\r\n",
-                "GET /%zz HTTP/1.1\r\n\r\n",
-                "GET /livez HTTP/1.1\r\nno colon\r\n\r\n",
-                "GET /livez HTTP/1.1\r\nA: " + "a".repeat(Connection.MAX_HEAD_BYTES) + "\r\n\r\n")) {
+                "GET /%zz HTTP/1.1\r\nHost: a\r\n\r\n",
+                "GET /livez HTTP/1.1\r\nHost: a\r\nno colon\r\n\r\n",
+                "GET /livez HTTP/1.1\r\nHost: a\r\nA: " + "a".repeat(Connection.MAX_HEAD_BYTES) + "\r\n\r\n")) {
             assertThat(readToEnd(send(CLIENT_IP, malformed))).startsWith("HTTP/1.1 400");
         }
-        assertThat(readToEnd(send(CLIENT_IP, "POST /livez HTTP/1.1\r\nContent-Length: 2\r\n\r\nno")))
+        assertThat(readToEnd(send(CLIENT_IP, "POST /livez HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\nno")))
                 .startsWith("HTTP/1.1 200");
         assertThat(readToEnd(send(CLIENT_IP, "OPTIONS /livez HTTP/1.0\r\n\r\n")))
                 .startsWith("HTTP/1.1 200");
@@ -196,10 +199,53 @@ class HttpPortTest {
     }
 
     @Test
+    void shouldRequireOneValidHost() throws IOException {
+        for (final String head : List.of(
+                "/livez HTTP/1.1",
+                "/livez HTTP/1.2",
+                "http://a/livez HTTP/1.1",
+                "http:///livez HTTP/1.1\r\nHost: a",
+                "http://user@a/livez HTTP/1.1\r\nHost: a",
+                "http://a/livez HTTP/1.1\r\nHost: a b",
+                "/livez HTTP/1.1\r\nHost: a\r\nhost: a",
+                "/livez HTTP/1.0\r\nHost: a\r\nHost: b",
+                "/livez HTTP/1.0\r\nHost: a b")) {
+            assertThat(readToEnd(send(CLIENT_IP, "GET " + head + "\r\n\r\n")))
+                    .as(head)
+                    .startsWith("HTTP/1.1 400")
+                    .containsIgnoringCase("host");
+        }
+        for (final String host : List.of("a, b", "a/b", "user@a", "a:b", "a:1:2", "::1", "[::1", "[1]", "[]", "a%2")) {
+            assertThat(getWithHost(host)).as(host).startsWith("HTTP/1.1 400");
+        }
+        for (final String host : List.of(
+                "",
+                "A_b-1.example.",
+                "a:",
+                "127.0.0.1:1",
+                "[::1]:1",
+                "[::ffff:1.2.3.4]",
+                "[v1.a]",
+                "a%2D".repeat(3_000))) {
+            assertThat(getWithHost(host)).as(host).startsWith("HTTP/1.1 200");
+        }
+    }
+
+    private String getWithHost(final String host) throws IOException {
+        return readToEnd(send(CLIENT_IP, "GET /livez HTTP/1.1\r\nHost: " + host + "\r\n\r\n"));
+    }
+
+    @Test
+    void shouldAnswerATargetThatIsTooLongWith414() throws IOException {
+        assertThat(get("/livez?" + "a".repeat(8_000))).startsWith("HTTP/1.1 200");
+        assertThat(get("/livez?" + "a".repeat(Connection.MAX_HEAD_BYTES))).startsWith("HTTP/1.1 414");
+    }
+
+    @Test
     void shouldAnswerHeadWithTheHeadersOfGet() throws IOException {
         for (final String path : List.of("/livez", "/large", "/other?made", "/nothing")) {
             final String whole = get(path);
-            final String head = readToEnd(send(CLIENT_IP, "HEAD " + path + " HTTP/1.1\r\n\r\n"));
+            final String head = readToEnd(send(CLIENT_IP, "HEAD " + path + " HTTP/1.1\r\nHost: a\r\n\r\n"));
 
             assertThat(head.replaceFirst("Date: .*", ""))
                     .isEqualTo(whole.substring(0, whole.indexOf("\r\n\r\n") + 4).replaceFirst("Date: .*", ""));
@@ -216,8 +262,8 @@ class HttpPortTest {
 
     @Test
     void shouldAnswerAfterAHalfClose() throws IOException {
-        final Socket slow = send(CLIENT_IP, "GET /slow HTTP/1.1\r\n\r\n");
-        final Socket large = send(CLIENT_IP, "GET /large HTTP/1.1\r\n\r\n");
+        final Socket slow = send(CLIENT_IP, "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
+        final Socket large = send(CLIENT_IP, "GET /large HTTP/1.1\r\nHost: a\r\n\r\n");
         final Socket unfinished = send(CLIENT_IP, "GET /livez HTTP/1.1\r\nHost: local");
         for (final Socket socket : List.of(slow, large, unfinished)) {
             socket.shutdownOutput();
@@ -237,8 +283,9 @@ class HttpPortTest {
                         .containsPattern("\r\nDate: \\w{3}, \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT\r\n")
                         .doesNotContain("Vary"));
         assertThat(List.of("gzip", "identity"))
-                .allSatisfy(encoding -> assertThat(readToEnd(
-                                send(CLIENT_IP, "HEAD /large HTTP/1.1\r\nAccept-Encoding: " + encoding + "\r\n\r\n")))
+                .allSatisfy(encoding -> assertThat(readToEnd(send(
+                                CLIENT_IP,
+                                "HEAD /large HTTP/1.1\r\nHost: a\r\nAccept-Encoding: " + encoding + "\r\n\r\n")))
                         .contains("\r\nVary: Accept-Encoding\r\n"));
     }
 
@@ -257,12 +304,12 @@ class HttpPortTest {
     }
 
     private String get(final String path) throws IOException {
-        return readToEnd(send(CLIENT_IP, "GET " + path + " HTTP/1.1\r\n\r\n"));
+        return readToEnd(send(CLIENT_IP, "GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n"));
     }
 
     /** Requests a response that is larger than the socket buffers, and reads only its first byte. */
     private Socket beginLarge(final String from) throws IOException {
-        final Socket socket = send(from, "GET /large HTTP/1.1\r\n\r\n");
+        final Socket socket = send(from, "GET /large HTTP/1.1\r\nHost: a\r\n\r\n");
         assertThat(socket.getInputStream().read()).isEqualTo('H');
         return socket;
     }
