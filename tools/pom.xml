@@ -278,6 +278,11 @@
                 </data>
                 <data>
                   <type>file</type>
+                  <src>${project.build.directory}/schema/openapi-extensible.json</src>
+                  <dst>/usr/share/stowage/schema/openapi-extensible.json</dst>
+                </data>
+                <data>
+                  <type>file</type>
                   <src>${project.basedir}/../codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml</src>
                   <dst>/usr/share/stowage/schema/stowage-schema.xml</dst>
                 </data>

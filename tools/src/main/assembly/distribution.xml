@@ -93,6 +93,10 @@
       <outputDirectory>schema</outputDirectory>
     </file>
     <file>
+      <source>${project.build.directory}/schema/openapi-extensible.json</source>
+      <outputDirectory>schema</outputDirectory>
+    </file>
+    <file>
       <source>${project.basedir}/../codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml</source>
       <outputDirectory>schema</outputDirectory>
     </file>

@@ -50,7 +50,8 @@ final class ReplySchemas {
         final ObjectNode schema = JsonSchemas.object(event.body().description());
         final ObjectNode kind = type("string");
         kind.putArray("enum").add(ScenarioCommand.nameOf(event));
-        add(schema, EventReader.EVENT, kind, true);
+        // Always sent, but a Rust client has consumed the discriminator before it decodes the other fields.
+        add(schema, EventReader.EVENT, kind, false);
         addFields(schema, event.name(), event.body(), true);
         components.define(event.name(), schema);
         return event.name();

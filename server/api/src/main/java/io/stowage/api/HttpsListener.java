@@ -159,7 +159,7 @@ public final class HttpsListener implements HttpsSide {
             return events.answer(request.client(), request.roles(), head, request.permit());
         }
         return head.isForDescription()
-                ? OpenApi.answer()
+                ? OpenApi.answer(head.name())
                 : requests.answer(
                         request.client(), request.roles(), head, body, request.permit(), request.sentAfterNs());
     }

@@ -41,6 +41,7 @@ public final class OpenApi {
     /** A lazy holder, so that the description is built when it is first requested. */
     private static final class Served {
         static final ApiResponse ANSWER = ApiResponse.of(HttpResponseStatus.OK, document());
+        static final ApiResponse EXTENSIBLE = ApiResponse.of(HttpResponseStatus.OK, ExtensibleOpenApi.from(document()));
     }
 
     private OpenApi() {
@@ -65,19 +66,22 @@ public final class OpenApi {
         schemas.at("/ResultCode/enum").forEach(results::add);
     }
 
-    /** Writes the description to the file given as the first argument. The build runs this for the release packages. */
+    /** Writes the description to the file given as the first argument, and its extensible form beside it. The build runs this for the release packages. */
     public static void main(final String[] args) throws IOException {
         final Path file = Path.of(args[0]).toAbsolutePath();
         Files.createDirectories(file.getParent());
         Files.writeString(file, document().toPrettyString() + "\n");
+        Files.writeString(
+                file.resolveSibling(ExtensibleOpenApi.NAME),
+                ExtensibleOpenApi.from(document()).toPrettyString() + "\n");
     }
 
     static ObjectNode document() {
         return new OpenApi().document;
     }
 
-    static ApiResponse answer() {
-        return Served.ANSWER;
+    static ApiResponse answer(final String name) {
+        return name.equals(NAME) ? Served.ANSWER : Served.EXTENSIBLE;
     }
 
     private void addOperation(final JsonSchemas.Operation operation) {

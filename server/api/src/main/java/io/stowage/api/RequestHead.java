@@ -103,7 +103,7 @@ record RequestHead(
     }
 
     boolean isForDescription() {
-        return name.equals(OpenApi.NAME);
+        return name.equals(OpenApi.NAME) || name.equals(ExtensibleOpenApi.NAME);
     }
 
     boolean needsLeader() {

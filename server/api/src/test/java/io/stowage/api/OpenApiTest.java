@@ -2,6 +2,7 @@ package io.stowage.api;
 
 import static io.stowage.api.HttpsTestServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.stowage.api.RawHttpsClient.Response;
@@ -15,7 +16,6 @@ import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
 import io.swagger.v3.parser.core.models.SwaggerParseResult;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -31,11 +31,11 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks the OpenAPI description with a standard validator, and against the real replies of a one-member cluster. */
 @Timeout(600)
 class OpenApiTest {
-    private static final Path OPERATIONS = Path.of("src/test/resources/io/stowage/api/operations.txt");
 
     private final SecureRandom random = new SecureRandom();
     private final Secrets secrets = Secrets.generate(random).withMembers(random, List.of(0));
@@ -53,6 +53,29 @@ class OpenApiTest {
                 .isNotEmpty();
         assertThat(OpenApi.document().findValuesAsString("$ref"))
                 .allMatch(target -> text.contains('"' + target.substring(target.lastIndexOf('/') + 1) + "\":{"));
+    }
+
+    @Test
+    void shouldAllowLaterAdditionsInTheResponsesOfTheExtensibleDescription() {
+        final ObjectNode document = ExtensibleOpenApi.from(OpenApi.document());
+        final OpenApiValidator extensible = new OpenApiValidator(document);
+
+        assertThat(validate(document.toString()).getMessages()).isEmpty();
+        assertThat(SampleResponses.ofLaterVersion())
+                .isNotEmpty()
+                .allSatisfy(
+                        sample -> assertThat(extensible.responseViolations(sample.id(), sample.status(), sample.body()))
+                                .isEmpty());
+        assertThat(extensible.requestViolations("chunks", json("{'health':['GONE']}")))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldRefuseEventsThatGiveOneFieldTwoTypes() {
+        final ObjectNode document = OpenApi.document();
+        document.withObject("/components/schemas/SlotsFreed/properties/chunk").put("type", "string");
+
+        assertThatThrownBy(() -> ExtensibleOpenApi.from(document)).hasMessageContaining("'chunk'");
     }
 
     @Test
@@ -94,9 +117,8 @@ class OpenApiTest {
                         .longValue();
 
                 assertAll(
-                        () -> assertAll(Files.readAllLines(OPERATIONS).stream()
-                                .filter(line -> !line.startsWith("#"))
-                                .<Executable>map(line -> () -> send(client, line))),
+                        () -> assertAll(ExampleRequest.all(validator).stream()
+                                .<Executable>map(request -> () -> send(client, request))),
                         () -> checkServerRoutes(client, start));
             }
         } finally {
@@ -105,21 +127,17 @@ class OpenApiTest {
 
         assertThat(validator.operations().keySet())
                 .filteredOn(id -> !succeeded.contains(id))
-                .as("operations without a line in %s", OPERATIONS)
+                .as("operations without a line in %s", ExampleRequest.FILE)
                 .isEmpty();
     }
 
-    private void send(final RawHttpsClient client, final String line) {
-        final List<String> words = List.of(line.substring(0, line.indexOf(" {")).split(" "));
-        final String id = words.getLast();
-        final JsonNode fields = json(line.substring(line.indexOf('{')));
+    private void send(final RawHttpsClient client, final ExampleRequest request) {
+        final String id = request.id();
+        final JsonNode fields = request.fields();
         final OpenApiValidator.Operation operation = validator.operation(id);
-        final String role = words.size() > 1
-                ? words.getFirst()
-                : operation.json().at("/x-roles/0").stringValue();
-        final String bearer = HttpsTestServer.bearer(secrets, Role.valueOf(role));
+        final String bearer = HttpsTestServer.bearer(secrets, request.role());
 
-        assertThat(validator.requestViolations(id, fields)).as(line).isEmpty();
+        assertThat(validator.requestViolations(id, fields)).as("%s", request).isEmpty();
         check(
                 id,
                 operation.method().equals("get")
@@ -130,6 +148,9 @@ class OpenApiTest {
     private void checkServerRoutes(final RawHttpsClient client, final long start) {
         assertThat(check("openApi", client.get("/v1/openapi.json", operator)).toString())
                 .isEqualTo(OpenApi.document().toString());
+        assertThat(check("extensibleOpenApi", client.get("/v1/openapi-extensible.json", operator))
+                        .toString())
+                .isEqualTo(ExtensibleOpenApi.from(OpenApi.document()).toString());
         check("anyRequest", client.post("{\"command\":\"status\"}", operator));
         assertThat(check("events", client.get("/v1/events?after=" + start, operator))
                         .findValuesAsString("event"))

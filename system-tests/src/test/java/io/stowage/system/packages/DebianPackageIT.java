@@ -84,6 +84,7 @@ class DebianPackageIT {
         final Path schema = scratch.resolve("data/usr/share/stowage/schema");
 
         assertThat(schema.resolve("openapi.json")).content().contains("/v1/reserveForAllocation");
+        assertThat(schema.resolve("openapi-extensible.json")).content().contains("/v1/reserveForAllocation");
         assertThat(schema.resolve("stowage-schema.xml")).content().contains("ReserveForAllocation");
     }
 

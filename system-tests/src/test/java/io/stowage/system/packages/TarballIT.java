@@ -43,6 +43,7 @@ class TarballIT {
     @Test
     void shouldContainTheOpenApiAndSbeSchemas() {
         assertThat(root.resolve("schema/openapi.json")).content().contains("/v1/reserveForAllocation");
+        assertThat(root.resolve("schema/openapi-extensible.json")).content().contains("/v1/reserveForAllocation");
         assertThat(root.resolve("schema/stowage-schema.xml")).content().contains("ReserveForAllocation");
     }
 
