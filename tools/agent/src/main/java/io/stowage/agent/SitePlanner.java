@@ -29,7 +29,10 @@ final class SitePlanner {
     /** Smaller file systems (boot partitions and the like) are left alone. */
     private static final long MIN_AVAILABLE_BYTES = 4L << 30;
 
-    private static final Path BOOT = Path.of("/boot");
+    /** Not for chunks. systemd gives the agent private temporary directories, and deletes them when it stops. */
+    private static final List<Path> SYSTEM_DIRECTORIES =
+            List.of(Path.of("/boot"), Path.of("/tmp"), Path.of("/var/tmp"));
+
     private static final int PORT_MAX = 65_535;
 
     private final FileSystemProbe probe;
@@ -197,7 +200,7 @@ final class SitePlanner {
         for (final FileSystemReport report : probe.mounted().orElse(List.of())) {
             final boolean isUsable = report.kind() == FileSystemKind.LOCAL
                     && !report.readOnly()
-                    && !report.mountPoint().startsWith(BOOT)
+                    && SYSTEM_DIRECTORIES.stream().noneMatch(report.mountPoint()::startsWith)
                     && available(report) >= MIN_AVAILABLE_BYTES;
             if (isUsable && Files.isWritable(report.mountPoint())) {
                 add(found, report, report.mountPoint().resolve("stowage-chunks"));
