@@ -2,16 +2,21 @@ package io.stowage.server.cluster.members;
 
 import io.stowage.client.AddressCache;
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.server.ServerException;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,8 +67,39 @@ public final class MemberAddresses implements AutoCloseable {
                 cache.seed(host, last);
             }
         }
+        requireReachableAddress();
         names.limitWaiting();
         refresh();
+    }
+
+    /**
+     * Refuses to listen on loopback if the other members are on other machines, which could never reach this one.
+     * Debian's installer maps a machine's own name to 127.0.1.1.
+     */
+    private void requireReachableAddress() {
+        final String host = names.host(ctx.memberId());
+        final InetAddress own = cache.address(host, 0);
+        if (!AddressCache.needsDns(host) || own == null || !own.isLoopbackAddress()) {
+            return;
+        }
+        final List<InetAddress> others = ctx.members().ids().stream()
+                .filter(member -> member != ctx.memberId())
+                .map(member -> cache.address(names.host(member), 0))
+                .filter(Objects::nonNull)
+                .toList();
+        if (!others.isEmpty() && others.stream().noneMatch(MemberAddresses::mayBeLocal)) {
+            throw new ServerException(
+                    "this member's name " + host + " resolves to the loopback address " + own.getHostAddress()
+                            + ", where the other members cannot reach it; give the name this machine's network address in /etc/hosts");
+        }
+    }
+
+    private static boolean mayBeLocal(final InetAddress address) {
+        try {
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (final SocketException unknown) {
+            return true;
+        }
     }
 
     /**

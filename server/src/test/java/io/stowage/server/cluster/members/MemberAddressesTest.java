@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.AddressCache;
 import io.stowage.server.cluster.ClusterMemberContext;
@@ -45,6 +46,32 @@ class MemberAddressesTest {
         assertThat(startWithDnsResult(FIRST)).isEqualTo(FIRST);
 
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldRefuseItsOwnNameOnLoopbackOnlyIfTheOthersAreOnOtherMachines() {
+        assertThatThrownBy(() -> start("127.0.1.1", "203.0.113.2", "203.0.113.3"))
+                .hasMessageContainingAll("m0.test", "127.0.1.1", "/etc/hosts");
+        assertThatThrownBy(() -> start("127.0.1.1", "203.0.113.2", "")).hasMessageContaining("/etc/hosts");
+
+        start("203.0.113.1", "203.0.113.2", "203.0.113.3");
+        start("127.0.1.1", "127.0.0.2", "203.0.113.3");
+        start("127.0.1.1", "", "");
+    }
+
+    /** Resolves the names of three members to these addresses, or to none if one is empty. Nothing is sent to them. */
+    private void start(final String... addresses) {
+        final ClusterMemberContext ctx = new ClusterMemberContext()
+                .directory(directory)
+                .members("0=m0.test:5710,1=m1.test:5710,2=m2.test:5710")
+                .memberId(0);
+        final AddressCache cache = new AddressCache(
+                (name, parameter, isAgain) -> {
+                    final String address = addresses[name.charAt(1) - '0'];
+                    return address.isEmpty() ? null : InetAddress.ofLiteral(address);
+                },
+                () -> 0);
+        new MemberAddresses(ctx, new MemberNameResolver(ctx.members(), ListedHosts.NONE), cache).close();
     }
 
     private @Nullable InetAddress startWithDnsResult(final @Nullable InetAddress answer) {
