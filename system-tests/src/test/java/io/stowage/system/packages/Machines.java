@@ -50,7 +50,12 @@ final class Machines implements AutoCloseable {
 
     /** Like {@link #run}, but the script may fail. */
     Subprocess.Result attempt(final String machine, final String script) throws IOException {
-        return script("run").arguments(machine, script).separateErrors().run();
+        final long startNs = System.nanoTime();
+        final Subprocess.Result result =
+                script("run").arguments(machine, script).separateErrors().run();
+        System.out.println(machine + "$ " + script.lines().findFirst().orElse("") + ": status " + result.status()
+                + " after " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms");
+        return result;
     }
 
     /** Repeats a script until it succeeds, and returns its standard output. */
