@@ -9,6 +9,17 @@ import io.aeron.Subscription;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import io.stowage.faults.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
@@ -18,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leader revokes a catch-up replay when the follower has recorded it, which may be before the follower's service has read it. */
+/** Tests how a follower receives the replay with which it catches up. */
 @Timeout(60)
 class CatchUpReplayTest {
     private static final int LOG = ConsensusModule.Configuration.logStreamId();
@@ -26,14 +37,10 @@ class CatchUpReplayTest {
     @TempDir
     private Path directory;
 
+    /** The leader revokes a catch-up replay when the follower has recorded it, which may be before the follower's service has read it. */
     @Test
     void shouldKeepTheUnreadLogWhenTheReplayIsRevoked() {
-        final MediaDriver.Context settings = new MediaDriver.Context()
-                .aeronDirectoryName(directory.resolve("aeron").toString())
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(new SleepingMillisIdleStrategy())
-                .publicationTermBufferLength(64 << 10);
-        try (CrowdedDriver driver = CrowdedDriver.launch(settings);
+        try (CrowdedDriver driver = CrowdedDriver.launch(settings());
                 Aeron aeron = Aeron.connect(
                         new Aeron.Context().aeronDirectoryName(driver.driver().aeronDirectoryName()))) {
             final Image log = revokedWithOneUnreadEntry(aeron, LOG);
@@ -44,6 +51,79 @@ class CatchUpReplayTest {
             assertThat(log.isClosed()).as("the log is closed").isFalse();
             assertThat(log.poll((entry, offset, length, header) -> {}, 2)).isOne();
         }
+    }
+
+    @Test
+    void shouldNotRequestWhatTheReplayHasYetToSend() throws IOException {
+        final int port = FreePorts.inARow(2);
+        try (CrowdedDriver driver = CrowdedDriver.launch(settings());
+                Aeron aeron = Aeron.connect(
+                        new Aeron.Context().aeronDirectoryName(driver.driver().aeronDirectoryName()));
+                DatagramChannel replay = DatagramChannel.open()
+                        .connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
+                DatagramChannel live = DatagramChannel.open()
+                        .connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port + 1))) {
+            final Subscription log = aeron.addSubscription("aeron:udp?control-mode=manual", LOG);
+            log.addDestination("aeron:udp?endpoint=127.0.0.1:" + port);
+            log.addDestination("aeron:udp?endpoint=127.0.0.1:" + (port + 1));
+            final ByteBuffer setup = ByteBuffer.allocate(SetupFlyweight.HEADER_LENGTH);
+            new SetupFlyweight(setup)
+                    .streamId(LOG)
+                    .termLength(64 << 10)
+                    .mtuLength(1408)
+                    .headerType(HeaderFlyweight.HDR_TYPE_SETUP)
+                    .frameLength(setup.capacity());
+            exchange(replay, setup, HeaderFlyweight.HDR_TYPE_SM);
+            exchange(live, heartbeat(8192), HeaderFlyweight.HDR_TYPE_SM);
+
+            assertThat(requestedBytes(replay, 1024)).isEqualTo(1024);
+
+            // Without the replay, the rest is lost too.
+            log.removeDestination("aeron:udp?endpoint=127.0.0.1:" + port);
+            int requested;
+            do {
+                requested = requestedBytes(live, 8192);
+            } while (requested == 1024);
+            assertThat(requested).isEqualTo(8192);
+        }
+    }
+
+    private static int requestedBytes(final DatagramChannel source, final int sentBytes) throws IOException {
+        return new NakFlyweight(exchange(source, heartbeat(sentBytes), HeaderFlyweight.HDR_TYPE_NAK)).length();
+    }
+
+    private static ByteBuffer heartbeat(final int position) {
+        final ByteBuffer frame = ByteBuffer.allocate(DataHeaderFlyweight.HEADER_LENGTH);
+        new DataHeaderFlyweight(frame).streamId(LOG).termOffset(position).headerType(HeaderFlyweight.HDR_TYPE_DATA);
+        return frame;
+    }
+
+    /** Repeats a frame until a reply of the given type arrives. */
+    private static ByteBuffer exchange(final DatagramChannel source, final ByteBuffer frame, final int replyType)
+            throws IOException {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(5);
+        final ByteBuffer reply = ByteBuffer.allocate(128);
+        source.configureBlocking(false);
+        while (!Thread.currentThread().isInterrupted()) {
+            try {
+                source.write(frame.clear());
+                if (source.read(reply.clear()) > 0 && new HeaderFlyweight(reply).headerType() == replyType) {
+                    return reply;
+                }
+            } catch (final PortUnreachableException notBoundYet) {
+                // The driver opens its sockets asynchronously.
+            }
+            idle.idle();
+        }
+        throw new AssertionError("timed out");
+    }
+
+    private MediaDriver.Context settings() {
+        return new MediaDriver.Context()
+                .aeronDirectoryName(directory.resolve("aeron").toString())
+                .threadingMode(ThreadingMode.SHARED)
+                .sharedIdleStrategy(new SleepingMillisIdleStrategy())
+                .publicationTermBufferLength(64 << 10);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
@@ -37,10 +38,16 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
 
+    /** The indexes of a follower's sockets while it has two: it adds the catch-up replay first. */
+    private static final int REPLAY_TRANSPORT = 0;
+
+    private static final int LIVE_TRANSPORT = 1;
+
     private final Received received;
     private final DriverIdleStrategy activity;
     private final DatagramFilter filter;
     private final int port;
+    private final CatchUpProgress catchUp = new CatchUpProgress();
     private int expectedLogOffset;
 
     DrainingReceiveEndpoint(
@@ -115,6 +122,22 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         }
     }
 
+    @Override
+    public void sendNakMessage(
+            final ImageConnection[] sources,
+            final int sessionId,
+            final int streamId,
+            final int termId,
+            final int termOffset,
+            final int length) {
+        final boolean isCatchingUp =
+                streamId == LOG_STREAM && hasDestination(REPLAY_TRANSPORT) && hasDestination(LIVE_TRANSPORT);
+        final int lostBytes = isCatchingUp ? catchUp.lostBytes(termId, termOffset, length) : length;
+        if (lostBytes > 0) {
+            super.sendNakMessage(sources, sessionId, streamId, termId, termOffset, lostBytes);
+        }
+    }
+
     private int onData(
             final DataHeaderFlyweight header,
             final UnsafeBuffer buffer,
@@ -127,6 +150,9 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
                 activity.onRetryDue();
             }
             expectedLogOffset = header.termOffset() + (header.frameLength() == 0 ? 0 : length);
+            if (transportIndex == REPLAY_TRANSPORT) {
+                catchUp.onReceived(header.termId(), expectedLogOffset);
+            }
         }
         if (length > DataHeaderFlyweight.HEADER_LENGTH || header.headerType() == HDR_TYPE_PAD) {
             activity.onReceived(header.streamId());
