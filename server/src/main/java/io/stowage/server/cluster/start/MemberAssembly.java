@@ -14,6 +14,7 @@ import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.HostFailedException;
+import io.stowage.server.ServerException;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -138,6 +139,9 @@ public final class MemberAssembly implements AutoCloseable {
                 errors,
                 gate.filter(),
                 settings -> contexts.driver(settings).nameResolver(names)));
+        LogBufferSpace.shortage(ctx).ifPresent(shortage -> {
+            throw new ServerException(shortage);
+        });
         this.datagramListener = openDatagramListener(names);
         host.keep(gate);
         failure.leavesWhen(() -> !core.isActive());
@@ -448,10 +452,12 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     private HostFailedException termination() {
-        return host.diagnose(
-                "Aeron Cluster terminated this member (thread "
-                        + Thread.currentThread().getName()
-                        + "), as it does after a stall of more than media.liveness-timeout; see 'stowage errors', then restart it");
+        return host.diagnose("Aeron Cluster terminated this member (thread "
+                + Thread.currentThread().getName()
+                + "), as it does after a stall of more than media.liveness-timeout; see 'stowage errors', then restart it"
+                + LogBufferSpace.shortage(ctx)
+                        .map(". Another possible cause: "::concat)
+                        .orElse(""));
     }
 
     private ThreadFactory coreThreads() {
