@@ -55,6 +55,17 @@ class LauncherIT {
     }
 
     @Test
+    void shouldLetTheUserChooseTheCollectorOfAnyCommand() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+
+        final Result result =
+                run(scratch, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC -Xlog:gc"), ROOT + "/stowage", "--version");
+
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).contains("Using G1");
+    }
+
+    @Test
     void shouldShipPicocliInAFormThatTheClassCacheAccepts() throws Exception {
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(ROOT.resolve("tools/target/lib"), "picocli-4*.jar");
                 FileSystem jar = FileSystems.newFileSystem(jars.iterator().next())) {
