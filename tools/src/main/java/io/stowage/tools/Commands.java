@@ -14,6 +14,7 @@ import io.stowage.tools.em.EmCommand;
 import io.stowage.tools.errors.ErrorsCommand;
 import io.stowage.tools.explain.Explain;
 import io.stowage.tools.health.HealthCommand;
+import io.stowage.tools.health.ReadyCommand;
 import io.stowage.tools.init.Init;
 import io.stowage.tools.journal.JournalCommand;
 import io.stowage.tools.licence.LicenceCommand;
@@ -57,6 +58,7 @@ final class Commands {
             Map.entry("demo", Demo::new),
             Map.entry("status", Status::new),
             Map.entry("health", HealthCommand::new),
+            Map.entry("ready", ReadyCommand::new),
             Map.entry("errors", ErrorsCommand::new),
             Map.entry("audit", AuditCommand::new),
             Map.entry("top", Top::new),

@@ -59,12 +59,22 @@ public final class Serve implements Runnable {
             description = "Member number of this server. Default: cluster.member in the configuration.")
     private @Nullable Integer member;
 
+    @Option(
+            names = "--config-dir",
+            paramLabel = "DIR",
+            description = "Directory with the configuration, secrets and certificates, which may be read-only. The data"
+                    + " directory gets links to them.")
+    private @Nullable Path configurationDirectory;
+
     public Serve() {}
 
     @Override
     public void run() {
         Logs.toStandardError();
         final Terminal terminal = Invocation.of(spec).terminal();
+        if (configurationDirectory != null) {
+            ConfigurationLinks.create(configurationDirectory, options.directory());
+        }
         final Settings settings = options.settings();
         final Path directory = options.directory().create();
         if (!settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {

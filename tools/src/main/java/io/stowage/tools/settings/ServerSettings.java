@@ -10,6 +10,7 @@ import io.stowage.probe.CpuSet;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.host.LimitsFile;
@@ -78,6 +79,18 @@ public final class ServerSettings {
                 context));
         secrets(settings, directory, context.sessions());
         return context;
+    }
+
+    /** Returns the admin listener of the configured server or member, or null if it is disabled. */
+    public static @Nullable AdminSettings admin(final Settings settings) {
+        final String members = settings.string(Key.CLUSTER_MEMBERS);
+        return AdminEndpoint.of(
+                settings,
+                members.isEmpty()
+                        ? settings.string(Key.SERVER_ENDPOINT)
+                        : MemberEndpoints.parse(members)
+                                .member(member(settings))
+                                .ingress());
     }
 
     private static HostConfig config(final Settings settings, final Path directory, final Predicate<Key> isUsed) {
