@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the container image: the program with a Java runtime of its own, and the files of this machine's C library that they need. Nothing is
+# Makes the container image and its Compose file. The image has the program, a Java runtime, and this machine's shell and C library. Nothing is
 # fetched. Called by the build: image.sh VERSION TIMESTAMP, in target, with JAVA_HOME.
 set -eu
 umask 022
@@ -17,27 +17,23 @@ case "$(uname -sm) $(getconf GNU_LIBC_VERSION 2>/dev/null)" in
 esac
 
 rm -rf image
-mkdir -p image/root/opt image/root/etc image/root/var/lib image/oci/blobs/sha256
 root=image/root
+home=$root/opt/stowage
+doc=$root/usr/share/doc
+mkdir -p "$home/bin" "$home/lib" "$doc/stowage" "$root/etc/stowage" "$root/var/lib" image/oci/blobs/sha256
 
-# All modules that a server or its libraries may ask for; none for screens, and no compiler. Debian's JDK has 700 MB of symbols for
-# debuggers beside its libraries. The class that 'system-modules' generates differs from one run to the next.
-"$JAVA_HOME/bin/jlink" --output image/runtime --disable-plugin system-modules --exclude-files '**.debuginfo' --no-header-files --no-man-pages \
-  --add-modules "java.compiler,java.instrument,java.management,java.naming,java.net.http,java.sql,jdk.jcmd,jdk.jfr,\
-jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net,jdk.unsupported"
-# A launcher that needs no shell, beside its libraries.
-set --
-while read -r option; do
-  case $option in '' | '#'*) ;; *) set -- "$@" --java-options "$option" ;; esac
-done <../src/main/launcher/jvm.options
-"$JAVA_HOME/bin/jpackage" --type app-image --name stowage --dest "$root/opt" --runtime-image image/runtime --input lib \
-  --main-jar "stowage-tools-$version.jar" --main-class io.stowage.tools.Stowage "$@"
-rm -r image/runtime "$root/opt/stowage/lib/stowage.png" "$root/opt/stowage/lib/app/.jpackage.xml"
+# The class that 'system-modules' generates differs from one run to the next.
+sh ../src/main/packages/runtime.sh "$home/lib/runtime" --disable-plugin system-modules
+
+# The launcher of the other packages, so that each command gets the same JVM options. Without its class cache, it needs only a shell.
+install ../../stowage "$home/bin"
+install -m 644 lib/*.jar ../src/main/launcher/jvm.options ../../.mvn/find-jdk.sh "$home/lib"
 
 copy() {
   [ ! -e "$1" ] || { mkdir -p "$root$(dirname "$1")" && cp -RL "$1" "$root$1"; }
 }
-find "$root/opt/stowage" -type f \( -name '*.so' -o -perm -u+x \) -exec ldd {} + 2>/dev/null |
+copy /bin/sh
+find "$root" -type f \( -name '*.so' -o -perm -u+x \) -exec ldd {} + 2>/dev/null |
   sed -n 's/^[[:space:]]*\(.* => \)\{0,1\}\(\/[^ ]*\) (.*/\2/p' | sort -u | while read -r library; do
   case $library in "$PWD"/*) ;; *) copy "$library" ;; esac
 done
@@ -47,7 +43,34 @@ for library in libresolv.so.2 libnss_dns.so.2 libnss_files.so.2; do
   copy "${libc#"$root"}/$library"
 done
 copy /usr/lib/locale/C.utf8
-copy /usr/share/doc/libc6/copyright
+
+# The licences of what was copied from this machine, and the packages whose sources a publisher must offer.
+copy_licence() { # a file of this machine; prints its source package
+  real=$(readlink -f "$1")
+  if package=$(dpkg-query -S "$real" 2>/dev/null || dpkg-query -S "${real#/usr}" 2>/dev/null); then
+    package=$(echo "$package" | sed -n '$s/: .*//p')
+    copyright=/usr/share/doc/${package%:*}/copyright
+    texts="$copyright $(grep -o '/usr/share/common-licenses/[[:alnum:].-]*[[:alnum:]]' "$copyright" || true)"
+    dpkg-query -W -f '${source:Package} ${source:Version}\n' "$package"
+  elif package=$(rpm -qf --queryformat '%{SOURCERPM}' "$real" 2>/dev/null); then
+    texts=$(rpm -qf --licensefiles "$real")
+    echo "$package"
+  else
+    texts=
+    echo "warning: the image lacks the licence of $1, which neither dpkg nor rpm knows" >&2
+  fi
+  for text in $texts; do
+    copy "$text"
+  done
+}
+find "$root" -path "$home" -prune -o -type f -printf '/%P\n' >image/copied
+while read -r file; do
+  copy_licence "$file"
+done <image/copied >image/sources
+sort -u image/sources >"$doc/source-packages.txt"
+ln -s ../../../opt/stowage/lib/runtime/legal "$doc/java"
+install -m 644 ../../LICENSE THIRD-PARTY.txt "$doc/stowage"
+
 echo 'hosts: files dns' >"$root/etc/nsswitch.conf"
 echo "stowage:x:$user:$user::/var/lib/stowage:/" >"$root/etc/passwd"
 echo "stowage:x:$user:" >"$root/etc/group"
@@ -69,9 +92,10 @@ blob() { # moves a file among the blobs, and prints its digest
   echo "$name"
 }
 # The runtime apart: it stays the same from version to version.
-pack image/system.tar -c --owner=0 --group=0 --exclude=./opt/stowage/bin --exclude=./opt/stowage/lib/app --exclude=./var/lib/stowage .
+pack image/system.tar -c --owner=0 --group=0 --exclude=./opt/stowage --exclude=./usr/share/doc/stowage --exclude=./var/lib/stowage .
+pack image/system.tar -r --owner=0 --group=0 ./opt/stowage/lib/runtime
 pack image/system.tar -r --owner=$user --group=$user ./var/lib/stowage
-pack image/program.tar -c --owner=0 --group=0 ./opt/stowage/bin ./opt/stowage/lib/app
+pack image/program.tar -c --owner=0 --group=0 --exclude=./opt/stowage/lib/runtime ./opt/stowage ./usr/share/doc/stowage
 system_content=$(digest image/system.tar)
 program_content=$(digest image/program.tar)
 gzip -n image/system.tar image/program.tar
@@ -83,7 +107,7 @@ blobs=image/oci/blobs/sha256
 cat >image/config.json <<END
 {"architecture":"$architecture","os":"linux","created":"$timestamp",
 "config":{"User":"$user:$user","Entrypoint":["/opt/stowage/bin/stowage"],"Cmd":["serve"],"WorkingDir":"/",
-"Env":["PATH=/opt/stowage/bin:/opt/stowage/lib/runtime/bin","LC_ALL=C.UTF-8","STOWAGE_DIR=/var/lib/stowage"],
+"Env":["PATH=/opt/stowage/bin:/opt/stowage/lib/runtime/bin:/bin","LC_ALL=C.UTF-8","STOWAGE_CACHE=off","STOWAGE_DIR=/var/lib/stowage"],
 "Volumes":{"/var/lib/stowage":{}},
 "Labels":{"org.opencontainers.image.title":"stowage","org.opencontainers.image.version":"$version","org.opencontainers.image.licenses":"Apache-2.0"}},
 "rootfs":{"type":"layers","diff_ids":["sha256:$system_content","sha256:$program_content"]}}
@@ -108,4 +132,5 @@ cat >image/oci/manifest.json <<END
 END
 root=image/oci
 pack "stowage-$version-image.tar" -c --owner=0 --group=0 blobs index.json manifest.json oci-layout
-rm -r image
+rm -rf image
+sed "s/@VERSION@/$version/" ../src/main/image/compose.yaml >"stowage-$version-compose.yaml"

@@ -10,9 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -25,28 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the container image without a container engine, by unpacking its layers and running it in a chroot. */
+/** Tests the format and contents of the container image. {@link ContainerIT} runs it. */
 @Timeout(600)
 @EnabledOnOs(OS.LINUX)
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no image was built")
 @Tag("slow")
 class ContainerImageIT {
     private static final JsonMapper JSON = new JsonMapper();
-
-    /**
-     * A script that sets up the mounts that a container engine would provide, and execs {@code stowage} in the root
-     * directory {@code $0}.
-     */
-    private static final String CONTAINER = """
-            set -e
-            mount --bind "$0" "$0"
-            mkdir -p "$0/dev" "$0/proc"
-            mount --rbind /dev "$0/dev"
-            mount -t tmpfs none "$0/dev/shm"
-            mount -t proc none "$0/proc"
-            export LC_ALL=C.UTF-8 STOWAGE_DIR=/var/lib/stowage
-            exec chroot "$0" /opt/stowage/bin/stowage "$@"
-            """;
 
     @TempDir
     private static Path scratch;
@@ -95,27 +78,29 @@ class ContainerImageIT {
                 .endsWith(" ./var/lib/stowage/");
     }
 
-    /** The host's libraries are not visible in the chroot, so this detects any that the image lacks. */
     @Test
-    @Tag("long")
-    void shouldServeWithNothingButTheImage() throws Exception {
+    void shouldContainTheLicences() throws Exception {
         final Path root = Files.createDirectory(scratch.resolve("root"));
         for (final JsonNode layer : manifest().get("layers")) {
-            Command.run("tar", "--no-same-owner", "-xf", blob(layer).toString(), "-C", root.toString());
+            Command.run(
+                    "tar",
+                    "--no-same-owner",
+                    "--exclude=modules",
+                    "-xf",
+                    blob(layer).toString(),
+                    "-C",
+                    root.toString());
         }
+        final Path doc = root.resolve("usr/share/doc");
 
-        assertThat(run(root, "serve", "--port", "0", "--seconds", "0.5")).contains("serving cluster ");
-        // The locale comes with the image too.
-        assertThat(run(root, "config", "show", "--effective", "-D", "agent.zone=Z\u00FCrich"))
-                .contains(" Z\u00FCrich ");
-    }
-
-    private static String run(final Path root, final String... args) throws Exception {
-        final List<String> command = new ArrayList<>(
-                List.of("unshare", "--map-root-user", "--mount", "--pid", "--fork", "sh", "-c", CONTAINER));
-        command.add(root.toString());
-        command.addAll(List.of(args));
-        return Command.run(command.toArray(String[]::new));
+        assertThat(doc.resolve("stowage/LICENSE")).content().contains("Apache License");
+        assertThat(doc.resolve("stowage/THIRD-PARTY.txt")).content().contains("logback");
+        assertThat(doc.resolve("java/java.base/LICENSE")).content().contains("GNU General Public License");
+        if (Files.exists(Path.of("/etc/debian_version"))) {
+            assertThat(doc.resolve("source-packages.txt")).content().contains("glibc ");
+            assertThat(doc.resolve("libc6/copyright")).content().contains("/usr/share/common-licenses/LGPL-2.1");
+            assertThat(root.resolve("usr/share/common-licenses/LGPL-2.1")).isNotEmptyFile();
+        }
     }
 
     private static JsonNode manifest() throws IOException {
