@@ -31,8 +31,9 @@ final class TermLogger {
     }
 
     void onTerm(final int leader, final long termId, final long logPosition) {
-        term = termId;
-        termPosition = logPosition;
+        logger.debug("member {}: applying the entries of leader {}, term {}", memberId, leader, termId);
+term = termId;
+termPosition = logPosition;
         unloggedLeader = leader;
         hasUnloggedMismatch = false;
     }

@@ -2,6 +2,7 @@ package io.stowage.server.cluster.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.slf4j.event.Level;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class TermLoggerTest {
 
     private List<String> lines() {
         logger.poll();
-        return events.stream()
+        return events.stream().filter(event -> event.getLevel() != Level.DEBUG)
                 .map(event -> MessageFormatter.basicArrayFormat(event.getMessage(), event.getArgumentArray()))
                 .toList();
     }
