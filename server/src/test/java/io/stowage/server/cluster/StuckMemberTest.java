@@ -37,8 +37,8 @@ class StuckMemberTest {
             final ClusterMember leader = cluster.awaitLeader();
             cluster.await(leader::takeSnapshot, "no snapshot is begun");
             cluster.await(() -> leader.snapshotCount() > 0, "no snapshot is taken");
-            final BlockingAppender appender =
-                    new BlockingAppender("member " + formerLeader + ": applying the entries of leader " + leader.memberId());
+            final BlockingAppender appender = new BlockingAppender(
+                    "member " + formerLeader + ": applying the entries of leader " + leader.memberId());
             appender.start();
             log.setLevel(Level.DEBUG);
             log.addAppender(appender);
@@ -50,7 +50,8 @@ class StuckMemberTest {
 
             // then
             cluster.await(
-                    () -> appender.lines.stream().anyMatch(line -> line.endsWith("and rejoin")), "the member does not report its stalled election");
+                    () -> appender.lines.stream().anyMatch(line -> line.endsWith("and rejoin")),
+                    "the member does not report its stalled election");
             final long position = leader.position();
             cluster.await(
                     () -> restarted.position() > position && !MembersQuery.isInElection(restarted.aeronDirectoryName()),

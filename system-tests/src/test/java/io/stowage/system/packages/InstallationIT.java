@@ -109,8 +109,9 @@ class InstallationIT {
         assertFails("sudo stowage-setup member 'my files/clients/agent'", "sets no cluster.member");
         assertFails("sudo stowage-setup agent 'my files/member-0'", "belongs to a cluster member");
         assertThat(run("sudo ls /etc/stowage")).isEmpty();
-assertFails("sudo systemctl start stowage", "failed");
-assertThat(run("sudo systemctl stop stowage; sudo ls /var/lib/stowage").lines()).containsExactly("secrets", "stowage.conf");
+        assertFails("sudo systemctl start stowage", "failed");
+        assertThat(run("sudo systemctl stop stowage; sudo ls /var/lib/stowage").lines())
+                .containsExactly("secrets", "stowage.conf");
 
         run("sudo mount -t tmpfs data /var/lib/stowage; sudo mkdir /var/lib/stowage/lost+found");
         run("sudo stowage-*/install member 'my files/member-0'");

@@ -32,8 +32,8 @@ final class TermLogger {
 
     void onTerm(final int leader, final long termId, final long logPosition) {
         logger.debug("member {}: applying the entries of leader {}, term {}", memberId, leader, termId);
-term = termId;
-termPosition = logPosition;
+        term = termId;
+        termPosition = logPosition;
         unloggedLeader = leader;
         hasUnloggedMismatch = false;
     }

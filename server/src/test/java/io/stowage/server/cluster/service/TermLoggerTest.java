@@ -2,10 +2,10 @@ package io.stowage.server.cluster.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.slf4j.event.Level;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.event.Level;
 import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.helpers.SubstituteLogger;
@@ -45,7 +45,8 @@ class TermLoggerTest {
 
     private List<String> lines() {
         logger.poll();
-        return events.stream().filter(event -> event.getLevel() != Level.DEBUG)
+        return events.stream()
+                .filter(event -> event.getLevel() != Level.DEBUG)
                 .map(event -> MessageFormatter.basicArrayFormat(event.getMessage(), event.getArgumentArray()))
                 .toList();
     }
