@@ -37,8 +37,8 @@ final class ComposeLoad {
     private static final int EM = 1;
     private static final int ROUND_REPLIES = 1_000;
 
-    /** Twice the log's buffers. A member writes this to its log and again to its journal. */
-    private static final long FILL_BYTES = 384 << 20;
+    /** More than the limit, so that the page cache of the log alone must be reclaimed. */
+    private static final long FILL_BYTES = PodmanHost.MEMORY_LIMIT_BYTES * 9 / 8;
 
     private ComposeLoad() {}
 
