@@ -108,15 +108,20 @@ class SystemdServerIT {
 
         run("""
                 sudo mount --mkdir -t tmpfs -o size=8g,uid=stowage new-disk /data
+                sudo mkdir -m 700 /data/lost+found
                 echo 'agent.chunk-directories = ["/data"]' | sudo tee -a /etc/stowage/stowage.conf
                 sudo systemctl reload stowage-agent""");
         machines.await(
-                HOST, STOWAGE + "chunk show 4 --json | grep '\"health\":\"HEALTHY\"'; sudo ls -A /data | grep .");
+                HOST,
+                STOWAGE + "chunk show 4 --json | grep '\"health\":\"HEALTHY\"'; ls -A -I lost+found /data | grep .");
 
         run("sudo systemctl stop stowage");
         machines.await(HOST, "systemctl show stowage-agent | grep '^StatusText=waiting for'");
         run("sudo systemctl start stowage");
         machines.awaitReady(HOST, "stowage-agent");
+        run("sudo kill -KILL " + property("MainPID"));
+        machines.await(HOST, "test $(sudo journalctl -u stowage-agent | grep -c 'chunk 4 is HEALTHY') -ge 3");
+        assertThat(machines.property(HOST, "stowage-agent", "NRestarts")).isEqualTo("0");
     }
 
     /** Returns the reasons for the values that a probe could not read. */

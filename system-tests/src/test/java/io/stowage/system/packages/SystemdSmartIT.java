@@ -28,6 +28,7 @@ class SystemdSmartIT {
             machines.emulate(NODE);
             machines.run(SERVER, """
                     sudo apt install ./*.deb
+                    echo STOWAGE_CACHE=off | sudo tee -a /etc/default/stowage
                     stowage init --dir files --tls --members 0=alpha:5710
                     sudo stowage-setup member files/member-0
                     echo 'agent.chunk-directories = ["/data/nvme", "/data/ata"]' >>files/clients/agent/stowage.conf""");
@@ -36,12 +37,9 @@ class SystemdSmartIT {
             machines.run(SERVER, onNode("""
                     sudo mount --mkdir /dev/sda /data/ata
                     sudo install -d -o stowage /data/nvme /data/ata
-                    sudo stowage-setup agent stowage-files"""));
-            machines.run(
-                    SERVER,
-                    onNode(
-                            "grep -m 2 'no SMART values.*permission denied' <(sudo journalctl -fn all -u stowage-agent 2>&1)"));
+                    sudo install -o stowage -g stowage -m 600 stowage-files/* /etc/stowage/"""));
 
+            // The step also starts the agent. An earlier start would take another minute of emulation.
             machines.run(SERVER, onNode(Manual.codeBlock("reference/probes.md", "Read disk health without root")));
 
             // These are the temperatures that QEMU's disks have.

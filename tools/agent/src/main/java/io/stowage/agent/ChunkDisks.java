@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChunkDisks {
     /** A directory that every new ext file system has, and that does not count as data. */
-    private static final String LOST_AND_FOUND = "lost+found";
+    static final String LOST_AND_FOUND = "lost+found";
 
     private final FileSystemProbe probe;
     private final String dataIp;

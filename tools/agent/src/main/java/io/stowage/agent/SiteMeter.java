@@ -7,6 +7,7 @@ import io.stowage.probe.Reading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -105,15 +106,19 @@ final class SiteMeter {
 
     /**
      * Returns the total size of the files below a directory, each rounded up to {@code grain}; 0 if the directory does
-     * not exist.
+     * not exist. Skips lost+found, which only root can read.
      */
     private static long usedBytes(final Path directory, final long grain) {
         if (!Files.isDirectory(directory)) {
             return 0;
         }
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile)
-                    .mapToLong(file -> (file.toFile().length() + grain - 1) / grain * grain)
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(entry -> !entry.endsWith(ChunkDisks.LOST_AND_FOUND))
+                    .mapToLong(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                            ? usedBytes(entry, grain)
+                            : Files.isRegularFile(entry)
+                                    ? Math.ceilDiv(entry.toFile().length(), grain) * grain
+                                    : 0)
                     .sum();
         } catch (final IOException e) {
             throw new UncheckedIOException(directory + " cannot be read: " + e.getMessage(), e);

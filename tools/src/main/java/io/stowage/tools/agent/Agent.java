@@ -2,6 +2,7 @@ package io.stowage.tools.agent;
 
 import io.stowage.agent.NodeAgent;
 import io.stowage.common.config.Settings;
+import io.stowage.common.connect.NoAnswerException;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;
@@ -12,6 +13,7 @@ import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.settings.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +28,8 @@ import picocli.CommandLine.Spec;
                 "Run a storage node's agent until Ctrl-C. It registers this machine and its chunks, and sends keepalives"
                         + " with their measurements. SIGHUP rescans the chunk directories. Logs to standard error.")
 public final class Agent implements Runnable {
+    private static final long RECONNECT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -43,22 +47,43 @@ public final class Agent implements Runnable {
     @Override
     public void run() {
         Logs.toStandardError();
-        final Terminal terminal = Invocation.of(spec).terminal();
+
         connect.directory().create();
         final Path directory = connect.directory().ofServerOrMember();
         final Hangup hangup = Hangup.listen();
         final Settings settings = settings(directory);
-        final Path identity = DataDirectory.file(directory, DataDirectory.AGENT_IDENTITY);
         try (Running running = Running.until(seconds, spec.commandLine());
-                ReadinessReporter readiness = ReadinessReporter.start();
-                ServerConnection connection = Files.exists(identity) ? connect.openAs(identity) : open(running);
+                ReadinessReporter readiness = ReadinessReporter.start()) {
+            runConnected(directory, settings, hangup, running, readiness);
+            // A local server takes its shared memory with it when it stops, so its successor needs a new connection.
+            while (running.shouldContinue()) {
+                readiness.report("the server to start again");
+                try {
+                    runConnected(directory, settings(directory), hangup, running, readiness);
+                } catch (final NoAnswerException stillStopped) {
+                    running.sleep(RECONNECT_INTERVAL_NS);
+                }
+            }
+        }
+    }
+
+    /** Runs the agent until it is stopped, or its connection has lost its media driver. */
+    private void runConnected(
+            final Path directory,
+            final Settings settings,
+            final Hangup hangup,
+            final Running running,
+            final ReadinessReporter readiness) {
+        final Terminal terminal = Invocation.of(spec).terminal();
+        final Path identity = DataDirectory.file(directory, DataDirectory.AGENT_IDENTITY);
+        try (ServerConnection connection = Files.exists(identity) ? connect.openAs(identity) : open(running);
                 NodeAgent agent = options.start(settings, directory, connection)) {
             connection.enableIdleBackoff();
             terminal.line("agent of node " + agent.dataIp() + " with "
                     + agent.chunks().size() + " chunks at " + connection.serverName());
             terminal.flush();
             final String awaited = connection.serverName() + " to acknowledge its chunks";
-            while (running.shouldContinue()) {
+            while (running.shouldContinue() && !connection.hasLostDriver()) {
                 readiness.report(agent.isReady() ? "" : awaited);
                 if (hangup.take()) {
                     agent.reload(() -> options.over(settings(directory)));

@@ -186,6 +186,11 @@ public final class ServerConnection implements AutoCloseable {
         }
     }
 
+    /** Returns whether the media driver has stopped or timed out, after which this connection can open no session. */
+    public boolean hasLostDriver() {
+        return aeron != null && aeron.isClosed();
+    }
+
     public boolean isTls() {
         return tlsFiles != null;
     }
