@@ -43,6 +43,11 @@ else
   exit 1
 fi
 
+# In the C locale, as in a bare container, Java cannot use file names outside ASCII.
+case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+C | POSIX) export LC_ALL=C.UTF-8 ;;
+esac
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in
