@@ -102,7 +102,8 @@ public final class ResultText {
     private static String ofReason(final Reason reason, final long expected, final long found) {
         return switch (reason) {
             case TRUNCATED ->
-                "the message is truncated: " + expected + " bytes expected, " + found + " found; correct the sender";
+                "the message is truncated: " + (expected > 0 ? expected : "more") + " bytes expected, " + found
+                        + " found; correct the sender";
             case UNKNOWN_TEMPLATE -> "no such command: template " + found + "; upgrade the server";
             case WRONG_SCHEMA ->
                 "the message has schema " + found + ", not " + expected + "; check what is sent to this channel";

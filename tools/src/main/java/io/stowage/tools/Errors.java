@@ -4,6 +4,7 @@ import io.stowage.common.text.Text;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Terminal;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -51,7 +52,7 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
     public int handleExecutionException(
             final Exception exception, final CommandLine command, final ParseResult parseResult) {
         final boolean verbose = command.getCommandSpec().root().userObject() instanceof Stowage root && root.verbose();
-        terminal.error("stowage: " + truncate(text(exception, verbose)));
+        terminal.error("stowage: " + truncate(text(exception, verbose)) + permissionAdvice(exception));
         if (verbose) {
             exception.printStackTrace(terminal.err());
             terminal.err().flush();
@@ -89,6 +90,13 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
             throw error;
         }
         return ExitCode.FAILED;
+    }
+
+    /** The JDK's message for a denied access is only the path. */
+    private static String permissionAdvice(final Exception exception) {
+        return exception.getCause() instanceof AccessDeniedException
+                ? " (permission denied; run this as the owner of the files)"
+                : "";
     }
 
     private static String truncate(final String text) {

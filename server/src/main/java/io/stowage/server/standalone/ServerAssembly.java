@@ -46,6 +46,7 @@ import io.stowage.server.snapshot.SnapshotException;
 import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -327,8 +328,10 @@ public final class ServerAssembly implements AutoCloseable {
                     ? ""
                     : ", so that the server listens on " + udp.host() + " and not on "
                             + ctx.media().endpoint();
-            final boolean isHealthy =
-                    restriction.isEmpty() && host.authenticationMonitor().isSingleUserMachine();
+            // A package's link to the secrets outlives a lost or purged /etc/stowage.
+            final boolean isHealthy = restriction.isEmpty()
+                    && !Files.isSymbolicLink(ctx.directory().resolve("secrets"))
+                    && host.authenticationMonitor().isSingleUserMachine();
             LOGGER.atLevel(isHealthy ? Level.INFO : Level.WARN)
                     .log(
                             "no secrets are configured: any local user is accepted in any role, and remote clients are"

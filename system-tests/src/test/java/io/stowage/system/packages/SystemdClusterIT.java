@@ -64,8 +64,8 @@ class SystemdClusterIT {
         }
         machines.run("beta", commands.get(3));
         machines.run("gamma", commands.get(3));
+        System.out.println(machines.run(FIRST, commands.get(4).replace("--timeout 60", "--timeout 300")));
         awaitReady();
-        System.out.println(machines.run(FIRST, commands.get(4) + " --timeout 300"));
         awaitHealthyChunks();
         machines.await(
                 FIRST, operator("cluster status --json") + " | grep -o '\"encrypted\":true' | wc -l | grep -x 3");

@@ -73,6 +73,13 @@ class SystemdServerIT {
         run(commands.getFirst());
         run("sudo -u stowage touch /etc/stowage/stowage.conf; sudo systemctl start stowage");
         assertServesItsData();
+        run("sudo systemctl stop stowage; sudo journalctl -u stowage | grep 'WARN.*no secrets'");
+
+        run(String.join("\n", Manual.installCommands("Uninstall", SelfContained.DEB.file())));
+        assertServesItsData();
+        assertThat(machines.attempt(HOST, "stowage status --timeout 300").status())
+                .as("a user without a secret")
+                .isNotZero();
     }
 
     @Test

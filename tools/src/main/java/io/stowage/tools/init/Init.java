@@ -254,6 +254,7 @@ public final class Init implements Runnable {
         describeClients(terminal, path, setup, directories);
         terminal.line(
                 "Copy each directory to its machine (secrets: mode 600), and start there: stowage serve --dir DIR");
+        terminal.line("To run it as a service of an installed package instead: sudo stowage-setup member DIR");
     }
 
     private static Map<Key, String> memberSettings(final TlsSetup setup, final MemberEndpoints.Member member) {
