@@ -69,7 +69,7 @@ class SqliteCrashTest {
                 disk.free();
                 table.remove(-1);
             }
-            assertThat(verify(disk.root(), 1)).isEqualTo(1);
+            assertThat(verify(disk.root(), 1, 0)).isEqualTo(1);
         }
     }
 
@@ -99,7 +99,7 @@ class SqliteCrashTest {
         assertThat(writer(strace(trace, "inject=fsync:error=EIO:when=" + (flushes + 1)), failing, 1, 2)
                         .runChecked())
                 .contains("round 1", "recovered");
-        assertThat(verify(failing, 1)).isEqualTo(1);
+        assertThat(verify(failing, 1, 0)).isEqualTo(1);
     }
 
     private static List<String> strace(final Path trace, final String expression) {
@@ -118,7 +118,8 @@ class SqliteCrashTest {
         long round = 0;
         for (int i = 0; i < CRASHES; i++) {
             final long crashAfter = round + 1 + random.nextInt(MAX_ROUNDS);
-            final Process writer = writer(List.of(), directory, round + 1, Long.MAX_VALUE)
+            final long lateRounds;
+final Process writer = writer(List.of(), directory, round + 1, Long.MAX_VALUE)
                     .separateErrors()
                     .start();
             try (BufferedReader output = writer.inputReader()) {
@@ -130,24 +131,28 @@ class SqliteCrashTest {
                 }
                 // Varies the point of the crash within a round.
                 LockSupport.parkNanos(random.nextInt(50_000_000));
-                beforeKill.execute();
+                while (output.ready()) {
+round += output.readLine().startsWith("round") ? 1 : 0;
+}
+beforeKill.execute();
                 // Unlike the Process, its handle leaves the output readable.
                 writer.toHandle().destroyForcibly();
-                round += output.lines().filter(line -> line.startsWith("round")).count();
+                // The writer outlives a simulated power cut, and ext4 can report success for a flush that the cut interrupts.
+lateRounds = output.lines().filter(line -> line.startsWith("round")).count();
             } finally {
                 writer.destroyForcibly().waitFor();
             }
             afterKill.execute();
-            round = verify(directory, round);
+            round = verify(directory, round, lateRounds);
         }
     }
 
-    /** Asserts that the table has the acknowledged round or the next one's whole batch. Completes and returns that round. */
-    private static long verify(final Path directory, final long acknowledged) throws IOException {
+    /** Asserts that the table has the acknowledged round or a later one's whole batch. Completes and returns that round. */
+    private static long verify(final Path directory, final long acknowledged, final long lateRounds) throws IOException {
         try (SqliteExtentTable table = SqliteExtentTable.open(directory)) {
             final long round = Objects.requireNonNull(table.extent(1), "all saves are lost")
                     .generation();
-            assertThat(round).isBetween(acknowledged, acknowledged + 1);
+            assertThat(round).isBetween(acknowledged, acknowledged + lateRounds + 1);
             assertThat(LongStream.rangeClosed(1, acknowledged)).allMatch(each -> table.wasDeleted(-each));
             assertThat(table.wasDeleted(-round)).isEqualTo(table.extent(-round) == null);
             table.remove(-round);
