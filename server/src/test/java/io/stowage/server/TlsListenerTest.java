@@ -192,7 +192,7 @@ class TlsListenerTest {
         assertRefused(server, new TlsFiles(other.ca(), null, null), "not signed by a CA that this client trusts");
         assertRefused(
                 server,
-                withClientCertificate(authority.issue("old", "/OU=operator", "DNS:client", -1)),
+                withClientCertificate(authority.issue("old", "/OU=operator", "DNS:client", 0)),
                 "does not accept this client's certificate");
         // The JDK presents only a certificate from a CA that the server requested, so this client would need a secret.
         assertThatThrownBy(() -> operator(new SessionContext()

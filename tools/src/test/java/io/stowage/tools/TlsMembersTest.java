@@ -175,7 +175,7 @@ class TlsMembersTest {
     void shouldTransferLeadershipIfTheLeadersCertificateHasExpired() throws IOException {
         final int first = leader();
 
-        install(authority.issue("expired", "/CN=server", "DNS:localhost", -1), first);
+        install(authority.issue("expired", "/CN=server", "DNS:localhost", 0), first);
 
         await(this::leader, id -> id != first);
         await(() -> overTls("health").out(), health -> health.contains("member " + first + ": expired"));

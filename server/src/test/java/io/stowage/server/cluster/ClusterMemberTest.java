@@ -149,7 +149,7 @@ class ClusterMemberTest {
 
     @Test
     void shouldRefuseInternalLogEntriesFromClients() {
-        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
+try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).withoutTicks().startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
             final long hash = client.stateHash();
 
