@@ -119,7 +119,7 @@ class SqliteCrashTest {
         for (int i = 0; i < CRASHES; i++) {
             final long crashAfter = round + 1 + random.nextInt(MAX_ROUNDS);
             final long lateRounds;
-final Process writer = writer(List.of(), directory, round + 1, Long.MAX_VALUE)
+            final Process writer = writer(List.of(), directory, round + 1, Long.MAX_VALUE)
                     .separateErrors()
                     .start();
             try (BufferedReader output = writer.inputReader()) {
@@ -132,13 +132,15 @@ final Process writer = writer(List.of(), directory, round + 1, Long.MAX_VALUE)
                 // Varies the point of the crash within a round.
                 LockSupport.parkNanos(random.nextInt(50_000_000));
                 while (output.ready()) {
-round += output.readLine().startsWith("round") ? 1 : 0;
-}
-beforeKill.execute();
+                    round += output.readLine().startsWith("round") ? 1 : 0;
+                }
+                beforeKill.execute();
                 // Unlike the Process, its handle leaves the output readable.
                 writer.toHandle().destroyForcibly();
-                // The writer outlives a simulated power cut, and ext4 can report success for a flush that the cut interrupts.
-lateRounds = output.lines().filter(line -> line.startsWith("round")).count();
+                // The writer outlives a simulated power cut, and ext4 can report success for a flush that the cut
+                // interrupts.
+                lateRounds =
+                        output.lines().filter(line -> line.startsWith("round")).count();
             } finally {
                 writer.destroyForcibly().waitFor();
             }
@@ -148,7 +150,8 @@ lateRounds = output.lines().filter(line -> line.startsWith("round")).count();
     }
 
     /** Asserts that the table has the acknowledged round or a later one's whole batch. Completes and returns that round. */
-    private static long verify(final Path directory, final long acknowledged, final long lateRounds) throws IOException {
+    private static long verify(final Path directory, final long acknowledged, final long lateRounds)
+            throws IOException {
         try (SqliteExtentTable table = SqliteExtentTable.open(directory)) {
             final long round = Objects.requireNonNull(table.extent(1), "all saves are lost")
                     .generation();

@@ -149,7 +149,9 @@ class ClusterMemberTest {
 
     @Test
     void shouldRefuseInternalLogEntriesFromClients() {
-try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).withoutTicks().startAll();
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)
+                        .withoutTicks()
+                        .startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
             final long hash = client.stateHash();
 
