@@ -34,6 +34,7 @@ class TlsParityTest {
             "up",
             "init",
             "serve",
+            "ready",
             "demo",
             "errors",
             "explain",
