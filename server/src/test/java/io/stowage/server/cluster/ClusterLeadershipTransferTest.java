@@ -136,6 +136,14 @@ class ClusterLeadershipTransferTest {
                 // then: the cluster still has a leader
                 cluster.await(() -> !cluster.member(second).isLeader(), "member " + second + " goes on leading");
                 registerNodes(operator, NODES);
+
+                // End the transfers: a member that is stopped in the middle of one has no state to compare.
+                for (int member = 0; member < MEMBERS; member++) {
+                    final int node = member + 1;
+                    assertThat(operator.sendWithRetry(() -> operator.frames.maintenance(node, false)))
+                            .isEqualTo(ResultCode.OK);
+                }
+                registerNodes(operator, NODES);
             }
             awaitAll(cluster);
             stopAll(cluster, summaries);
