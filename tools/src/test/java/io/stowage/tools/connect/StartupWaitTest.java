@@ -2,6 +2,7 @@ package io.stowage.tools.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.faults.FreePorts;
 import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.admin.HostStatus;
@@ -42,7 +43,7 @@ class StartupWaitTest {
     void shouldWaitForAnAddressOnlyIfItsAdminListenerReportsAStart(final boolean isStarting) {
         final HostStatus status = new HostStatus();
         status.startsWhile(() -> isStarting);
-        final AdminSettings settings = new AdminSettings("localhost", 0, "test");
+        final AdminSettings settings = new AdminSettings("localhost", FreePorts.inARow(2) + 1, "test");
         try (AdminServer admin =
                 Objects.requireNonNull(AdminServer.open(settings, AdminServer.routes(status, settings)))) {
             final Cli.Result result = Cli.run(
