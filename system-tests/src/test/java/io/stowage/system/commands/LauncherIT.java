@@ -280,7 +280,7 @@ class LauncherIT {
                 .as("machine code")
                 .doesNotContain("AOT code entries");
 
-        final String members = "0=127.0.0.1:" + (FreePorts.inARow(7) + 1);
+        final String members = "0=127.0.0.1:" + (FreePorts.inARow(8) + 2);
         assertThat(run(scratch, Map.of(), installed, "init", "--dir", "files", "--tls", "--members", members)
                         .status())
                 .isZero();
@@ -294,6 +294,7 @@ class LauncherIT {
                 "--seconds",
                 "0.1");
 
+        assertThat(member.status()).isZero();
         assertThat(member.out())
                 .contains(
                         "io.aeron.cluster.ConsensusModuleAgent source: shared objects file",
