@@ -18,6 +18,7 @@ record QueryResults(List<String> queries, List<JsonNode> replies) {
             "position",
             "time",
             "silentMs",
+            "slotsBackInMs",
             "refusedMs",
             "runningMs",
             "idleMs",
