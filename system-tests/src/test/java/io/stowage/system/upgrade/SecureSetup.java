@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.faults.FreePorts;
@@ -12,6 +13,8 @@ import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import java.io.File;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -36,16 +39,25 @@ final class SecureSetup implements AutoCloseable {
     /** The CA file of the block store's programs, in the scratch directory. */
     static final String STORE_CA = "store-ca.crt";
 
+    private static final String AGENT_IP = "127.0.9.9";
+
     private final MemberFleet fleet;
     private final Path scratch;
     private final Path agentDirectory;
     private final int agentPort = FreePorts.inARow(1);
+    private final HttpServer emptyDaemon;
     private @Nullable ServerProcess agent;
 
-    SecureSetup(final MemberFleet fleet, final Path scratch) {
+    SecureSetup(final MemberFleet fleet, final Path scratch) throws IOException {
         this.fleet = fleet;
         this.scratch = scratch;
         this.agentDirectory = scratch.resolve("agent");
+        // The keeper lists the segments of every chunk, and reports a daemon that does not respond.
+        this.emptyDaemon = HttpServer.create(new InetSocketAddress(AGENT_IP, agentPort), 0, "/", exchange -> {
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, -1);
+            exchange.close();
+        });
+        emptyDaemon.start();
     }
 
     /** Upgrades the members to this build one at a time, followers first, and waits for the newest feature level. */
@@ -56,7 +68,7 @@ final class SecureSetup implements AutoCloseable {
         fleet.awaitFeatureLevel(true);
     }
 
-    /** Starts an agent. Its chunk gets a separate pool, because no storage daemon serves its disk. */
+    /** Starts an agent. Its chunk gets a separate pool, because its daemon stores nothing. */
     void startAgent() throws IOException {
         fleet.command(
                 "pool",
@@ -150,7 +162,7 @@ final class SecureSetup implements AutoCloseable {
                 "--pool",
                 "spare",
                 "--data-ip",
-                "127.0.9.9",
+                AGENT_IP,
                 "--first-port",
                 Integer.toString(agentPort),
                 "--chunk-dir",
@@ -184,6 +196,7 @@ final class SecureSetup implements AutoCloseable {
 
     @Override
     public void close() {
+        emptyDaemon.stop(0);
         CloseHelper.close(agent);
     }
 }
