@@ -163,6 +163,11 @@ public final class Initiator {
                 return;
             }
             budgetNs = nowNs + Math.max(0, budgetNs - nowNs) + HANDSHAKE_COST_NS;
+            if (attempt != null) {
+                // Under the same token, the response to the replaced initiation would count as a forgery.
+                token = MemberEncryption.randomId();
+                prefix.putInt(0, token);
+            }
             attempt = begin(prefix, owner);
         }
         encryption.onInitiation();

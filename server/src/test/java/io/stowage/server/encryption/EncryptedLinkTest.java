@@ -149,6 +149,21 @@ class EncryptedLinkTest {
     }
 
     @Test
+    void shouldReportNoAuthenticationFailureWhenTheCookieChangesDuringAHandshake() {
+        for (int cookie = 0; cookie < 2; cookie++) {
+            link.nowNs += Responder.COOKIE_PERIOD_NS;
+            link.send("setup");
+            // The hello and the retry arrive. The initiation is delayed.
+            link.deliver(link.inFlight.removeLast());
+            link.deliver(link.inFlight.removeLast());
+        }
+        link.flush();
+
+        assertThat(link.delivered).contains("setup");
+        assertThat(link.sender.rejectedCount(Rejection.AUTHENTICATION)).isZero();
+    }
+
+    @Test
     void shouldLimitHandshakesFromForgedRetriesAndNeverReuseAnEphemeralKey() {
         link.send("setup");
         link.deliver(link.inFlight.remove());
@@ -156,6 +171,8 @@ class EncryptedLinkTest {
         for (int index = EnvelopeLayout.HEADER_LENGTH; index < EnvelopeLayout.RETRY_LENGTH; index++) {
             link.nowNs += Initiator.RETRY_INTERVAL_NS;
             link.deliver(retry.withBitFlipped(index));
+            // The forger copies the token of the latest initiation.
+            retry.bytes().putBytes(0, link.inFlight.getLast().bytes(), 0, Integer.BYTES);
         }
         assertThat(link.inFlight)
                 .map(each -> each.bytes().getLong(EnvelopeLayout.RETRY_LENGTH))
