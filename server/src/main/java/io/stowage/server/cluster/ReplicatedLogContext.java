@@ -42,6 +42,10 @@ public final class ReplicatedLogContext {
         return config.number(Key.CLUSTER_LOG_KEEP_BYTES);
     }
 
+    public long earlySnapshotBytes() {
+        return config.number(Key.CLUSTER_LOG_EARLY_SNAPSHOT_BYTES);
+    }
+
     /**
      * Returns the length in bytes of the longest message that fits into the log: an eighth of an Aeron term buffer, at
      * most 16 MiB, less headers.

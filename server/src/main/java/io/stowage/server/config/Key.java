@@ -298,6 +298,12 @@ public enum Key {
             Range.of(bytes -> bytes >= 0, "keepBytes of the log must be 0 or more"),
             "Amount of replicated log to retain even if all retained snapshots (snapshot.keep) cover it; older files"
                     + " are deleted. A member that falls further behind fetches the state from the leader."),
+    CLUSTER_LOG_EARLY_SNAPSHOT_BYTES(
+            "cluster.log-early-snapshot-bytes",
+            size(64L << 20),
+            Range.of(bytes -> bytes >= 0, "cluster.log-early-snapshot-bytes must be 0 or more"),
+            "Amount of replicated log after which the leader takes a snapshot as soon as the load is light (less than"
+                    + " 256 KiB of log per second, for 5 s). This shortens restarts. 0: wait for snapshot.interval-bytes."),
 
     CLIENT_CONNECT(
             "client.connect",

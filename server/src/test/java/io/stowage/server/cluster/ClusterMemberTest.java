@@ -21,6 +21,7 @@ import io.stowage.engine.Limits;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.ServerException;
 import io.stowage.server.ServerSummary;
+import io.stowage.server.config.Key;
 import io.stowage.server.journal.JournalVerifier;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.session.Secrets;
@@ -317,6 +318,28 @@ class ClusterMemberTest {
             cluster.awaitLeader();
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 assertThat(client.stateHash()).isEqualTo(hash);
+            }
+        }
+    }
+
+    @Test
+    void shouldSnapshotEarlyUnderLightLoad() {
+        try (TestCluster cluster = new TestCluster(directory, 3, Secrets.NONE).withLongElectionTimeout()) {
+            // given
+            for (int id = 0; id < 3; id++) {
+                final ClusterMemberContext ctx = cluster.context(id).snapshots(new SnapshotSettings(1L << 30, 1, 0, 0));
+                ctx.config().set(Key.CLUSTER_LOG_EARLY_SNAPSHOT_BYTES, 1 << 10);
+                cluster.start(id, ctx);
+            }
+            cluster.awaitLeader();
+
+            // when
+            registerNodes(cluster);
+
+            // then
+            for (int id = 0; id < 3; id++) {
+                final ClusterMember member = cluster.member(id);
+                cluster.await(() -> member.snapshotCount() > 0, "member " + id + " took no snapshot");
             }
         }
     }

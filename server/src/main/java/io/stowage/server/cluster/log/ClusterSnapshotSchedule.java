@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Triggers a snapshot on all members whenever the log has grown by the snapshot interval, which bounds the replay at
- * startup, or earlier to reclaim disk space. Only the leader can trigger one. Runs on its own thread.
+ * startup, or earlier under light load or to reclaim disk space. Only the leader can trigger one. Runs on its own
+ * thread.
  */
 public final class ClusterSnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSnapshotSchedule.class);
@@ -54,8 +55,8 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
      * Starts the schedule.
      *
      * @param intervalBytes the log growth between snapshots.
-     * @param isWantedEarly tests whether a snapshot is needed to reclaim disk space, given the log growth since the
-     *     last one.
+     * @param isWantedEarly tests whether to take a snapshot before the interval has passed, given the log growth since
+     *     the last one.
      * @param position supplies the log position that this member has applied.
      * @param loaded supplies the log position of the snapshot that this member started from.
      * @param snapshots supplies the number of snapshots that this member has taken.
@@ -79,7 +80,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
     }
 
     /**
-     * Requests a snapshot if the log has grown by the interval or disk space must be reclaimed, provided that the
+     * Requests a snapshot if the log has grown by the interval or one is wanted early, provided that the
      * snapshot fits on the disk. Followers track the interval too, so that it does not restart after a failover.
      */
     private void check() {

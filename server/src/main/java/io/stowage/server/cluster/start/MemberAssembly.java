@@ -29,6 +29,7 @@ import io.stowage.server.cluster.leadership.LeadershipTransferRunner;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.leadership.MemberCore;
 import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
+import io.stowage.server.cluster.log.LightLoadSnapshots;
 import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MemberAddresses;
@@ -210,10 +211,13 @@ public final class MemberAssembly implements AutoCloseable {
             opened.keep(moves.start());
             opened.keep(retention.start());
             if (ctx.snapshots().isOn()) {
+                final LightLoadSnapshots lightLoad =
+                        new LightLoadSnapshots(ctx.log().earlySnapshotBytes(), System.nanoTime());
                 opened.keep(ClusterSnapshotSchedule.start(
                         ctx.snapshots().intervalBytes(),
                         host.disk(),
-                        grownBytes -> retention.wantsSnapshot()
+                        grownBytes -> lightLoad.isDue(System.nanoTime(), memberProgress.logPosition(), grownBytes)
+                                || retention.wantsSnapshot()
                                 || (grownBytes >= ctx.log().segmentBytes() / 2 && isAnyDiskNearlyFull()),
                         memberProgress::logPosition,
                         memberProgress::firstLogPosition,
