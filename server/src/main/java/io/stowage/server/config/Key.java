@@ -194,8 +194,8 @@ public enum Key {
     SNAPSHOT_INTERVAL_BYTES(
             "snapshot.interval-bytes",
             size(1L << 30),
-            "Amount of log between snapshots; one is also taken at shutdown. 0: no automatic snapshots; the server"
-                    + " starts from the journal, or from a snapshot taken with 'stowage snapshot'."),
+            "Amount of log between snapshots. A standalone server also takes one at shutdown. 0: no automatic snapshots"
+                    + " of any kind, so log and restart time grow until you run 'stowage snapshot' or 'stowage cluster snapshot'."),
     SNAPSHOT_KEEP("snapshot.keep", count(3), "Number of snapshots to retain."),
     SNAPSHOT_JOURNAL_KEEP_BYTES(
             "snapshot.journal-keep-bytes",

@@ -19,7 +19,7 @@ public enum HealthCode {
             Level.ERROR),
     SERVER_DISK_FULL(
             "The disk of the server, or of any member, has less than `journal.min-free-bytes` free. A standalone server refuses all commands and loses nothing; a member stops when its disk is full.",
-            "free space on that disk, but delete nothing in the data directory: a standalone server resumes automatically. In a cluster, check the disks of all members, and restart those whose journal has stopped",
+            "free space on that disk, but delete nothing in the data directory: a server or member resumes automatically. In a cluster, check the disks of all members",
             Level.ERROR),
     MEMBER_DISK_SLOW(
             "Flushes on a member's disk have taken 250 ms or more, or have failed, for about 6 s. Commands wait for that disk while the member leads or is needed for a majority.",
