@@ -49,23 +49,23 @@ final class RepairJob {
     long failedAtNs;
     int avoidedChunk;
 
-    /** Moves of the extent's other segments off draining chunks, queued because this job has no destination. */
-    final List<Reposition> siblingMoves = new ArrayList<>();
+    /** Refreshes and drain moves of the extent's other segments, queued because this job has no destination. */
+    final List<Reposition> siblingCopies = new ArrayList<>();
 
     /**
-     * If this job moves a segment while the repair of another segment of the extent has no destination, that waiting
+     * If this job copies a segment while the repair of another segment of the extent has no destination, that waiting
      * job; otherwise null.
      */
     @Nullable
     RepairJob overtaken;
 
     /**
-     * Whether another segment of the extent began to move while this job was waiting, so that balancing need not wait
+     * Whether a copy of another segment of the extent began while this job was waiting, so that balancing need not wait
      * for it.
      */
     boolean isOvertaken;
 
-    int siblingMoveFailures;
+    int siblingFailures;
 
     /** When the server first had no destination for this job; reset to null when a copy starts. */
     @Nullable

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * If no row matches and all chunks are alive, a segment may be moved for balance, spread or locality. A plan without a
- * destination does not block moves of other segments.
+ * destination does not block refreshes or moves of other segments.
  *
  * @param chunk the chunk that has the segment now.
  * @param sources the chunks of the other current segments, including unresponsive ones, because the new segment must
@@ -80,6 +80,24 @@ record RepairPlan(
         return isIntact(extent, chunks) && extent.indexOf(chunk) >= 0
                 ? of(Action.BALANCE, extent.indexOf(chunk), extent, chunks, 0)
                 : null;
+    }
+
+    /**
+     * Returns a plan to refresh or drain the extent's segment on chunk {@code sibling} while this plan has no
+     * destination, or null if it needs neither. A refresh has one more possible destination, its own chunk. A rebuild
+     * does not, so it waits for this plan.
+     *
+     * @param avoided a chunk to which copies have failed, or 0.
+     */
+    @Nullable
+    RepairPlan siblingCopy(final Extent extent, final ChunkMap chunks, final int sibling, final int avoided) {
+        final int at = extent.indexOf(sibling);
+        if (at < 0 || at == index) {
+            return null;
+        }
+        return actionFor(extent.segments().get(at), chunks.get(sibling), avoided, true) == Action.REFRESH
+                ? of(Action.REFRESH, at, extent, chunks, avoided)
+                : siblingMove(Action.MOVE, extent, chunks, sibling);
     }
 
     /**

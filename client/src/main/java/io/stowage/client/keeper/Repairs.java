@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A move for balance, spread or locality becomes a job only when the server grants it a destination, so that no
  * repair waits behind it in the queue. Only the move picker retries it.
  *
- * <p>A job without a destination stays queued, and moves of the extent's other segments off draining chunks are queued
- * as well. Whichever is granted first runs; an extent has only one running copy at a time.
+ * <p>A job without a destination stays queued, and the extent's other segments are queued as well if they are stale or
+ * on draining chunks. Whichever is granted first runs; an extent has only one running copy at a time.
  */
 final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
@@ -172,22 +172,25 @@ final class Repairs implements MovableSegments {
     }
 
     private @Nullable RepairPlan planForBalance(final Extent extent, final int chunk) {
-        return jobs.containsKey(extent.id())
-                ? planSiblingMove(RepairPlan.Action.BALANCE, extent, chunk)
-                : RepairPlan.forBalance(extent, chunks, chunk);
+        if (!jobs.containsKey(extent.id())) {
+            return RepairPlan.forBalance(extent, chunks, chunk);
+        }
+        final RepairPlan waiting = planWithoutDestination(extent);
+        return waiting == null ? null : waiting.siblingMove(RepairPlan.Action.BALANCE, extent, chunks, chunk);
     }
 
-    /**
-     * Plans the move of an extent's segment off a chunk while the repair of another segment waits. Returns null unless
-     * that repair's plan is up to date and has no destination.
-     */
-    private @Nullable RepairPlan planSiblingMove(final RepairPlan.Action move, final Extent extent, final int chunk) {
+    private @Nullable RepairPlan planSiblingCopy(final RepairJob job, final Extent extent, final int chunk) {
+        final RepairPlan waiting = planWithoutDestination(extent);
+        return waiting == null ? null : waiting.siblingCopy(extent, chunks, chunk, job.avoidedChunk);
+    }
+
+    /** Returns the plan of an extent's queued job if it is up to date and has no destination; otherwise null. */
+    private @Nullable RepairPlan planWithoutDestination(final Extent extent) {
         final RepairJob job = jobs.get(extent.id());
         if (job == null || job.reposition == null || !job.reposition.lacksDestination() || isCopying(extent.id())) {
             return null;
         }
-        final RepairPlan plan = planRepair(extent, job);
-        return plan != null && plan.equals(job.plan) ? plan.siblingMove(move, extent, chunks, chunk) : null;
+        return Objects.equals(planRepair(extent, job), job.plan) ? job.plan : null;
     }
 
     void onNoDestination(final Reposition reposition) {
@@ -197,40 +200,47 @@ final class Repairs implements MovableSegments {
     private void onRefused(final ExtentProtocol protocol, final RepairJob job) {
         job.refusedSinceNs = Objects.requireNonNullElse(job.refusedSinceNs, nowNs);
         blocked.add(job.extent, job.refusedSinceNs + RepairJob.BLOCKED_AFTER_NS);
+        if (isCopying(job.extent)) {
+            // During a rebuild in the other tier, they would be reported as waiting for space.
+            withdrawSiblingCopies(protocol, Objects.requireNonNullElse(job.overtaken, job));
+            return;
+        }
         try {
-            queueSiblingMoves(protocol, job);
+            queueSiblingCopies(protocol, job);
         } catch (final TableUnavailableException ignored) {
             // The request will be repeated, and its next refusal leads here again.
         }
     }
 
-    private void queueSiblingMoves(final ExtentProtocol protocol, final RepairJob job) {
+    private void queueSiblingCopies(final ExtentProtocol protocol, final RepairJob job) {
         final Extent extent = accounting.extent(job.extent);
-        if (extent == null || job.overtaken != null || !job.siblingMoves.isEmpty()) {
+        if (extent == null || job.overtaken != null || !job.siblingCopies.isEmpty()) {
             return;
         }
-        for (final int chunk : extent.currentChunks()) {
-            final RepairPlan plan = planSiblingMove(RepairPlan.Action.MOVE, extent, chunk);
-            if (plan != null) {
-                final RepairJob move = new RepairJob(job.extent);
-                move.overtaken = job;
-                move.failures = job.siblingMoveFailures;
-                move.plan = plan;
-                move.reposition =
-                        plan.toReposition(components.policyOrNone(extent)).attach(move);
-                job.siblingMoves.add(move.reposition);
-                protocol.repositions().add(move.reposition);
-            }
+        final List<RepairPlan> plans = extent.segments().stream()
+                .map(segment -> planSiblingCopy(job, extent, segment.chunk()))
+                .filter(Objects::nonNull)
+                .toList();
+        for (int i = 0; i < plans.size(); i++) {
+            final RepairJob sibling = new RepairJob(job.extent);
+            sibling.overtaken = job;
+            sibling.failures = job.siblingFailures;
+            // The order rotates, so that a segment whose copies keep failing does not block the others.
+            sibling.plan = plans.get((i + job.siblingFailures) % plans.size());
+            sibling.reposition =
+                    sibling.plan.toReposition(components.policyOrNone(extent)).attach(sibling);
+            job.siblingCopies.add(sibling.reposition);
+            protocol.repositions().add(sibling.reposition);
         }
     }
 
     /**
-     * Removes from the queue the moves of the extent's other segments that were added while this job had no
+     * Removes from the queue the copies of the extent's other segments that were added while this job had no
      * destination. One whose request has been sent stays until a later review.
      */
-    private void withdrawSiblingMoves(final ExtentProtocol protocol, final RepairJob job) {
-        job.siblingMoves.removeIf(
-                move -> jobOf(move).reposition == null || protocol.repositions().remove(move));
+    private void withdrawSiblingCopies(final ExtentProtocol protocol, final RepairJob job) {
+        job.siblingCopies.removeIf(
+                copy -> jobOf(copy).reposition == null || protocol.repositions().remove(copy));
     }
 
     private static RepairJob jobOf(final Reposition reposition) {
@@ -306,8 +316,8 @@ final class Repairs implements MovableSegments {
     }
 
     private void plan(final ExtentProtocol protocol, final RepairJob job) {
-        withdrawSiblingMoves(protocol, job);
-        if (!job.siblingMoves.isEmpty()) {
+        withdrawSiblingCopies(protocol, job);
+        if (!job.siblingCopies.isEmpty()) {
             review(job.extent, nowNs + RECHECK_NS);
             return;
         }
@@ -381,7 +391,7 @@ final class Repairs implements MovableSegments {
         final RepairJob waiting = jobs.putIfAbsent(job.extent, job);
         if (waiting != null) {
             waiting.isOvertaken = !waiting.equals(job);
-            withdrawSiblingMoves(protocol, waiting);
+            withdrawSiblingCopies(protocol, waiting);
         }
         components.writes().onCopyStarted(job.extent, copy.progress());
         running.add(reposition.number(), copy, plan, job.failsRepeatedly());
@@ -405,7 +415,7 @@ final class Repairs implements MovableSegments {
                     ? planForBalance(extent, chunk)
                     : null;
         }
-        return job.overtaken == null ? planRepair(extent, job) : planSiblingMove(RepairPlan.Action.MOVE, extent, chunk);
+        return job.overtaken == null ? planRepair(extent, job) : planSiblingCopy(job.overtaken, extent, chunk);
     }
 
     private void store(
@@ -477,7 +487,7 @@ final class Repairs implements MovableSegments {
             final ExtentProtocol protocol, final RepairJob job, final Reposition reposition, final Copy copy) {
         protocol.endReposition(reposition, false);
         if (job.overtaken != null) {
-            job.overtaken.siblingMoveFailures++;
+            job.overtaken.siblingFailures++;
         } else if (!isOptionalMove(reposition)) {
             job.countFailure(reposition.destination(), components.settings().minRedundancy, nowNs);
             if (job.failsRepeatedly()) {

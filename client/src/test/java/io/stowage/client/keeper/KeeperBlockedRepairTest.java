@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ConfigKey;
 import io.stowage.sim.store.Store;
+import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that a rebuild or move without a destination blocks no other move of its extent. Three nodes hold three
+ * Tests that a rebuild or move without a destination blocks no other copy of its extent. Three nodes hold three
  * replicas; chunk 4 is a new disk on the node of chunk 1.
  */
 class KeeperBlockedRepairTest {
@@ -82,5 +85,54 @@ class KeeperBlockedRepairTest {
         store.addDisk(1, 200 * Store.MIB);
 
         awaitOnNewDisk(EXTENTS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldRefreshAStaleReplicaWhileAnotherIsOnAFullDisk(final int full) throws IOException {
+        final Extent extent = store.fill(1, Store.REPLICAS).getFirst();
+        final List<Integer> chunks = extent.currentChunks();
+        removeFreeSpace(chunks.get(full));
+        markStale(extent, chunks.subList(0, 2));
+
+        awaitCurrent(extent, chunks.get(1 - full));
+        assertThat(store.extent(extent.id()).isCurrentOn(chunks.get(full))).isFalse();
+
+        store.disks.of(chunks.get(full)).bytes = 200 * Store.MIB;
+        store.awaitConsistent();
+        assertThat(store.disks.copies).hasSize(2);
+    }
+
+    @Test
+    void shouldRefreshAStaleReplicaBehindAFullDiskAndAFailingOne() throws IOException {
+        store.addDisk();
+        final Extent extent =
+                store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, 4)).getFirst();
+        final List<Integer> chunks = extent.currentChunks();
+        removeFreeSpace(chunks.get(0));
+        store.disks.of(chunks.get(1)).refusesWrites = true;
+        markStale(extent, chunks.subList(0, 3));
+
+        awaitCurrent(extent, chunks.get(2));
+
+        store.disks.copies.clear();
+        store.runFor(60_000);
+        assertThat(store.disks.copies).as("retries in a minute").hasSizeBetween(1, 61);
+    }
+
+    private void removeFreeSpace(final int chunk) {
+        store.disks.of(chunk).bytes = Store.MIB;
+        store.runFor(4_000);
+    }
+
+    private void markStale(final Extent extent, final List<Integer> chunks) throws IOException {
+        for (final int chunk : chunks) {
+            assertThat(store.keeper.markStale(extent.id(), chunk, store.nowNs()))
+                    .isTrue();
+        }
+    }
+
+    private void awaitCurrent(final Extent extent, final int chunk) {
+        store.await("the replica is refreshed", () -> store.extent(extent.id()).isCurrentOn(chunk));
     }
 }

@@ -7,6 +7,7 @@ import static io.stowage.client.keeper.PolicyCluster.TIERED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.sim.store.Store;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,25 @@ class KeeperOtherTierTest {
         store.runFor(10_000);
 
         assertThat(store.queries().recovery().getFirst().missingOneLeft()).isEqualTo(2);
+        assertThat(store.queries().recovery().getFirst().waitingForSpace()).isZero();
+    }
+
+    @Test
+    void shouldNotReportASecondStaleSegmentAsStuckDuringThatRebuild() throws IOException {
+        addTiers(3);
+        final long id = cluster.fill(1, ExtentPolicy.of(FAST)).getFirst();
+        cluster.disks.extraDelayMs = 30_000;
+        cluster.disks.of(1).fastBytes = Store.MIB;
+        cluster.disks.of(2).fastBytes = Store.MIB;
+        store.runFor(4_000);
+        assertThat(store.keeper.markStale(id, 1, store.nowNs())).isTrue();
+        assertThat(store.keeper.markStale(id, 2, store.nowNs())).isTrue();
+        store.runFor(4_000);
+        cluster.setPolicy(List.of(id), TIERED);
+        store.await("it runs", () -> cluster.disks.running.size() == 1);
+        store.runFor(10_000);
+
+        assertThat(store.queries().recovery().getFirst().missingAtRisk()).isPositive();
         assertThat(store.queries().recovery().getFirst().waitingForSpace()).isZero();
     }
 
