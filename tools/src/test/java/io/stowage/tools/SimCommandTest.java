@@ -124,6 +124,7 @@ class SimCommandTest {
 
     @Test
     @Tag("long")
+    @Timeout(1_200)
     void shouldFindAFaultAndShrinkItToAScenario(@TempDir final Path scratch) throws IOException {
         // when
         final Cli.Result found =
