@@ -183,8 +183,12 @@ final class MoveInvariant {
             final int leaving = (int) recent.stream()
                     .filter(other -> other.source == move.destination && other.tier == move.tier)
                     .count();
+            // The limit applies to stored bytes, and a thin segment may be unwritten until it has been measured.
+            final SpaceRow row = space(move.destination, move.tier);
+            final int unmeasured = (int)
+                    ((row.thinPending() + row.thinRx() + row.thinNewFresh() + row.thinNewAging()) / SEGMENT_BYTES);
             require(
-                    fillPercent(move.destination, move.tier, later, -leaving) <= LOCALITY_PERCENT,
+                    fillPercent(move.destination, move.tier, later, -leaving - unmeasured) <= LOCALITY_PERCENT,
                     move,
                     "overfills the node");
         } else if (oracle.chunk(move.source).node() == move.node
@@ -200,16 +204,20 @@ final class MoveInvariant {
      * reservations of the {@code later} moves of the same command.
      */
     private double fillPercent(final int chunk, final Tier tier, final List<Move> later, final int extraSegments) {
-        final SpaceRow row = server.space(chunk).stream()
-                .filter(each -> each.tier() == tier)
-                .findAny()
-                .orElseThrow();
+        final SpaceRow row = space(chunk, tier);
         final long arrived = later.stream()
                 .filter(move -> move.destination == chunk && move.tier == tier)
                 .count();
         return 100.0
                 * (row.allocated() - row.prefetched() + (extraSegments - arrived) * SEGMENT_BYTES)
                 / row.capacity();
+    }
+
+    private SpaceRow space(final int chunk, final Tier tier) {
+        return server.space(chunk).stream()
+                .filter(each -> each.tier() == tier)
+                .findAny()
+                .orElseThrow();
     }
 
     /**

@@ -88,6 +88,7 @@ class SafetySimulationTest {
         "500, 200, 12, 2, a pin waits because critical hosts would lower its spread",
         "1817, 200, 12, 2, a delayed sink lowered the spread although it was no longer urgent",
         "697, 800, 18, 3, a refresh without a destination blocked that of another stale replica",
+        "1261, 240, 18, 3, the locality check counted unmeasured thin segments in full",
     })
     void shouldKeepTheLawsInHistoriesThatOnceFailed(
             final long seed, final int steps, final int chunks, final int ems, final String bug) {
