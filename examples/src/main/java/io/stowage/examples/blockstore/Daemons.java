@@ -24,6 +24,9 @@ import java.util.concurrent.TimeUnit;
 final class Daemons implements TieredDisks {
     private static final long TIMEOUT_SECONDS = 5;
 
+    /** The slowest preallocation to wait for. A retry starts over, so too short a timeout would fail every time. */
+    private static final int PREALLOCATED_BYTES_PER_SECOND = 2 << 20;
+
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final int manager;
@@ -55,12 +58,16 @@ final class Daemons implements TieredDisks {
 
     CompletableFuture<?> write(
             final Chunk chunk, final Extent extent, final int offset, final byte[] data, final long nextGeneration) {
-        return send(request(chunk, extent.kind().tier(), extent.id())
-                .header("Offset", String.valueOf(offset))
-                .header("Thick", String.valueOf(Layout.isThick(extent.kind()) ? Volume.EXTENT_BYTES : 0))
-                .header("Generation", String.valueOf(extent.generation()))
-                .header("Next-Generation", String.valueOf(nextGeneration))
-                .PUT(HttpRequest.BodyPublishers.ofByteArray(data)));
+        final int thickBytes = Layout.isThick(extent.kind()) ? Volume.EXTENT_BYTES : 0;
+        final long preallocationSeconds = extent.generation() == 0 ? thickBytes / PREALLOCATED_BYTES_PER_SECOND : 0;
+        return send(
+                request(chunk, extent.kind().tier(), extent.id())
+                        .header("Offset", String.valueOf(offset))
+                        .header("Thick", String.valueOf(thickBytes))
+                        .header("Generation", String.valueOf(extent.generation()))
+                        .header("Next-Generation", String.valueOf(nextGeneration))
+                        .PUT(HttpRequest.BodyPublishers.ofByteArray(data)),
+                TIMEOUT_SECONDS + preallocationSeconds);
     }
 
     /** Creates (PUT) or writes (POST) the destination of a copy. A thick one is allocated as its blocks arrive. */
@@ -120,9 +127,13 @@ final class Daemons implements TieredDisks {
     }
 
     private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request) {
+        return send(request, TIMEOUT_SECONDS);
+    }
+
+    private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request, final long timeoutSeconds) {
         final var sent = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         return sent.copy()
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(timeoutSeconds, TimeUnit.SECONDS)
                 .whenComplete((_, failure) -> {
                     if (failure != null) {
                         Errors.haltIfOutOfMemory(failure);

@@ -150,6 +150,10 @@ public final class StorageDaemon implements AutoCloseable {
             case "PUT", "POST" -> {
                 final byte[] data = request.getRequestBody().readAllBytes();
                 final long next = header(request, "Next-Generation");
+                if (copy == 0 && next < generation) {
+                    // A write that timed out may still be waiting when its retry and later writes are done.
+                    throw new IllegalArgumentException("segment " + name + " already has a newer write");
+                }
                 if (minGeneration == 0 && !continuesCopy) {
                     copies.put(segment, copy);
                     files.create(name, (int) header(request, "Thick"), offset, data, next);

@@ -43,6 +43,21 @@ class StorageDaemonTest {
     }
 
     @Test
+    void shouldKeepLateWritesFromReplacingNewerData(@TempDir final Path directory) throws Exception {
+        try (LocalStore store = new LocalStore(directory, 1, "1G")) {
+            assertThat(write(store, 0, 2)).isEqualTo(HttpURLConnection.HTTP_OK);
+            assertThat(write(store, 2, 4)).isEqualTo(HttpURLConnection.HTTP_OK);
+
+            assertThat(List.of(write(store, 2, 3), write(store, 0, 1)))
+                    .containsOnly(HttpURLConnection.HTTP_BAD_REQUEST);
+
+            final HttpRequest read = segment(store).header("Length", "100").build();
+            assertThat(http.send(read, HttpResponse.BodyHandlers.ofString()).body())
+                    .isEqualTo("write 4");
+        }
+    }
+
+    @Test
     void shouldRequireOneValidHost() throws IOException {
         final HttpServer server = Http.serve("127.0.0.1", 0, _ -> new byte[0]);
         try {
@@ -66,9 +81,23 @@ class StorageDaemonTest {
         }
     }
 
+    private static HttpRequest.Builder segment(final LocalStore store) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + store.port + "/1/1/1"));
+    }
+
+    private int write(final LocalStore store, final long generation, final long next)
+            throws IOException, InterruptedException {
+        final HttpRequest request = segment(store)
+                .header("Generation", String.valueOf(generation))
+                .header("Next-Generation", String.valueOf(next))
+                .PUT(HttpRequest.BodyPublishers.ofString("write " + next))
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    }
+
     private boolean accepts(final LocalStore store, final String method, final int copy)
             throws IOException, InterruptedException {
-        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + store.port + "/1/1/1"))
+        final HttpRequest request = segment(store)
                 .header("Copy", String.valueOf(copy))
                 .method(method, HttpRequest.BodyPublishers.ofString("data"))
                 .build();
