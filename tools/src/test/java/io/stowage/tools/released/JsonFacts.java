@@ -16,11 +16,13 @@ final class JsonFacts {
     /**
      * The commands to run, in order, with their arguments. {@code alloc} requests many extents because an empty list
      * reveals no fields, and the list of rival chunks in {@code explain} is empty whenever the random placement draws
-     * the same chunk twice.
+     * the same chunk twice. The settings of {@code what-if} refuse the thin extent, so that its histories always
+     * diverge.
      */
     private static final List<String> CHECKED_COMMANDS = """
             alloc                 | SERVER --replicas 3 --thick --count 20
             free                  | SERVER --thick --chunks 1
+            alloc                 | SERVER --replicas 3 --thin --space-version 2
             status                | SERVER
             health                | SERVER
             top                   | SERVER --once
@@ -59,7 +61,7 @@ final class JsonFacts {
             journal stat          | DIRECTORY
             journal replay        | DIRECTORY
             journal diff          | DIRECTORY 0
-            journal what-if       | DIRECTORY --set PLACEMENT_CHOICES=1
+            journal what-if       | DIRECTORY --set PLACEMENT_CHOICES=1 --set THIN_WATERMARK_PPM=0
             explain               | --dir DIRECTORY --em 1000 --space-version 1
             plan                  | SERVER --add node --lose disk --grow 1TiB/day
             init                  | --dir ROOT/another --tls --tls-name localhost
