@@ -336,13 +336,13 @@ public final class MoveChoice {
      * Returns the row of the chunk in the current region that will be emptiest after running moves, has space for the
      * segment and, if {@code needsSlot}, can run another copy. For balance and evacuation it must be below its balance
      * target. Returns {@code NONE} after a few failed tries; a try can fail because the index ignores the segment's
-     * size and clients waiting for copy slots.
+     * size and clients waiting for copy slots. The spread repair of a pinned extent then scans the region.
      */
     private int emptiestThatTakes(final boolean needsSlot) {
         for (int i = 0; i < RegionChoice.MAX_DRAWS / 2; i++) {
             final int position = emptiestIn(region, needsSlot);
             if (position == RowTable.NONE) {
-                break;
+                return RowTable.NONE;
             }
             final int chunk = order.chunk(position);
             if (limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects())) {
@@ -353,7 +353,29 @@ public final class MoveChoice {
             }
             region.exclude(position, position + 1);
         }
-        return RowTable.NONE;
+        final boolean isPinned = SpaceClass.priority(request.limitedClass()) == SpaceClass.PRIORITIZED;
+        return isForSpread && isPinned && !needsSlot && cluster.level() >= FeatureLevel.V0_5
+                ? scanForEmptiest()
+                : RowTable.NONE;
+    }
+
+    /**
+     * Returns the emptiest chunk of the current region that has a healthy disk and space for the segment below the
+     * high-water mark, or {@code NONE}. The index ignores the limit for pinned data, which any number of the emptiest
+     * chunks may have reached.
+     */
+    private int scanForEmptiest() {
+        int best = RowTable.NONE;
+        for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
+            final int chunk = order.chunk(at);
+            if (!disks.isDegraded(chunk)
+                    && staysBelowHighWater(chunk)
+                    && placement.takes(chunk)
+                    && (best == RowTable.NONE || fill(chunk, 0) < fill(best, 0))) {
+                best = chunk;
+            }
+        }
+        return best;
     }
 
     private int emptiestIn(final Region where, final boolean needsSlot) {
