@@ -91,6 +91,10 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         return addresses;
     }
 
+    List<EngineView.SpaceRow> space() {
+        return view.space();
+    }
+
     /**
      * Returns the IDs of the removed chunks that the engine must know of. The caller adds to this set; a restore resets
      * it to that of the backup, and a loss of state clears it.

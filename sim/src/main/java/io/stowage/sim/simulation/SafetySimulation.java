@@ -359,17 +359,17 @@ public final class SafetySimulation implements AutoCloseable {
     }
 
     private @Nullable String poorSpread(final List<ExtentApplication> reporting, final FleetOracle oracle) {
-        final List<SpaceRow> withSpace = fleet.queries.space().stream()
+        final List<EngineView.SpaceRow> withSpace = server.space().stream()
                 .filter(row -> row.allocated() + ExtentRecord.SEGMENT_BYTES <= row.capacity() * 9 / 10)
                 .toList();
         for (final ExtentApplication em : reporting) {
             for (final ExtentRecord extent : em.table().values()) {
-                for (final SpaceRow row : withSpace) {
+                for (final EngineView.SpaceRow row : withSpace) {
                     if (extent.stale() == 0
                             && em.policy(extent.id()).preferredZone() == 0
                             && row.tier() == extent.kind().tier()
                             && (!extent.isPinned()
-                                    || row.thickPrioritized() + ExtentRecord.SEGMENT_BYTES <= row.capacity() / 2)
+                                    || row.prioritized().allocated() + ExtentRecord.SEGMENT_BYTES <= row.capacity() / 2)
                             && improvesSpread(extent, row.chunk(), oracle)) {
                         return "chunk " + row.chunk() + " would improve the spread of " + extent + " of extent manager "
                                 + em.id;

@@ -89,6 +89,7 @@ class SafetySimulationTest {
         "1817, 200, 12, 2, a delayed sink lowered the spread although it was no longer urgent",
         "697, 800, 18, 3, a refresh without a destination blocked that of another stale replica",
         "1261, 240, 18, 3, the locality check counted unmeasured thin segments in full",
+        "2490, 800, 18, 3, the spread check ignored prefetched placements in the limit for pinned data",
     })
     void shouldKeepTheLawsInHistoriesThatOnceFailed(
             final long seed, final int steps, final int chunks, final int ems, final String bug) {
