@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,12 +121,11 @@ class FullDiskIT {
             server.await("snapshot at position ");
 
             // when: the journal's blocks are preallocated, but there is no space for a snapshot of all these nodes
-            disk.fillUpTo(48 << 10);
-            registerNodesUpTo(operator, 1_000);
+            registerNodesOnAFullDisk(operator, 1_000);
 
             // then
             server.await("no snapshot was made");
-            registerNodesUpTo(operator, 1_001);
+            registerNodesOnAFullDisk(operator, 1_001);
             assertThat(operator.status().nodes()).isEqualTo(1_001);
 
             // when
@@ -133,7 +133,8 @@ class FullDiskIT {
             final SnapshotStore snapshots = new SnapshotStore(directory());
             final long before = snapshots.newestPosition();
             for (long value = 1; snapshots.newestPosition() == before; value++) {
-                operator.configure(ConfigKey.PLACEMENT_CHOICES, 2 + value % 2).orThrow();
+                final long choices = 2 + value % 2;
+                retryWhileDiskFull(() -> operator.configure(ConfigKey.PLACEMENT_CHOICES, choices));
             }
 
             // then: the new snapshot is complete, as a restart shows
@@ -151,6 +152,24 @@ class FullDiskIT {
         while (nodes < count) {
             registerNode(operator).orThrow();
         }
+    }
+
+    /** Fills the disk before each command, because the server frees space by deleting old snapshots. */
+    private void registerNodesOnAFullDisk(final BlockingOperator operator, final int count) throws IOException {
+        while (nodes < count) {
+            disk.fillUpTo(48 << 10);
+            retryWhileDiskFull(() -> registerNode(operator));
+        }
+    }
+
+    /** A snapshot may use the last free space while it is written, so a command can be refused for a moment. */
+    private static void retryWhileDiskFull(final Supplier<Outcome> command) {
+        final long deadlineNs = System.nanoTime() + FaultClients.TIMEOUT_NS;
+        Outcome outcome = command.get();
+        while (outcome.reason() == Reason.DISK_FULL && System.nanoTime() - deadlineNs < 0) {
+            outcome = command.get();
+        }
+        outcome.orThrow();
     }
 
     private Outcome registerNode(final BlockingOperator operator) {
