@@ -171,11 +171,16 @@ final class TlsSocket implements AutoCloseable {
         return selector;
     }
 
-    /** Closes the socket, after a best-effort attempt to send the TLS alert that gives the reason. */
+    /**
+     * Closes the socket, after a best-effort attempt to send the TLS alert that gives the reason. An abandoned
+     * handshake sends no alert, because the server would report it as a failure.
+     */
     @Override
     public void close() {
         try {
-            engine.closeOutbound();
+            if (isSecure) {
+                engine.closeOutbound();
+            }
             if (channel.isConnected() && flush()) {
                 wrap(NOTHING);
                 flush();

@@ -139,6 +139,30 @@ class TlsListenerTest {
         }
     }
 
+    /** A client of a cluster connects to several members, and abandons the other attempts when one succeeds. */
+    @Test
+    void shouldCountARejectedCertificateButNoAbandonedHandshakeAsRefused() {
+        try (StandaloneServer dedicated = StandaloneServer.launch(context("abandoned", serverCertificate))) {
+            final TlsListener listener = listenerOf(dedicated);
+            for (int polls = 1; polls <= 20; polls++) {
+                try (var connect = StowageClient.asyncConnect(session(dedicated, Role.OPERATOR))) {
+                    StowageClient client = null;
+                    for (int i = 0; i < polls && client == null; i++) {
+                        client = connect.poll();
+                    }
+                    CloseHelper.close(client);
+                }
+            }
+            // This handshake queues behind the abandoned ones.
+            operator(session(dedicated, Role.OPERATOR)).close();
+            await(() -> listener.connectionCount() == 0);
+            assertThat(listener.refusedCount()).isZero();
+
+            assertRefused(dedicated, new TlsFiles(other.ca(), null, null), "certificate");
+            await(() -> listener.refusedCount() == 1);
+        }
+    }
+
     @Test
     void shouldRefuseWrongSecretAndRecordLockout() {
         assertThatThrownBy(() -> operator(session(server, Role.OPERATOR).secret(secret(Role.CHUNK))))
