@@ -54,6 +54,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
                     .sslContext(new TlsFiles(ca(), null, null).read())
                     .version(HttpClient.Version.HTTP_1_1)
                     .build();
+            fleet.awaitCaughtUp();
             fleet.awaitFeatureLevel(true);
             registerChunks();
         } catch (final RuntimeException | AssertionError failure) {
