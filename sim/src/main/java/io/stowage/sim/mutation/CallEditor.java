@@ -8,6 +8,9 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 
 /** Applies an edit to the selected call sites in one method's bytecode, and counts the calls of the callee. */
 final class CallEditor implements CodeTransform {
@@ -50,9 +53,21 @@ final class CallEditor implements CodeTransform {
                 reload(code, invoke, locals, argument + 1);
                 code.with(invoke);
             }
-            case Edit.Redirect(Call from, String to) ->
-                code.invoke(invoke.opcode(), invoke.owner().asSymbol(), to, invoke.typeSymbol(), invoke.isInterface());
+            case Edit.Redirect(Call from, String to) -> redirect(code, invoke, to);
             case Edit.Body body -> throw new IllegalStateException("a body has no calls: " + body);
+        }
+    }
+
+    /** Emits a call of {@code method} instead. Checks that it exists, which the JVM does only when the call runs. */
+    private static void redirect(final CodeBuilder code, final InvokeInstruction invoke, final String method) {
+        final ClassDesc owner = invoke.owner().asSymbol();
+        final MethodHandles.Lookup lookup = MethodHandles.lookup();
+        try {
+            final MethodType type = invoke.typeSymbol().resolveConstantDesc(lookup);
+            final Method target = owner.resolveConstantDesc(lookup).getDeclaredMethod(method, type.parameterArray());
+            code.invoke(invoke.opcode(), owner, target.getName(), invoke.typeSymbol(), invoke.isInterface());
+        } catch (final ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot redirect a call to " + owner.displayName() + "." + method, e);
         }
     }
 
