@@ -50,6 +50,9 @@ class StuckMemberTest {
 
             // then
             cluster.await(
+                    () -> restarted.notReadyReason().contains("catching up with the leader"),
+                    "the member does not report that it is catching up");
+            cluster.await(
                     () -> appender.lines.stream().anyMatch(line -> line.endsWith("and rejoin")),
                     "the member does not report its stalled election");
             final long position = leader.position();

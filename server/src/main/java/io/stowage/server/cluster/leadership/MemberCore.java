@@ -102,6 +102,12 @@ public final class MemberCore implements AutoCloseable {
         return hasLeader;
     }
 
+    /** Returns whether the member has found a leader, and is still copying or replaying the log to follow it. */
+    public boolean isCatchingUp() {
+        final ElectionState step = electionStep();
+        return step != ElectionState.CLOSED && step.code() >= ElectionState.FOLLOWER_LOG_REPLICATION.code();
+    }
+
     /** Returns whether {@link #hasLeader}, which the member's watches poll, has ever been true. */
     public boolean hasEverHadLeader() {
         return hadLeader || hasLeader();

@@ -261,6 +261,9 @@ public final class MemberAssembly implements AutoCloseable {
         if (!core.isActive()) {
             return "another member to become leader, before it rejoins";
         }
+        if (core.isCatchingUp()) {
+            return "the log: it is catching up with the leader";
+        }
         if (!core.hasLeader()) {
             return "a leader: a majority of the members " + ctx.members() + " must run and reach each other";
         }
