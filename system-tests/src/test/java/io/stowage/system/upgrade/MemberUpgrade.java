@@ -112,7 +112,7 @@ public final class MemberUpgrade {
         // Get some replies first, because gaps are measured only from a session's first reply on.
         load.runRequests(REQUESTS);
         final int before = load.acknowledged();
-        final CompletableFuture<Void> restarted = CompletableFuture.runAsync(() -> members.restart(member, program));
+        final CompletableFuture<Void> restarted = CompletableFuture.runAsync(() -> restartProcess(member, program));
         load.runWhile(() -> !restarted.isDone());
         restarted.join();
         load.runRequests(REQUESTS);
@@ -124,5 +124,19 @@ public final class MemberUpgrade {
                 + TimeUnit.NANOSECONDS.toMillis(load.awaitChunks()) + " ms");
         load.reconcileAndReconnect();
         return gapNs;
+    }
+
+    /**
+     * Restarts a member, and starts a released version only once another member leads. Before 0.4, a restarted leader
+     * that was re-elected closed all sessions without notifying their clients, so that chunks timed out and allocations
+     * were refused. This build starts at once, and may be re-elected.
+     */
+    private void restartProcess(final int member, final Program program) {
+        members.process(member).stop();
+        if (program.equals(versions.released())) {
+            members.awaitLeaderOtherThan(member);
+        }
+        members.startWith(program, member);
+        members.awaitCaughtUp();
     }
 }
