@@ -80,7 +80,7 @@ class TlsMembersTest {
             copy(authority.ca(), id, "ca.crt");
             members.add(launch(id));
         }
-        await(() -> overTls("status").out(), status -> status.contains("features  level 5"));
+        await(() -> overTls("status").out(), status -> status.contains("features  level 6"));
     }
 
     @AfterEach

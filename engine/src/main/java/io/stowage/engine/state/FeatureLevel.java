@@ -97,10 +97,15 @@ public final class FeatureLevel {
      */
     public static final int V0_5 = 5;
 
-    /** The highest level that this build supports. */
-    public static final int NEWEST = V0_5;
+    /** Version 0.6. */
+    public static final int TABLE_IDENTITY = 6;
 
-    private static final int[] RELEASES = {version(0, 1), version(0, 2), version(0, 3), version(0, 4), version(0, 5)};
+    /** The highest level that this build supports. */
+    public static final int NEWEST = TABLE_IDENTITY;
+
+    private static final int[] RELEASES = {
+        version(0, 1), version(0, 2), version(0, 3), version(0, 4), version(0, 5), version(0, 6)
+    };
 
     private FeatureLevel() {}
 
