@@ -116,6 +116,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "TableState.h"
 #include "MoveGoal.h"
 
 namespace stowage {
@@ -137,7 +138,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(48);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(69);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(50);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(6);
@@ -195,7 +196,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(48);
+        return static_cast<std::uint16_t>(69);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -438,6 +439,275 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *tableStateMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t tableStateId() SBE_NOEXCEPT
+    {
+        return 3;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t tableStateSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool tableStateInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= tableStateSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t tableStateEncodingOffset() SBE_NOEXCEPT
+    {
+        return 48;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t tableStateEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t tableStateRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 48, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD TableState::Value tableState() const
+    {
+        if (m_actingVersion < 6)
+        {
+            return TableState::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 48, sizeof(std::uint8_t));
+        return TableState::get((val));
+    }
+
+    ConnectEm &tableState(const TableState::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 48, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *tableSenderMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t tableSenderId() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t tableSenderSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool tableSenderInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= tableSenderSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t tableSenderEncodingOffset() SBE_NOEXCEPT
+    {
+        return 49;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t tableSenderNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT32;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t tableSenderMinValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0x0);
+    }
+
+    static SBE_CONSTEXPR std::uint32_t tableSenderMaxValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0xfffffffe);
+    }
+
+    static SBE_CONSTEXPR std::size_t tableSenderEncodingLength() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD std::uint32_t tableSender() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return UINT32_C(0xffffffff);
+        }
+
+        std::uint32_t val;
+        std::memcpy(&val, m_buffer + m_offset + 49, sizeof(std::uint32_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+    }
+
+    ConnectEm &tableSender(const std::uint32_t value) SBE_NOEXCEPT
+    {
+        std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+        std::memcpy(m_buffer + m_offset + 49, &val, sizeof(std::uint32_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *tableIdMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t tableIdId() SBE_NOEXCEPT
+    {
+        return 5;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t tableIdSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool tableIdInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= tableIdSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t tableIdEncodingOffset() SBE_NOEXCEPT
+    {
+        return 53;
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableIdNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableIdMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableIdMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t tableIdEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t tableId() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 53, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    ConnectEm &tableId(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 53, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *tableVersionMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t tableVersionId() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t tableVersionSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool tableVersionInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= tableVersionSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t tableVersionEncodingOffset() SBE_NOEXCEPT
+    {
+        return 61;
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableVersionNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableVersionMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableVersionMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t tableVersionEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t tableVersion() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 61, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    ConnectEm &tableVersion(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 61, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
 template<typename CharT, typename Traits>
 friend std::basic_ostream<CharT, Traits> & operator << (
     std::basic_ostream<CharT, Traits> &builder, const ConnectEm &_writer)
@@ -461,6 +731,22 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("capabilities": )";
     builder << +writer.capabilities();
+
+    builder << ", ";
+    builder << R"("tableState": )";
+    builder << '"' << writer.tableState() << '"';
+
+    builder << ", ";
+    builder << R"("tableSender": )";
+    builder << +writer.tableSender();
+
+    builder << ", ";
+    builder << R"("tableId": )";
+    builder << +writer.tableId();
+
+    builder << ", ";
+    builder << R"("tableVersion": )";
+    builder << +writer.tableVersion();
 
     builder << '}';
 

@@ -116,6 +116,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "TableState.h"
 #include "MoveGoal.h"
 
 namespace stowage {
@@ -137,7 +138,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(113);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(130);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(204);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(6);
@@ -195,7 +196,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(113);
+        return static_cast<std::uint16_t>(130);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -1206,6 +1207,207 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *checksTablesMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t checksTablesId() SBE_NOEXCEPT
+    {
+        return 15;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t checksTablesSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool checksTablesInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= checksTablesSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t checksTablesEncodingOffset() SBE_NOEXCEPT
+    {
+        return 113;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t checksTablesEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t checksTablesRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 113, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD BooleanType::Value checksTables() const
+    {
+        if (m_actingVersion < 6)
+        {
+            return BooleanType::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 113, sizeof(std::uint8_t));
+        return BooleanType::get((val));
+    }
+
+    ConnectEmReply &checksTables(const BooleanType::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 113, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *tableIdMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t tableIdId() SBE_NOEXCEPT
+    {
+        return 16;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t tableIdSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool tableIdInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= tableIdSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t tableIdEncodingOffset() SBE_NOEXCEPT
+    {
+        return 114;
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableIdNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableIdMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableIdMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t tableIdEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t tableId() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 114, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    ConnectEmReply &tableId(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 114, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *tableVersionMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t tableVersionId() SBE_NOEXCEPT
+    {
+        return 17;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t tableVersionSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool tableVersionInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= tableVersionSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t tableVersionEncodingOffset() SBE_NOEXCEPT
+    {
+        return 122;
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableVersionNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableVersionMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t tableVersionMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t tableVersionEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t tableVersion() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 122, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    ConnectEmReply &tableVersion(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 122, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
 template<typename CharT, typename Traits>
 friend std::basic_ostream<CharT, Traits> & operator << (
     std::basic_ostream<CharT, Traits> &builder, const ConnectEmReply &_writer)
@@ -1277,6 +1479,18 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("enabledChunkCapabilities": )";
     builder << +writer.enabledChunkCapabilities();
+
+    builder << ", ";
+    builder << R"("checksTables": )";
+    builder << '"' << writer.checksTables() << '"';
+
+    builder << ", ";
+    builder << R"("tableId": )";
+    builder << +writer.tableId();
+
+    builder << ", ";
+    builder << R"("tableVersion": )";
+    builder << +writer.tableVersion();
 
     builder << '}';
 

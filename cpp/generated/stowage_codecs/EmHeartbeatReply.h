@@ -116,6 +116,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "TableState.h"
 #include "MoveGoal.h"
 
 namespace stowage {
@@ -137,7 +138,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(112);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(113);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(205);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(6);
@@ -195,7 +196,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(112);
+        return static_cast<std::uint16_t>(113);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -1391,6 +1392,71 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *checksTablesMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "required";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t checksTablesId() SBE_NOEXCEPT
+    {
+        return 28;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t checksTablesSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool checksTablesInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= checksTablesSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t checksTablesEncodingOffset() SBE_NOEXCEPT
+    {
+        return 112;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t checksTablesEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t checksTablesRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 112, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD BooleanType::Value checksTables() const
+    {
+        if (m_actingVersion < 6)
+        {
+            return BooleanType::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 112, sizeof(std::uint8_t));
+        return BooleanType::get((val));
+    }
+
+    EmHeartbeatReply &checksTables(const BooleanType::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 112, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
     class Quotas
     {
     private:
@@ -2434,6 +2500,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("enabledChunkCapabilities": )";
     builder << +writer.enabledChunkCapabilities();
+
+    builder << ", ";
+    builder << R"("checksTables": )";
+    builder << '"' << writer.checksTables() << '"';
 
     builder << ", ";
     {

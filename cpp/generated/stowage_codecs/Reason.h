@@ -128,6 +128,13 @@ public:
         REPLICA_IS_LOCAL = static_cast<std::uint16_t>(94),
         NO_MAJORITY = static_cast<std::uint16_t>(179),
         NOT_AVAILABLE = static_cast<std::uint16_t>(50),
+        TABLE_FOREIGN = static_cast<std::uint16_t>(110),
+        TABLE_EMPTY = static_cast<std::uint16_t>(111),
+        TABLE_UNVERIFIED = static_cast<std::uint16_t>(112),
+        TABLE_DIFFERENT = static_cast<std::uint16_t>(113),
+        TABLE_OUTDATED = static_cast<std::uint16_t>(114),
+        UNEXPLAINED_SEGMENTS = static_cast<std::uint16_t>(115),
+        LISTING_DISKS = static_cast<std::uint16_t>(116),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
     };
@@ -233,6 +240,13 @@ public:
             case static_cast<std::uint16_t>(94): return REPLICA_IS_LOCAL;
             case static_cast<std::uint16_t>(179): return NO_MAJORITY;
             case static_cast<std::uint16_t>(50): return NOT_AVAILABLE;
+            case static_cast<std::uint16_t>(110): return TABLE_FOREIGN;
+            case static_cast<std::uint16_t>(111): return TABLE_EMPTY;
+            case static_cast<std::uint16_t>(112): return TABLE_UNVERIFIED;
+            case static_cast<std::uint16_t>(113): return TABLE_DIFFERENT;
+            case static_cast<std::uint16_t>(114): return TABLE_OUTDATED;
+            case static_cast<std::uint16_t>(115): return UNEXPLAINED_SEGMENTS;
+            case static_cast<std::uint16_t>(116): return LISTING_DISKS;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
 
@@ -340,6 +354,13 @@ public:
             case REPLICA_IS_LOCAL: return "REPLICA_IS_LOCAL";
             case NO_MAJORITY: return "NO_MAJORITY";
             case NOT_AVAILABLE: return "NOT_AVAILABLE";
+            case TABLE_FOREIGN: return "TABLE_FOREIGN";
+            case TABLE_EMPTY: return "TABLE_EMPTY";
+            case TABLE_UNVERIFIED: return "TABLE_UNVERIFIED";
+            case TABLE_DIFFERENT: return "TABLE_DIFFERENT";
+            case TABLE_OUTDATED: return "TABLE_OUTDATED";
+            case UNEXPLAINED_SEGMENTS: return "UNEXPLAINED_SEGMENTS";
+            case LISTING_DISKS: return "LISTING_DISKS";
             case NULL_VALUE: return "NULL_VALUE";
         }
 

@@ -116,6 +116,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "TableState.h"
 #include "MoveGoal.h"
 
 namespace stowage {
@@ -618,11 +619,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(34));
+            dimensions.blockLength(static_cast<std::uint16_t>(35));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 34;
+            m_blockLength = 35;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -636,7 +637,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 34;
+            return 35;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1644,6 +1645,71 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *readsOriginalMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t readsOriginalId() SBE_NOEXCEPT
+        {
+            return 25;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t readsOriginalSinceVersion() SBE_NOEXCEPT
+        {
+            return 6;
+        }
+
+        SBE_NODISCARD bool readsOriginalInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= readsOriginalSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t readsOriginalEncodingOffset() SBE_NOEXCEPT
+        {
+            return 34;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t readsOriginalEncodingLength() SBE_NOEXCEPT
+        {
+            return 1;
+        }
+
+        SBE_NODISCARD std::uint8_t readsOriginalRaw() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 6)
+            {
+                return static_cast<std::uint8_t>(255);
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 34, sizeof(std::uint8_t));
+            return (val);
+        }
+
+        SBE_NODISCARD BooleanType::Value readsOriginal() const
+        {
+            if (m_actingVersion < 6)
+            {
+                return BooleanType::NULL_VALUE;
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 34, sizeof(std::uint8_t));
+            return BooleanType::get((val));
+        }
+
+        Items &readsOriginal(const BooleanType::Value value) SBE_NOEXCEPT
+        {
+            std::uint8_t val = (value);
+            std::memcpy(m_buffer + m_offset + 34, &val, sizeof(std::uint8_t));
+            return *this;
+        }
+
         class Sources
         {
         private:
@@ -2271,6 +2337,10 @@ public:
             builder << ", ";
             builder << R"("localNode": )";
             builder << +writer.localNode();
+
+            builder << ", ";
+            builder << R"("readsOriginal": )";
+            builder << '"' << writer.readsOriginal() << '"';
 
             builder << ", ";
             {

@@ -116,6 +116,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "TableState.h"
 #include "MoveGoal.h"
 
 namespace stowage {

@@ -3,6 +3,7 @@ package io.stowage.client;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.TableVersions;
 import java.time.Instant;
 import java.util.Locale;
 
@@ -69,6 +70,35 @@ public final class ResultText {
         return bytes != other && ofBytes(bytes).equals(ofBytes(other))
                 ? String.format(Locale.ROOT, "%,d bytes", bytes)
                 : ofBytes(bytes);
+    }
+
+    /**
+     * Returns the message for a refused extent table, with the command that accepts it.
+     *
+     * @param em the extent manager's id.
+     * @param reason one of the {@code TABLE_} reasons.
+     * @param expected the recorded table version; 0 for none.
+     * @param found the version of the refused table.
+     * @return one line, without a final full stop.
+     */
+    public static String ofRefusedTable(final int em, final Reason reason, final long expected, final long found) {
+        return ofRefusedTable(Integer.toUnsignedString(em), reason, expected, found);
+    }
+
+    private static String ofRefusedTable(final String em, final Reason reason, final long expected, final long found) {
+        final String name = TableVersions.format(found);
+        final String problem = switch (reason) {
+            case TABLE_FOREIGN -> "belongs to another extent manager";
+            case TABLE_EMPTY -> "is empty, but the disks hold segments of this extent manager";
+            case TABLE_UNVERIFIED -> "is empty, and the disks with this extent manager's data could not be listed";
+            case TABLE_DIFFERENT -> "is unrelated to the recorded one";
+            case TABLE_OUTDATED -> "is outdated";
+            default -> "is refused";
+        };
+        return "extent table " + name + ' ' + problem
+                + (expected == 0 ? " (no table is recorded)" : " (expected " + TableVersions.format(expected) + ')')
+                + "; check the mount and start with the newest table. If that is lost, run 'stowage em accept-table "
+                + em + ' ' + name + "': extents that were created or moved since this table was current may be lost";
     }
 
     private static String ofResult(final ResultCode result) {
@@ -304,6 +334,15 @@ public final class ResultText {
             case NO_MEMBERS -> "this is a standalone server, which has no members; connect to a cluster";
             case NO_MAJORITY ->
                 "no majority of the members is reachable from it; start the others, or check the network";
+            case TABLE_FOREIGN, TABLE_EMPTY, TABLE_UNVERIFIED, TABLE_DIFFERENT, TABLE_OUTDATED ->
+                ofRefusedTable("EM", reason, expected, found);
+            case UNEXPLAINED_SEGMENTS ->
+                "chunk " + found + " holds segments that the table of extent manager " + expected
+                        + " does not account for; start it with its newest table, delete the segments if they are obsolete,"
+                        + " or give them up with --ignore-unexplained";
+            case LISTING_DISKS ->
+                "extent manager " + expected
+                        + " has just started and is still listing the disks; try again in a few seconds";
             case NOT_AVAILABLE -> "this version does not support the command yet; see the list of known limits";
             // A newer server may send a reason that this build lacks. A test checks that every known reason has a
             // message.

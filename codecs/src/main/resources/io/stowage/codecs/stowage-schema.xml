@@ -140,6 +140,18 @@
       <validValue name="UNRESPONSIVE" description="The extent manager has sent nothing for EM_SESSION_TIMEOUT_MS">3</validValue>
       <validValue name="NOT_SUPPORTED" description="The extent manager does not send spread reports">4</validValue>
     </enum>
+    <enum name="TableState" encodingType="uint8" sinceVersion="6" description="What an extent manager's table holds">
+      <validValue name="NONE" description="The table cannot store an identity; it is always accepted, and the record is kept">0</validValue>
+      <validValue name="IDENTIFIED" description="It has an identity">1</validValue>
+      <validValue name="UNMARKED" description="It has extents, but no identity yet">2</validValue>
+      <validValue name="EMPTY" description="It has no identity and no extents, and no listed disk has segments of the extent manager">3</validValue>
+      <validValue name="EMPTY_WITH_SEGMENTS" description="It has no identity and no extents, but a disk has segments of the extent manager">4</validValue>
+    </enum>
+    <enum name="TableCheck" encodingType="uint8" sinceVersion="6" description="What a CheckTable does">
+      <validValue name="CHECK" description="Asks whether the table would be accepted, and changes nothing; may precede ConnectEm">0</validValue>
+      <validValue name="START" description="Records the first version after a start, and ends an operator's acceptance">1</validValue>
+      <validValue name="CHANGE" description="Records a later version">2</validValue>
+    </enum>
     <enum name="StopMode" encodingType="uint8" sinceVersion="4" description="What a CheckStop does">
       <validValue name="CHECK" description="Only checks; takes no lock and guarantees nothing">0</validValue>
       <validValue name="LOCK" description="Takes or renews the stop lock, ends the maintenance of an earlier HOLD, and asks">1</validValue>
@@ -163,6 +175,8 @@
       <validValue name="SINGLE_SEGMENTS" description="The extent manager sends no counts, and may have extents of a single segment">7</validValue>
       <validValue name="SEVERAL_SEGMENTS" description="The extent manager sends no counts, and an extent may have several segments in the set">8</validValue>
       <validValue name="OTHERS_UNAVAILABLE" description="The extent manager sends no counts, and has data on other chunks that are not in service">9</validValue>
+      <validValue name="UNEXPLAINED_SEGMENTS" sinceVersion="6" description="A chunk of the set holds segments that the extent manager's table does not account for">10</validValue>
+      <validValue name="LISTING_DISKS" sinceVersion="6" description="The extent manager has just started and is still listing the disks">11</validValue>
     </enum>
     <enum name="CommandKind" encodingType="uint8" description="Internal I/O whose slots are divided among extent managers">
       <validValue name="RECOVER" description="Rebuilding a missing segment">0</validValue>
@@ -209,6 +223,11 @@
       <validValue name="CAPACITY_UNLICENSED" sinceVersion="4" description="A chunk reports capacity that the licence does not cover, and that is not used. Found: how much, bytes">15</validValue>
       <validValue name="CALLS_FAILING" sinceVersion="5" description="An extent manager's calls to its table, its daemons or a listener keep failing or hang. Expected: the ApplicationCall; found: its extent or chunk">20</validValue>
       <validValue name="POLICY_NOT_APPLIED" sinceVersion="5" description="An extent manager cannot apply the policies of some extents. Expected: the PolicyObstacle; found: how many extents">21</validValue>
+      <validValue name="TABLE_REFUSED" sinceVersion="6" description="An extent manager's table was refused; see the reason. Expected: the recorded table version, or 0; found: the claimed one">40</validValue>
+      <validValue name="SHARDS_DIFFER" sinceVersion="6" description="Too few shards of some extents share a generation; found: how many extents, expected: a chunk">41</validValue>
+      <validValue name="REFRESH_UNPROTECTED" sinceVersion="6" description="Within the last minute, stale segments were overwritten in place while the others had no redundancy; found: how many extents, expected: a chunk">42</validValue>
+      <validValue name="DISKS_UNLISTED" sinceVersion="6" description="Live chunks have not answered the listing of an extent manager since its start; found: how many, expected: one of them">43</validValue>
+      <validValue name="TABLE_SUSPECT" sinceVersion="6" description="The disks contradict an extent manager's table; found: for how many extents, expected: a chunk">44</validValue>
     </enum>
     <enum name="ApplicationCall" encodingType="uint8" sinceVersion="5" description="A call from an extent manager to its table, its storage daemons or a listener">
       <validValue name="NONE" description="No call">0</validValue>
@@ -385,6 +404,13 @@
       <validValue name="REPLICA_IS_LOCAL" sinceVersion="4" description="The replica stays: it is on its volume's node, and its chunk is not full enough to give it up; try another segment of the chunk">94</validValue>
       <validValue name="NO_MAJORITY" sinceVersion="4" description="With NOT_LEADER: the member is in contact with too few others to elect a leader">179</validValue>
       <validValue name="NOT_AVAILABLE" description="This version understands the command but does not offer it yet; see the list of known limits">50</validValue>
+      <validValue name="TABLE_FOREIGN" sinceVersion="6" description="The extent table belongs to another extent manager. Expected: the recorded table version, or 0; found: the claimed one">110</validValue>
+      <validValue name="TABLE_EMPTY" sinceVersion="6" description="The extent table is empty, but disks hold segments of the extent manager. Expected: the recorded table version, or 0; found: the claimed one">111</validValue>
+      <validValue name="TABLE_UNVERIFIED" sinceVersion="6" description="The extent table is empty, and no chunk with reported data of the extent manager could be listed. Expected: the recorded table version, or 0; found: the claimed one">112</validValue>
+      <validValue name="TABLE_DIFFERENT" sinceVersion="6" description="The extent table is not a version of the recorded one. Expected: the recorded table version, or 0; found: the claimed one">113</validValue>
+      <validValue name="TABLE_OUTDATED" sinceVersion="6" description="The extent table is older than the recorded one, or has diverged from it. Expected: the recorded table version, or 0; found: the claimed one">114</validValue>
+      <validValue name="UNEXPLAINED_SEGMENTS" sinceVersion="6" description="The chunk holds segments that their extent manager's table does not account for. Expected: the extent manager; found: the chunk">115</validValue>
+      <validValue name="LISTING_DISKS" sinceVersion="6" description="An extent manager has just started and is still listing the disks; try again. Expected: the extent manager; found: the chunk">116</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster settings, which are stored in the log">
       <validValue name="EXTENT_BYTES" description="Size of an extent, bytes">1</validValue>
@@ -586,6 +612,7 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="chunk" id="2" type="uint32" description="Chunk id"/>
     <field name="removeNode" id="3" type="BooleanType" description="Remove the node too when this was its last chunk"/>
+    <field name="ignoreUnexplained" id="4" type="BooleanType" presence="optional" sinceVersion="6" description="Remove the chunk even if it holds unexplained segments, or an extent manager is still listing the disks"/>
   </sbe:message>
 
   <sbe:message name="Isolate" id="28" description="Sets or clears the sub-health isolation of a chunk by hand">
@@ -673,6 +700,10 @@
   <sbe:message name="ConnectEm" id="50" description="Registers an extent manager (new, restarted, or with a new leader) with its incarnation">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="capabilities" id="2" type="uint64" description="Capability bits of the sender's software"/>
+    <field name="tableState" id="3" type="TableState" sinceVersion="6" description="What the extent table holds"/>
+    <field name="tableSender" id="4" type="uint32" sinceVersion="6" description="Extent manager id that is stored in the table; 0: none"/>
+    <field name="tableId" id="5" type="int64" sinceVersion="6" description="Lineage id, which all versions of the table share; 0: none"/>
+    <field name="tableVersion" id="6" type="int64" sinceVersion="6" description="Change count in the upper 40 bits, and 24 random bits. Without a stored identity: count 0 and a non-zero hash of the contents"/>
   </sbe:message>
 
   <sbe:message name="RemoveEm" id="51" description="Unregisters an extent manager and deletes its rows, reservations, quotas and minimum shares, in one command">
@@ -781,6 +812,7 @@
       <field name="forBalance" id="22" type="BooleanType" presence="optional" sinceVersion="3" description="A heartbeat reply requested this move: it is granted only to a chunk that should receive data"/>
       <field name="goal" id="23" type="MoveGoal" presence="optional" sinceVersion="4" description="The move is refused unless it achieves this goal. Not sent: NONE"/>
       <field name="localNode" id="24" type="uint32" presence="optional" sinceVersion="4" description="Node where the volume is attached: a replica there stays, and a rebuild or drain goes there if it has none; 0: none. Ignored for erasure codes"/>
+      <field name="readsOriginal" id="25" type="BooleanType" presence="optional" sinceVersion="6" description="A move of a replica reads the segment that it replaces: if that chunk is responsive, it ranks first and holds the source slot. From feature level 6"/>
       <group name="sources" id="15" dimensionType="groupSizeEncoding" description="Chunks with the remaining segments, including unresponsive ones. A replica needs one responsive source, and a shard needs k">
         <field name="chunk" id="16" type="uint32" description="Chunk id"/>
       </group>
@@ -915,6 +947,37 @@
       <field name="check" id="22" type="uint8" description="Number of the check, 0 to 7"/>
     </group>
   </sbe:message>
+  <sbe:message name="CheckTable" id="65" sinceVersion="6" description="Checks an extent table against the recorded one, or records its new version. Idempotent. Needs feature level 6">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="mode" id="2" type="TableCheck" description="What to do"/>
+    <field name="tableState" id="3" type="TableState" description="What the extent table holds"/>
+    <field name="tableSender" id="4" type="uint32" description="Extent manager id that is stored in the table; 0: none"/>
+    <field name="tableId" id="5" type="int64" description="Lineage id, which all versions of the table share; 0: none"/>
+    <field name="tableVersion" id="6" type="int64" description="Change count in the upper 40 bits, and 24 random bits. Without a stored identity: count 0 and a non-zero hash of the contents"/>
+    <field name="silentChunks" id="7" type="uint32" description="With CHECK of an EMPTY table: how many chunks could not be listed"/>
+    <group name="silent" id="8" dimensionType="groupSizeEncoding" description="Those chunks, as far as they fit">
+      <field name="chunk" id="9" type="uint32" description="Chunk id"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="ReportFindings" id="66" sinceVersion="6" description="What an extent manager has found on the disks. Send it after ConnectEm, before any ReportSpread, and then periodically. Answered with CommandReply. Needs feature level 6">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="listingDisks" id="2" type="BooleanType" description="The first listing of the disks is still running, so removals and stop checks wait"/>
+    <field name="unexplainedFrom" id="3" type="uint32" description="First chunk id of the range that the group unexplained describes completely"/>
+    <field name="unexplainedTo" id="4" type="uint32" description="Last chunk id of that range; the last range ends at 2147483647. 0: no statement"/>
+    <group name="unexplained" id="5" dimensionType="groupSizeEncoding" description="Chunks with segments that the table does not account for. A chunk in the range without an entry has none">
+      <field name="chunk" id="6" type="uint32" description="Chunk id"/>
+      <field name="segments" id="7" type="uint32" description="How many; 0: the chunk was not listed, so what the server knows still applies"/>
+    </group>
+    <group name="findings" id="8" dimensionType="groupSizeEncoding" description="SHARDS_DIFFER, REFRESH_UNPROTECTED, DISKS_UNLISTED and TABLE_SUSPECT; a kind without an entry is cleared">
+      <field name="kind" id="9" type="TroubleKind" description="Kind of problem"/>
+      <field name="affected" id="10" type="uint32" description="How many extents or chunks are affected"/>
+      <field name="chunk" id="11" type="uint32" description="An affected chunk; 0: none"/>
+    </group>
+    <group name="examples" id="12" dimensionType="groupSizeEncoding" description="Up to 3 extents for each of those kinds, and for SEGMENTS_STALE, SEGMENTS_GONE and SEGMENTS_UNKNOWN">
+      <field name="kind" id="13" type="TroubleKind" description="Kind of problem"/>
+      <field name="extent" id="14" type="int64" description="Extent id"/>
+    </group>
+  </sbe:message>
 
   <!-- Control, licence, configuration -->
 
@@ -979,6 +1042,7 @@
     <field name="domain" id="4" type="uint32" description="All nodes of this zone, rack or brick belong to the set; 0: none"/>
     <field name="mode" id="5" type="StopMode" description="What to do"/>
     <field name="holder" id="6" type="Name" description="Who takes the lock, for other operators to read"/>
+    <field name="ignoreUnexplained" id="9" type="BooleanType" presence="optional" sinceVersion="6" description="Answer as if no chunk held unexplained segments and all disks were listed. Only for operators; audited"/>
     <group name="nodes" id="7" dimensionType="groupSizeEncoding" description="Further nodes of the set">
       <field name="node" id="8" type="uint32" description="Node id"/>
     </group>
@@ -988,6 +1052,11 @@
     <field name="subject" id="2" type="Name" description="The name or key"/>
     <field name="kind" id="3" type="RevocationKind" description="What the subject is"/>
     <field name="reinstate" id="4" type="BooleanType" description="Remove the revocation instead"/>
+  </sbe:message>
+  <sbe:message name="AcceptTable" id="90" sinceVersion="6" description="Lets an extent manager start once with a table that would be refused. Needs feature level 6">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="em" id="2" type="uint32" description="Extent manager id; it need not be registered"/>
+    <field name="tableVersion" id="3" type="int64" description="Version of the table, as in the refusal; 0: withdraws the acceptance"/>
   </sbe:message>
 
   <!-- Members of a cluster: in its replicated log, but not in the state or the journal. -->
@@ -1253,6 +1322,9 @@
     <field name="sessionTimeoutMs" id="12" type="uint32" presence="optional" sinceVersion="3" description="EM_SESSION_TIMEOUT_MS. The extent manager must stop all work that holds slots this long after sending its last answered command; 0: slots never expire"/>
     <field name="expiredReposition" id="13" type="int64" presence="optional" sinceVersion="3" description="Repositions up to this number lost their slots because the extent manager was unresponsive, and must stop if still running; 0: none"/>
     <field name="enabledChunkCapabilities" id="14" type="uint64" sinceVersion="4" description="Bits of the enabled capabilities of chunks"/>
+    <field name="checksTables" id="15" type="BooleanType" sinceVersion="6" description="The server checks extent tables, and accepts CheckTable and ReportFindings: from feature level 6"/>
+    <field name="tableId" id="16" type="int64" sinceVersion="6" description="Lineage id of the table that was recorded before this command; 0: none"/>
+    <field name="tableVersion" id="17" type="int64" sinceVersion="6" description="Version of that table; 0: none"/>
   </sbe:message>
 
   <sbe:message name="EmHeartbeatReply" id="205" description="Reply to EmHeartbeat: modes and quotas">
@@ -1273,6 +1345,7 @@
     <field name="safetyVersion" id="25" type="int64" sinceVersion="4" description="As in SafetyChanged; 0: below feature level 4"/>
     <field name="modesVersion" id="26" type="int64" sinceVersion="4" description="Changes whenever the modes of a pool do, which PoolsReply lists; 0: below feature level 4"/>
     <field name="enabledChunkCapabilities" id="27" type="uint64" sinceVersion="4" description="Bits of the enabled capabilities of chunks"/>
+    <field name="checksTables" id="28" type="BooleanType" sinceVersion="6" description="The server checks extent tables, and accepts CheckTable and ReportFindings: from feature level 6"/>
     <group name="quotas" id="10" dimensionType="groupSizeEncoding" description="Slots per chunk and kind">
       <field name="grant" id="11" type="int64" description="Number of this grant, to be confirmed"/>
       <field name="chunk" id="12" type="uint32" description="Chunk id; 0: the whole cluster"/>
@@ -1360,6 +1433,7 @@
       <field name="unverified" id="8" type="uint32" description="As in ReportSpread"/>
       <field name="lastCopy" id="9" type="uint32" description="As in ReportSpread"/>
       <field name="basis" id="10" type="StopBasis" description="The basis of the answer for this extent manager"/>
+      <field name="unexplainedChunk" id="11" type="uint32" presence="optional" sinceVersion="6" description="With UNEXPLAINED_SEGMENTS: one such chunk; otherwise 0"/>
     </group>
   </sbe:message>
 
@@ -1494,6 +1568,9 @@
       <field name="spreadReportAgeMs" id="49" type="int64" presence="optional" sinceVersion="4" description="Age of that report, milliseconds; -1: there is none"/>
       <field name="prefetchedBytes" id="65" type="uint64" presence="optional" sinceVersion="4" description="Nominal bytes that it holds in stock for future extents, as of its last report"/>
       <field name="prefetchedSegments" id="66" type="uint64" presence="optional" sinceVersion="4" description="The segments of that stock"/>
+      <field name="tableId" id="70" type="int64" presence="optional" sinceVersion="6" description="Lineage id of its recorded extent table; 0: none"/>
+      <field name="tableVersion" id="71" type="int64" presence="optional" sinceVersion="6" description="Version of that table; 0: none"/>
+      <field name="acceptedTable" id="72" type="int64" presence="optional" sinceVersion="6" description="Table version that an operator has accepted for its next start; 0: none"/>
     </group>
   </sbe:message>
 
@@ -1683,7 +1760,7 @@
       <field name="port" id="7" type="uint16" description="Port of a refused registration"/>
       <field name="reason" id="8" type="Reason" description="Why it was refused"/>
       <field name="kind" id="9" type="TroubleKind" description="Kind of problem"/>
-      <field name="text" id="10" type="Text128" description="The daemon's description of a missing disk; see TroubleKind for other uses"/>
+      <field name="text" id="10" type="Text128" description="The daemon's description of a missing disk, or the ids of some affected extents; see TroubleKind for other uses"/>
     </group>
   </sbe:message>
 

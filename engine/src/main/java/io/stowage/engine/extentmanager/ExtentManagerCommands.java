@@ -146,6 +146,9 @@ public final class ExtentManagerCommands {
                         cluster.level() >= FeatureLevel.V0_2
                                 ? cluster.enabledEmCapabilities()
                                 : cluster.enabledCapabilities())
+                .checksTables(BooleanType.FALSE)
+                .tableId(0)
+                .tableVersion(0)
                 .enabledChunkCapabilities(cluster.enabledCapabilities())
                 .reportWanted(isReportWanted(em))
                 .repositions(slots.held(em))
@@ -191,6 +194,7 @@ public final class ExtentManagerCommands {
                 .drain(modes.drain())
                 .elevate(modes.elevate())
                 .plan(shares.plan())
+                .checksTables(BooleanType.FALSE)
                 .modesVersion(modes.version())
                 .safetyVersion(safety.current())
                 .enabledChunkCapabilities(cluster.enabledCapabilities())

@@ -1,11 +1,14 @@
 package io.stowage.engine.state;
 
+import io.stowage.codecs.AcceptTableDecoder;
 import io.stowage.codecs.CheckStopDecoder;
+import io.stowage.codecs.CheckTableDecoder;
 import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.LeaveOutOfBalanceDecoder;
 import io.stowage.codecs.MaintenanceDecoder;
 import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.RemoveChunksDecoder;
+import io.stowage.codecs.ReportFindingsDecoder;
 import io.stowage.codecs.ReportSpreadDecoder;
 import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.Role;
@@ -141,6 +144,8 @@ public final class FeatureLevel {
                 V0_3;
             case ReportSpreadDecoder.TEMPLATE_ID, CheckStopDecoder.TEMPLATE_ID -> V0_4;
             case RevokeDecoder.TEMPLATE_ID -> V0_5;
+            case CheckTableDecoder.TEMPLATE_ID, ReportFindingsDecoder.TEMPLATE_ID, AcceptTableDecoder.TEMPLATE_ID ->
+                TABLE_IDENTITY;
             default -> V0_1;
         };
     }
