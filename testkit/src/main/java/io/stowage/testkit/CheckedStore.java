@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -135,7 +136,7 @@ final class CheckedStore<S> {
         return Objects.requireNonNull(extents.get(id));
     }
 
-    private Extent extent(final long id) {
+    Extent extent(final long id) {
         final Extent extent = observed().table.extent(id);
         if (extent == null) {
             throw Rule.TABLE_CONTENT.broken("Extent " + id + " is not in the table");
@@ -190,6 +191,11 @@ final class CheckedStore<S> {
         });
         expected.unacknowledgedTo = 0;
         expected.wasWrittenDuringCopy |= observed().keeper.isCopying(id);
+        Rule.WRITE_STORED.check(
+                !extent(id).segments().stream()
+                        .map(segment -> contract.stowage().disk(segment.chunk()))
+                        .allMatch(disk -> down.contains(disk) && !disk.isUp()),
+                () -> "A write to extent " + id + " was acknowledged while all its disks were down");
         for (final TestDisk disk : down) {
             Rule.MARK_STALE.check(
                     disk.isUp() || !extent(id).currentChunks().contains(disk.id()),
@@ -197,6 +203,16 @@ final class CheckedStore<S> {
                             + " was down, but its segment there is still current");
         }
         verifySegments(id);
+    }
+
+    /** Writes a whole extent, with what {@code fill} puts into an array of zeros. */
+    void overwrite(final long id, final Consumer<byte[]> fill) {
+        final Expected expected = expected(id);
+        expected.data = new byte[ClusterContract.sizeOf(expected.verified.kind())];
+        fill.accept(expected.data);
+        expected.unacknowledgedFrom = 0;
+        expected.unacknowledgedTo = expected.data.length;
+        write(id);
     }
 
     private void chooseWrite(final Expected expected) {
@@ -222,6 +238,11 @@ final class CheckedStore<S> {
             verifySegments(id);
             Rule.READ_LATEST.checkBytes(expected(id).data, found, () -> "Extent " + id);
         }
+    }
+
+    /** Reads an extent of which a current segment is known to be wrong. */
+    void readDamaged(final long id) {
+        Rule.READ_LATEST.checkBytes(expected(id).data, call(() -> contract.read(store(), id)), () -> "Extent " + id);
     }
 
     /** Checks new segments before a write or a repair can hide a mistake. */
@@ -266,14 +287,17 @@ final class CheckedStore<S> {
         return one.kind().equals(other.kind()) && one.segments().equals(other.segments());
     }
 
+    void cutPower() {
+        cluster.cutPower(store());
+        store = null;
+    }
+
     /** Cuts the power unless it is off, runs {@code beforeOpen}, opens the store and checks what has survived. */
     void powerCycle(final Runnable beforeOpen) {
         // After a cut in the middle of a call, the table in memory may be ahead of the one on disk.
         final List<Extent> saved =
                 cluster.drive.hasPower() ? List.copyOf(observed().table.extents()) : List.of();
-        cluster.cutPower(store());
-        store = null;
-
+        cutPower();
         beforeOpen.run();
         open(Rule.DURABLE_SAVE);
         final Map<Long, Extent> found =

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,7 @@ final class Cluster implements AutoCloseable {
     final List<Runnable> pollers = new CopyOnWriteArrayList<>();
     final List<ObservedDisks> keepers = new CopyOnWriteArrayList<>();
     final Deque<Throwable> errors = new ConcurrentLinkedDeque<>();
+    final Set<Integer> unlistedChunks = ConcurrentHashMap.newKeySet();
     final LocalServer server;
     final VirtualExecutor executor;
 
@@ -38,7 +41,10 @@ final class Cluster implements AutoCloseable {
 
     Cluster(final int expectedDisks, final long seed) {
         executor = new VirtualExecutor(seed, nowMs::get);
-        server = new LocalServer(expectedDisks, seed, keepers::add);
+        server = new LocalServer(expectedDisks, seed, observed -> {
+            observed.failListings(unlistedChunks);
+            keepers.add(observed);
+        });
     }
 
     TestDisk add(final Topology.Disk layout) {

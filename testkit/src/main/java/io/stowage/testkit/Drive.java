@@ -116,16 +116,47 @@ final class Drive implements AutoCloseable {
     private synchronized Map<Path, byte[]> cutPower() throws IOException {
         if (image == null) {
             changesUntilFault = -1;
-            final Map<Path, byte[]> survivors = new HashMap<>();
-            final Set<Path> names = new HashSet<>(files());
-            names.addAll(beforeRename.keySet());
-            for (final Path file : names) {
-                (beforeRename.containsKey(file) ? beforeRename.get(file) : flushedContent(file))
-                        .ifPresent(bytes -> survivors.put(file, bytes));
-            }
-            image = survivors;
+            image = durableFiles(directory);
         }
         return image;
+    }
+
+    private Map<Path, byte[]> durableFiles(final Path parent) throws IOException {
+        final Map<Path, byte[]> durable = new HashMap<>();
+        final Set<Path> names = new HashSet<>(files(parent));
+        beforeRename.keySet().stream().filter(name -> name.startsWith(parent)).forEach(names::add);
+        for (final Path file : names) {
+            (beforeRename.containsKey(file) ? beforeRename.get(file) : flushedContent(file))
+                    .ifPresent(bytes -> durable.put(parent.relativize(file), bytes));
+        }
+        return durable;
+    }
+
+    /** Returns the files that a power cut would leave in a directory, by their relative paths. */
+    synchronized Map<Path, byte[]> backUp(final Path subdirectory) {
+        try {
+            return durableFiles(DrivePath.key(subdirectory));
+        } catch (final IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Replaces the files of a directory that has not been used since the last power cut. */
+    synchronized void replace(final Path subdirectory, final Map<Path, byte[]> backup) {
+        final Path parent = DrivePath.key(subdirectory);
+        try {
+            // New files, so that a leaked descriptor or mapping cannot change them.
+            for (final Path file : files(parent)) {
+                Files.delete(file);
+            }
+            for (final Map.Entry<Path, byte[]> entry : backup.entrySet()) {
+                final Path file = parent.resolve(entry.getKey());
+                Files.createDirectories(Objects.requireNonNull(file.getParent()));
+                Files.write(file, entry.getValue());
+            }
+        } catch (final IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /** Cuts the power unless it is off, closes the process, and restores the files that were durable at the cut. */
@@ -147,16 +178,9 @@ final class Drive implements AutoCloseable {
         }
     }
 
-    private synchronized void restore(final Map<Path, byte[]> survivors) throws IOException {
+    private synchronized void restore(final Map<Path, byte[]> survivors) {
         closeChannels();
-        // New files, so that a leaked descriptor or mapping cannot change them.
-        for (final Path file : files()) {
-            Files.delete(file);
-        }
-        for (final Map.Entry<Path, byte[]> file : survivors.entrySet()) {
-            Files.createDirectories(Objects.requireNonNull(file.getKey().getParent()));
-            Files.write(file.getKey(), file.getValue());
-        }
+        replace(root, survivors);
         beforeWrite.clear();
         beforeRename.clear();
         untracked.clear();
@@ -310,8 +334,8 @@ final class Drive implements AutoCloseable {
         }
     }
 
-    private List<Path> files() throws IOException {
-        try (Stream<Path> paths = Files.walk(directory)) {
+    private static List<Path> files(final Path parent) throws IOException {
+        try (Stream<Path> paths = Files.walk(parent)) {
             return paths.filter(Files::isRegularFile).toList();
         }
     }

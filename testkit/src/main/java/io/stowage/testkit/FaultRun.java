@@ -74,6 +74,9 @@ final class FaultRun<S> {
                 store.write(store.create());
             }
             restartAfterDeletion();
+            final DataPathFaults dataPath = new DataPathFaults(this, stowage, store, random);
+            dataPath.refreshWithZeros();
+            dataPath.failWrite();
             final List<Incident> incidents = new ArrayList<>();
             for (final Fault fault : Fault.values()) {
                 Stream.of(Complication.values())
@@ -81,6 +84,7 @@ final class FaultRun<S> {
             }
             Collections.shuffle(incidents, random);
             incidents.forEach(this::run);
+            dataPath.rollBackDisks();
             restartAfterDeletion();
         } catch (final Rule.Violation violation) {
             throw violation.during(phase);
@@ -92,7 +96,7 @@ final class FaultRun<S> {
 
     /** Exposes a store that derives new IDs from the extents that still exist. */
     private void restartAfterDeletion() {
-        phase = "a power cut after a deletion";
+        begin("a power cut after a deletion");
         store.delete(store.create());
         powerCycle();
         stowage.await("the keeper is ready", store.observed().keeper::isReady);
@@ -100,8 +104,7 @@ final class FaultRun<S> {
     }
 
     private void run(final Incident incident) {
-        phase = incident.fault + (incident.complication == Complication.NONE ? "" : " with " + incident.complication);
-        deadlineMs = cluster.nowMs() + Cluster.TIMEOUT_MS;
+        begin(incident.fault + (incident.complication == Complication.NONE ? "" : " with " + incident.complication));
         inject(incident.fault);
         workUntil(() -> !store.observed().copying().isEmpty() || isSettled());
         final long complicationMs = cluster.nowMs() + random.nextInt(1_000);
@@ -109,8 +112,23 @@ final class FaultRun<S> {
         inject(incident.complication);
         workUntil(this::isSettled);
         cluster.drive.cancelFault();
-        store.repeatFailedWrites();
+        verifyAll();
+    }
+
+    void begin(final String name) {
+        phase = name;
+        deadlineMs = cluster.nowMs() + Cluster.TIMEOUT_MS;
+    }
+
+    void settle() {
         stowage.await("the store has settled", this::isSettled);
+    }
+
+    /** Waits for the repairs, and checks every byte. */
+    void verifyAll() {
+        settle();
+        store.repeatFailedWrites();
+        settle();
         store.ids().forEach(store::verifySegments);
         store.ids().forEach(store::read);
     }
@@ -223,7 +241,7 @@ final class FaultRun<S> {
     }
 
     /** Also runs while the store blocks in a call, so that the fault for which it waits ends. */
-    private void onTick() {
+    void onTick() {
         store.checkBackground();
         while (!timers.isEmpty() && timers.element().dueMs <= cluster.nowMs()) {
             timers.remove().action.run();
@@ -233,7 +251,7 @@ final class FaultRun<S> {
                 () -> "A call or repair has not ended after 30 virtual minutes" + cluster.diagnosis());
     }
 
-    private boolean isSettled() {
+    boolean isSettled() {
         final ExtentKeeper keeper = store.observed().keeper;
         if (!timers.isEmpty() || !keeper.isReady() || store.observed().isBusy()) {
             return false;
@@ -255,17 +273,17 @@ final class FaultRun<S> {
         return disk.isUp() && !drained.contains(disk.id());
     }
 
-    private List<Extent> allExtents() {
+    List<Extent> allExtents() {
         return store.observed().table.extents().stream()
                 .sorted(Comparator.comparingLong(Extent::id))
                 .toList();
     }
 
-    private void after(final long delayMs, final Runnable action) {
+    void after(final long delayMs, final Runnable action) {
         timers.add(new Timer(cluster.nowMs() + delayMs, action));
     }
 
-    private <T> T any(final List<T> items) {
+    <T> T any(final List<T> items) {
         return items.get(random.nextInt(items.size()));
     }
 }

@@ -11,6 +11,7 @@ import io.stowage.client.keeper.Segment;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /** Passes a keeper's calls on to the application's disks, and records which are running and how the copies ended. */
 class ObservedDisks implements Disks {
@@ -33,6 +35,7 @@ class ObservedDisks implements Disks {
     private final AtomicInteger running = new AtomicInteger();
     private final Set<Long> copying = new ConcurrentSkipListSet<>();
     private volatile Function<Result, CompletableFuture<?>> check = CompletableFuture::completedFuture;
+    private volatile Set<Integer> unlisted = Set.of();
 
     /** A copy or conversion that the application has completed, and whose result the keeper does not have yet. */
     record Result(Extent before, Extent after, List<Chunk> sources, List<Chunk> destinations, long generation) {
@@ -88,6 +91,17 @@ class ObservedDisks implements Disks {
         check = value;
     }
 
+    /** Fails the keeper's listings of a chunk while it is in this set. */
+    final void failListings(final Set<Integer> chunks) {
+        unlisted = chunks;
+    }
+
+    final <T> CompletableFuture<T> trackListing(final Chunk chunk, final Supplier<CompletableFuture<T>> call) {
+        return unlisted.contains(chunk.id())
+                ? CompletableFuture.failedFuture(new IOException("injected listing error"))
+                : track(call.get());
+    }
+
     final boolean isBusy() {
         return running.get() > 0;
     }
@@ -128,7 +142,7 @@ class ObservedDisks implements Disks {
 
     @Override
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
-        return track(disks.list(chunk));
+        return trackListing(chunk, () -> disks.list(chunk));
     }
 
     @Override
@@ -166,7 +180,7 @@ class ObservedDisks implements Disks {
 
         @Override
         public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
-            return track(tiered.list(chunk, tier));
+            return trackListing(chunk, () -> tiered.list(chunk, tier));
         }
 
         @Override

@@ -14,6 +14,10 @@ enum Rule {
     DELETION_RECORD("wasDeleted is true for deleted extents only, also after a restart"),
     UNIQUE_ID("an extent ID is never used again, not even after a deletion or a restart"),
     MARK_STALE("a segment that missed a write is marked stale before the write is acknowledged"),
+    WRITE_STORED("a write fails unless enough segments have stored it"),
+    CLOSE_WRITE("every ExtentWrite is closed, also if the write fails"),
+    CHECK_GENERATION("reads and writes reject a segment whose generation is below the table's"),
+    DISK_ROLLBACK("the outdated segments of a disk that was rolled back are found and rewritten"),
     DURABLE_DATA("every current segment has every acknowledged byte, also after a power cut"),
     READ_LATEST("a read returns the last acknowledged write"),
     WRITE_DURING_COPY("a write that is acknowledged during a copy is in the new segments"),
@@ -57,6 +61,18 @@ enum Rule {
         } catch (final Exception failure) {
             final Violation violation = broken("Cannot " + action + ": " + failure);
             violation.initCause(failure);
+            throw violation;
+        }
+    }
+
+    /** Runs checks in a situation where this rule is the cause of any violation. */
+    void explain(final String situation, final Runnable checks) {
+        try {
+            checks.run();
+        } catch (final Violation symptom) {
+            final String message = String.valueOf(symptom.getMessage());
+            final Violation violation = broken(situation + ". " + message.substring(message.indexOf('\n') + 1));
+            violation.initCause(symptom);
             throw violation;
         }
     }

@@ -23,6 +23,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -159,7 +160,7 @@ final class SampleDisks implements TieredDisks {
         return new BlockCopier() {
             @Override
             public CompletableFuture<?> create() {
-                return later(() -> store(0, 0, new byte[SIZE]));
+                return later(() -> store(0, 0, new byte[mistake == Mistake.ZEROS_NOT_COPIED ? 0 : SIZE]));
             }
 
             @Override
@@ -169,7 +170,10 @@ final class SampleDisks implements TieredDisks {
                     for (final Chunk source : sources) {
                         lowest = Math.min(lowest, generation(source.id(), from));
                     }
-                    store(0, (int) offset, read(sources, from, (int) offset, length));
+                    final byte[] block = read(sources, from, (int) offset, length);
+                    if (mistake != Mistake.ZEROS_NOT_COPIED || !Arrays.equals(block, new byte[length])) {
+                        store(0, (int) offset, block);
+                    }
                     return mistake == Mistake.SOURCE_GENERATION_IGNORED ? from.generation() : lowest;
                 });
             }

@@ -1,11 +1,15 @@
 package io.stowage.testkit;
 
+import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentWrite;
+import io.stowage.client.keeper.Segment;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
@@ -46,33 +50,46 @@ final class SampleStore implements AutoCloseable {
                 == null) {
             stowage.advance(Duration.ofMillis(1));
         }
-        try (ExtentWrite _ = write) {
+        try (ExtentWrite _ = mistake == Mistake.FAILED_WRITE_NOT_CLOSED ? null : write) {
             keeper.touch(id);
             final Extent next = extent(id).withGeneration(extent(id).generation() + 1);
             for (final int chunk : next.currentChunks()) {
                 try {
+                    if (mistake != Mistake.WRITE_IGNORES_GENERATION && isOutdated(id, chunk)) {
+                        throw new IOException("outdated segment");
+                    }
                     disks.write(chunk, next, offset, data, mistake != Mistake.WRITE_NOT_FLUSHED);
                 } catch (final IOException missed) {
-                    if (mistake != Mistake.MARK_STALE_MISSED && !keeper.markStale(id, chunk)) {
+                    if (mistake != Mistake.MARK_STALE_MISSED
+                            && !keeper.markStale(id, chunk)
+                            && mistake != Mistake.UNSTORED_WRITE_ACKNOWLEDGED) {
                         throw missed;
                     }
                 }
             }
             table.save(extent(id).withGeneration(next.generation()));
         }
+        write.close();
+    }
+
+    private boolean isOutdated(final long id, final int chunk) throws IOException {
+        return disks.generation(chunk, extent(id)) < extent(id).generation();
     }
 
     byte[] read(final long id) throws IOException {
         final Extent extent = extent(id);
-        return disks.read(
-                extent.segments().stream()
-                        .filter(each -> !each.isStale() || mistake == Mistake.STALE_SEGMENT_READ)
-                        .limit(extent.kind().needed())
-                        .map(each -> Objects.requireNonNull(keeper.chunk(each.chunk())))
-                        .toList(),
-                extent,
-                0,
-                SampleDisks.SIZE);
+        final List<Chunk> sources = new ArrayList<>();
+        for (final Segment segment : extent.segments()) {
+            if (segment.isStale()
+                    ? mistake == Mistake.STALE_SEGMENT_READ
+                    : mistake == Mistake.READ_IGNORES_GENERATION || !isOutdated(id, segment.chunk())) {
+                sources.add(Objects.requireNonNull(keeper.chunk(segment.chunk())));
+            }
+            if (sources.size() == extent.kind().needed()) {
+                return disks.read(sources, extent, 0, SampleDisks.SIZE);
+            }
+        }
+        throw new IOException("too few current segments");
     }
 
     @Override

@@ -64,7 +64,12 @@ class StoreContractTest extends StoreContract<SampleStore> {
         "GENERATION_TOO_HIGH,    COPY_GENERATION",
         "WRITE_LOST_DURING_COPY, WRITE_DURING_COPY",
         "WRITE_NOT_FLUSHED,      DURABLE_DATA",
-        "STALE_SEGMENT_READ,     READ_LATEST"
+        "STALE_SEGMENT_READ,     READ_LATEST",
+        "ZEROS_NOT_COPIED,       COPY_CONTENT",
+        "UNSTORED_WRITE_ACKNOWLEDGED, WRITE_STORED",
+        "FAILED_WRITE_NOT_CLOSED,     CLOSE_WRITE",
+        "READ_IGNORES_GENERATION,     CHECK_GENERATION",
+        "WRITE_IGNORES_GENERATION,    CHECK_GENERATION"
     })
     void shouldNameTheRuleAndTheSeed(final Mistake planted, final Rule rule) {
         mistake = planted;
