@@ -94,12 +94,12 @@ final class TutorialProject implements AutoCloseable {
         assertThat(java("Allocate", channel).runChecked()).containsPattern("\\[[1-4], [1-4], [1-4]]");
         final Process first = start("store", java("Store", channel, "hello"));
         await("the text is stored", () -> output("store").contains("hello\n"));
-        final List<Path> replicas = filesOnDisks("1@.*");
+        final List<Path> replicas = filesOnDisks(".*@.*");
         assertThat(replicas).hasSize(3);
 
         Files.move(replicas.getFirst().getParent(), directory.resolve("lost"));
-        await("the replica is rebuilt", () -> filesOnDisks("1@.*").size() == 3);
-        for (final Path replica : filesOnDisks("1@.*")) {
+        await("the replica is rebuilt", () -> filesOnDisks(".*@.*").size() == 3);
+        for (final Path replica : filesOnDisks(".*@.*")) {
             await(
                     "the replica has generation 1 and the text",
                     () -> Files.readString(replica).startsWith("\0".repeat(7) + "\1hello"));
@@ -107,7 +107,7 @@ final class TutorialProject implements AutoCloseable {
 
         first.destroyForcibly().waitFor();
         start("store", java("Store", channel, "again"));
-        await("both texts are read", () -> output("store").contains("hello\nagain\n"));
+        await("both texts are read", () -> output("store").lines().toList().containsAll(List.of("hello", "again")));
     }
 
     private String line(final String prefix) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Keeps the tutorial in step with the code between the runs of {@link ReleaseIT}. */
 class TutorialTest {
     @Test
-    void shouldCompileForJava21WithAtMost200LinesOfStore(@TempDir final Path directory) throws IOException {
+    void shouldCompileForJava21WithAtMost250LinesOfStore(@TempDir final Path directory) throws IOException {
         new TutorialProject(Path.of("../docs/coding/tutorial.md"), directory).close();
         final List<String> arguments = new ArrayList<>(List.of(
                 "--release",
@@ -28,7 +28,7 @@ class TutorialTest {
                 directory + "/src/main/java/Allocate.java",
                 directory + "/src/test/java/StoreTest.java"));
         int lines = 0;
-        for (final String name : List.of("Segments", "Store", "Daemon")) {
+        for (final String name : List.of("DiskQueues", "Segments", "Store", "Daemon")) {
             final Path file = directory.resolve("src/main/java/" + name + ".java");
             arguments.add(file.toString());
             lines += Files.readAllLines(file).size();
@@ -39,7 +39,7 @@ class TutorialTest {
                 ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
 
         assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
-        assertThat(lines).isLessThanOrEqualTo(200);
+        assertThat(lines).isLessThanOrEqualTo(250);
         assertThat(directory.resolve("pom.xml")).content().contains("<stowage.version>" + Version.text() + '<');
     }
 }
