@@ -635,11 +635,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(144));
+            dimensions.blockLength(static_cast<std::uint16_t>(148));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 144;
+            m_blockLength = 148;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -653,7 +653,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 144;
+            return 148;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -2501,6 +2501,74 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *unexplainedEmMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t unexplainedEmId() SBE_NOEXCEPT
+        {
+            return 90;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t unexplainedEmSinceVersion() SBE_NOEXCEPT
+        {
+            return 6;
+        }
+
+        SBE_NODISCARD bool unexplainedEmInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= unexplainedEmSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t unexplainedEmEncodingOffset() SBE_NOEXCEPT
+        {
+            return 144;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t unexplainedEmNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT32;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t unexplainedEmMinValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint32_t unexplainedEmMaxValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0xfffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t unexplainedEmEncodingLength() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD std::uint32_t unexplainedEm() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 6)
+            {
+                return UINT32_C(0xffffffff);
+            }
+
+            std::uint32_t val;
+            std::memcpy(&val, m_buffer + m_offset + 144, sizeof(std::uint32_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+        }
+
+        Rows &unexplainedEm(const std::uint32_t value) SBE_NOEXCEPT
+        {
+            std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+            std::memcpy(m_buffer + m_offset + 144, &val, sizeof(std::uint32_t));
+            return *this;
+        }
+
         template<typename CharT, typename Traits>
         friend std::basic_ostream<CharT, Traits> & operator << (
             std::basic_ostream<CharT, Traits> &builder, Rows &writer)
@@ -2616,6 +2684,10 @@ public:
             builder << ", ";
             builder << R"("loadKnown": )";
             builder << '"' << writer.loadKnown() << '"';
+
+            builder << ", ";
+            builder << R"("unexplainedEm": )";
+            builder << +writer.unexplainedEm();
 
             builder << '}';
 

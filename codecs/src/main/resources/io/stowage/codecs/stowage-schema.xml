@@ -1508,6 +1508,7 @@
       <field name="brick" id="31" type="uint32" sinceVersion="4" description="Domain id of its brick; 0: none"/>
       <field name="stopping" id="32" type="uint8" sinceVersion="4" description="The stop checks that include the chunk's node: bit n for check n. Check 0 belongs to the stop lock"/>
       <field name="loadKnown" id="33" type="BooleanType" sinceVersion="4" description="IOPS and bandwidth are current. If not, they are 0: the chunk is unresponsive or does not measure them"/>
+      <field name="unexplainedEm" id="90" type="uint32" presence="optional" sinceVersion="6" description="An extent manager whose table does not account for some of its segments on this chunk; 0: none"/>
     </group>
   </sbe:message>
 
@@ -1571,6 +1572,7 @@
       <field name="tableId" id="70" type="int64" presence="optional" sinceVersion="6" description="Lineage id of its recorded extent table; 0: none"/>
       <field name="tableVersion" id="71" type="int64" presence="optional" sinceVersion="6" description="Version of that table; 0: none"/>
       <field name="acceptedTable" id="72" type="int64" presence="optional" sinceVersion="6" description="Table version that an operator has accepted for its next start; 0: none"/>
+      <field name="listingDisks" id="73" type="BooleanType" presence="optional" sinceVersion="6" description="It is responsive and still listing the disks after its start"/>
     </group>
   </sbe:message>
 

@@ -4,14 +4,19 @@ import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.stowage.codecs.CheckTableEncoder;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.EndRepositionsEncoder;
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.ReportFindingsEncoder;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.TableCheck;
+import io.stowage.codecs.TableState;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
@@ -89,6 +94,36 @@ class AllocationFreeTest {
 
             // The second rebuild finds no free slot, which covers the waiting path.
             assertNoGarbage(fixture.engine, rebuild, rebuild, end, heartbeat);
+        }
+    }
+
+    @Test
+    void shouldRecordTablesAndFindingsWithoutGarbage() {
+        try (SafetyFixture fixture = new SafetyFixture()) {
+            final CheckTableEncoder change = fixture.local.begin(new CheckTableEncoder(), fixture.em(1, 1));
+            change.mode(TableCheck.CHANGE)
+                    .tableState(TableState.IDENTIFIED)
+                    .tableSender(1)
+                    .tableId(1)
+                    .tableVersion(1)
+                    .silentCount(0);
+            fixture.local.require(fixture.local.submit(change.encodedLength()));
+            final LoggedEngine.Entry changed = fixture.log.getLast();
+            final ReportFindingsEncoder report = fixture.local.begin(new ReportFindingsEncoder(), fixture.em(1, 1));
+            report.unexplainedTo(Integer.MAX_VALUE)
+                    .unexplainedCount(1)
+                    .next()
+                    .chunk(2)
+                    .segments(1);
+            report.findingsCount(1)
+                    .next()
+                    .kind(TroubleKind.TABLE_SUSPECT)
+                    .affected(1)
+                    .chunk(2);
+            report.examplesCount(1).next().kind(TroubleKind.TABLE_SUSPECT).extent(1);
+            fixture.local.require(fixture.local.submit(report.encodedLength()));
+
+            assertNoGarbage(fixture.engine, changed, fixture.log.getLast());
         }
     }
 

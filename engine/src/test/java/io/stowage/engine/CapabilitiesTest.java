@@ -14,6 +14,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.StatusQueryEncoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.RegistrationWriter;
@@ -88,7 +89,7 @@ class CapabilitiesTest {
     private static ResultCode connect(
             final EngineFixture engine, final Role role, final int em, final long capabilities, final int schema) {
         return engine.send(buffer -> {
-            final var encoder = new ConnectEmEncoder().wrapAndApplyHeader(buffer, 0, engine.headerEncoder);
+            final var encoder = Blank.message(new ConnectEmEncoder(), buffer, engine.headerEncoder);
             engine.header(encoder.header(), role, em, 1);
             engine.headerEncoder.version(schema);
             return encoder.capabilities(capabilities).encodedLength();

@@ -38,6 +38,8 @@ class PackagesTest {
                     "ExtentManagerTable",
                     List.of("extentmanager", "command", "chunk", "space", "cluster", "slots", "balance", "spread")),
             Map.entry("RevocationTable", List.of("cluster")),
+            Map.entry("AcceptanceTable", List.of("extentmanager")),
+            Map.entry("UnexplainedTable", List.of("extentmanager", "chunk")),
             Map.entry("SpreadTable", List.of("spread")),
             Map.entry("AuditTable", List.of("audit")),
             Map.entry("AuditClientTable", List.of("audit")),

@@ -11,9 +11,14 @@ import io.stowage.codecs.ReportSpreadEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SpreadQueryEncoder;
 import io.stowage.codecs.SpreadReplyDecoder;
+import io.stowage.codecs.TroublesQueryEncoder;
+import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.engine.state.FeatureLevel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * An engine fixture with three racks of two nodes, each with one chunk. Nodes and chunks have the IDs 1 to 6. One
@@ -111,5 +116,24 @@ final class SafetyFixture extends EngineFixture {
                 .zone(zone)
                 .rack(rack)
                 .encodedLength()));
+    }
+
+    /** Returns the listed faults, each as its kind, subject, expected and found values, and text. */
+    List<String> faults() {
+        query(_ -> local.begin(new TroublesQueryEncoder(), operator()).encodedLength());
+        final List<String> faults = new ArrayList<>();
+        local.reply(new TroublesReplyDecoder())
+                .rows()
+                .forEach(row -> faults.add("%s %d %d %d %s"
+                        .formatted(row.kind(), row.subject(), row.expected(), row.found(), row.text())
+                        .strip()));
+        return faults;
+    }
+
+    /** Replaces the state with its own snapshot, and closes all sessions, as a restart does. */
+    void restartFromSnapshot() {
+        final byte[] snapshot = SnapshotFormatTest.takeSnapshot(engine);
+        engine.load(new UnsafeBuffer(snapshot), 0, snapshot.length);
+        sessionClosed(0);
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.ConnectEmEncoder;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.FindPeersEncoder;
 import io.stowage.codecs.GroupSizeEncodingDecoder;
@@ -304,6 +305,14 @@ class SnapshotFormatTest {
             }
 
             @Override
+            ResultCode connectEm(final int em, final long incarnation) {
+                final int length =
+                        local.begin(new ConnectEmEncoder(), em(em, incarnation)).encodedLength();
+                return local.submit(
+                        asOfVersion(5, local.buffer(), length, ConnectEmEncoder.tableStateEncodingOffset()));
+            }
+
+            @Override
             ResultCode keepAlive(
                     final int chunk, final long incarnation, final long fence, final long total, final long thinUsed) {
                 final KeepAliveWriter alive = local.keepAlive(sender(Role.CHUNK, chunk, incarnation), fence);
@@ -314,7 +323,7 @@ class SnapshotFormatTest {
         };
     }
 
-    private static byte[] takeSnapshot(final Engine engine) {
+    static byte[] takeSnapshot(final Engine engine) {
         final ExpandableArrayBuffer target = new ExpandableArrayBuffer();
         final int[] length = {0};
         engine.snapshot((buffer, offset, count) -> {

@@ -2,6 +2,7 @@ package io.stowage.engine.audit;
 
 import io.stowage.codecs.AuditClientDecoder;
 import io.stowage.codecs.AuditOutcomeDecoder;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.CheckStopReplyDecoder;
 import io.stowage.codecs.DiskGoneDecoder;
@@ -68,8 +69,8 @@ public final class AuditRecorder implements ReplySink {
         };
     }
 
-    /** Returns whether a frame, which need not be valid, is an administrative change. */
-    public static boolean isChange(final DirectBuffer buffer, final int offset, final int length) {
+    /** Returns whether a frame, which need not be valid, is an administrative change at a feature level. */
+    public static boolean isChange(final DirectBuffer buffer, final int offset, final int length, final int level) {
         if (length < Frame.MIN_COMMAND_LENGTH) {
             return false;
         }
@@ -78,7 +79,15 @@ public final class AuditRecorder implements ReplySink {
                 && Frame.schemaId(buffer, offset) == MessageHeaderDecoder.SCHEMA_ID
                 && !(templateId == CheckStopDecoder.TEMPLATE_ID
                         && length > STOP_MODE_OFFSET
-                        && buffer.getByte(offset + STOP_MODE_OFFSET) == StopMode.CHECK.value());
+                        && buffer.getByte(offset + STOP_MODE_OFFSET) == StopMode.CHECK.value()
+                        && !(level >= FeatureLevel.TABLE_IDENTITY && overridesStopCheck(buffer, offset, length)));
+    }
+
+    private static boolean overridesStopCheck(final DirectBuffer buffer, final int offset, final int length) {
+        final int flag = Frame.COMMAND_HEADER_OFFSET + CheckStopDecoder.ignoreUnexplainedEncodingOffset();
+        return Frame.version(buffer, offset) >= CheckStopDecoder.ignoreUnexplainedSinceVersion()
+                && length > flag
+                && buffer.getByte(offset + flag) == BooleanType.TRUE.value();
     }
 
     public void listener(final Listener value) {
@@ -112,7 +121,7 @@ public final class AuditRecorder implements ReplySink {
         outcome.wrap(entry.buffer(), entry.messageOffset(), entry.blockLength(), entry.version());
         final int length = outcome.frame().count();
         embedded.wrap(entry.buffer(), outcome.limit(), length);
-        if (knows(outcome.sessionId()) && isChange(embedded, 0, length)) {
+        if (knows(outcome.sessionId()) && isChange(embedded, 0, length, tables.cluster.level())) {
             describe(entry, outcome.sessionId(), embedded, length);
             result = outcome.result() == ResultCode.OK ? ResultCode.NULL_VAL : outcome.result();
             reason = outcome.reason();
@@ -122,7 +131,7 @@ public final class AuditRecorder implements ReplySink {
 
     /** Begins a record if the command is audited. In that case it returns true, and {@link #finish} must follow the command. */
     public boolean begin(final CommandContext command) {
-        if (!isChange(command.buffer(), 0, command.length()) || !knows(command.sessionId())) {
+        if (!isChange(command.buffer(), 0, command.length(), tables.cluster.level()) || !knows(command.sessionId())) {
             return false;
         }
         describe(command, command.sessionId(), command.buffer(), command.length());

@@ -1,5 +1,7 @@
 package io.stowage.engine.audit;
 
+import io.stowage.codecs.AcceptTableDecoder;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CancelRemovalDecoder;
 import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.CompleteRemovalDecoder;
@@ -27,9 +29,11 @@ import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
+import io.stowage.codecs.wire.TableVersions;
 import io.stowage.engine.command.CommandShape;
 import io.stowage.engine.command.Frame;
 import io.stowage.engine.state.DomainTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.HostText;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.Tables;
@@ -79,6 +83,7 @@ final class CommandDetails {
                 new RemoveChunksDecoder(),
                 new SetMemberListDecoder(),
                 new CheckStopDecoder(),
+                new AcceptTableDecoder(),
                 new RevokeDecoder())) {
             decoders.put(decoder.sbeTemplateId(), decoder);
         }
@@ -145,6 +150,7 @@ final class CommandDetails {
                 final var command = (CompleteRemovalDecoder) decoder;
                 chunk(command.chunk());
                 constant("removeNode", command.removeNode());
+                override(command.ignoreUnexplained());
             }
             case IsolateDecoder.TEMPLATE_ID -> {
                 final var command = (IsolateDecoder) decoder;
@@ -200,6 +206,7 @@ final class CommandDetails {
                 name("subject", command, RevokeDecoder.subjectEncodingOffset());
                 constant("reinstate", command.reinstate());
             }
+            case AcceptTableDecoder.TEMPLATE_ID -> acceptTable((AcceptTableDecoder) decoder);
             default -> {}
         }
     }
@@ -246,6 +253,7 @@ final class CommandDetails {
 
     private void checkStop(final CheckStopDecoder command) {
         constant("mode", command.mode());
+        override(command.ignoreUnexplained());
         name("holder", command, CheckStopDecoder.holderEncodingOffset());
         out.field("owner")
                 .number(command.owner())
@@ -259,6 +267,23 @@ final class CommandDetails {
         final CheckStopDecoder.NodesDecoder nodes = command.nodes();
         while (nodes.hasNext() && !out.isFull()) {
             node(nodes.next().node());
+        }
+    }
+
+    private void acceptTable(final AcceptTableDecoder command) {
+        // Members of older versions record the refused command without its fields.
+        if (tables.cluster.level() >= FeatureLevel.TABLE_IDENTITY) {
+            out.field("em").number(command.em());
+            out.field("tableVersion")
+                    .number(TableVersions.changes(command.tableVersion()))
+                    .word("-")
+                    .hex(command.tableVersion(), 6);
+        }
+    }
+
+    private void override(final BooleanType ignoreUnexplained) {
+        if (ignoreUnexplained == BooleanType.TRUE && tables.cluster.level() >= FeatureLevel.TABLE_IDENTITY) {
+            constant("ignoreUnexplained", ignoreUnexplained);
         }
     }
 

@@ -13,6 +13,7 @@ import io.stowage.engine.balance.MoveAccounting;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.slots.Quotas;
 import io.stowage.engine.slots.Slots;
 import io.stowage.engine.space.Reports;
@@ -20,10 +21,12 @@ import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.UnexplainedTable;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.NodeCommands;
 import io.stowage.engine.topology.Topology;
@@ -38,6 +41,9 @@ public final class ChunkCommands {
     private final ChunkTable chunks;
     private final SafetyVersion safety;
     private final DiskTable disks;
+    private final ExtentManagerTable ems;
+    private final UnexplainedTable unexplained;
+    private final ExtentManagerLiveness liveness;
     private final ChunkStates states;
     private final SpaceAccounting accounting;
     private final CandidateIndex candidates;
@@ -72,6 +78,9 @@ public final class ChunkCommands {
         chunks = tables.chunks;
         safety = tables.safety;
         disks = tables.disks;
+        ems = tables.ems;
+        unexplained = tables.unexplained;
+        liveness = new ExtentManagerLiveness(tables);
         this.topology = topology;
         this.nodeCommands = nodeCommands;
         this.states = states;
@@ -164,6 +173,9 @@ public final class ChunkCommands {
             replies.send(command, ResultCode.CONFLICT, Reason.REPOSITIONS_LEFT, 0, chunks.slots(chunk));
             return;
         }
+        if (completeRemoval.ignoreUnexplained() != BooleanType.TRUE && !isKnownEmpty(command, chunk)) {
+            return;
+        }
         final int node = chunks.node(chunk);
         reports.chunkRemoved(chunks.id(chunk));
         remove(command, chunk);
@@ -172,6 +184,37 @@ public final class ChunkCommands {
             nodeCommands.remove(command, node);
         }
         replies.send(command, ResultCode.OK);
+    }
+
+    /** Sends a refusal and returns false if the chunk holds unexplained segments, or a running listing may find some. */
+    private boolean isKnownEmpty(final CommandContext command, final int chunk) {
+        final int owner = unexplained.firstEm(chunk);
+        if (owner != RowTable.NONE) {
+            replies.send(
+                    command,
+                    ResultCode.CONFLICT,
+                    Reason.UNEXPLAINED_SEGMENTS,
+                    Integer.toUnsignedLong(ems.id(owner)),
+                    chunks.id(chunk));
+            return false;
+        }
+        for (int em = 0; em < ems.highWater(); em++) {
+            if (liveness.isListingDisks(em, command.timestampMs())) {
+                if (command.version() < CompleteRemovalDecoder.ignoreUnexplainedSinceVersion()) {
+                    // Older commands wait only for reasons that they know.
+                    replies.send(command, ResultCode.CONFLICT, Reason.RESERVATIONS_LEFT, 0, 0);
+                } else {
+                    replies.send(
+                            command,
+                            ResultCode.CONFLICT,
+                            Reason.LISTING_DISKS,
+                            Integer.toUnsignedLong(ems.id(em)),
+                            chunks.id(chunk));
+                }
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Moves a chunk to another pool, or refuses if it has segments or reservations. */
@@ -209,6 +252,7 @@ public final class ChunkCommands {
         quotas.chunkRemoved(command, chunk);
         cluster.chunkRemoved(chunks.id(chunk));
         disks.clearRow(chunk);
+        unexplained.clearRow(chunk);
         chunks.remove(chunk);
     }
 

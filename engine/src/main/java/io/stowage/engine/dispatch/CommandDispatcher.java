@@ -1,10 +1,12 @@
 package io.stowage.engine.dispatch;
 
 import io.stowage.codecs.*;
+import io.stowage.codecs.AcceptTableDecoder;
 import io.stowage.codecs.AuditClientDecoder;
 import io.stowage.codecs.AuditOutcomeDecoder;
 import io.stowage.codecs.CancelRemovalDecoder;
 import io.stowage.codecs.CheckStopDecoder;
+import io.stowage.codecs.CheckTableDecoder;
 import io.stowage.codecs.ChunksHeardDecoder;
 import io.stowage.codecs.ClusterStartDecoder;
 import io.stowage.codecs.CompleteRemovalDecoder;
@@ -38,6 +40,7 @@ import io.stowage.codecs.RemoveExtentsDecoder;
 import io.stowage.codecs.RemoveNodeDecoder;
 import io.stowage.codecs.RemovePoolDecoder;
 import io.stowage.codecs.RenameNodeDecoder;
+import io.stowage.codecs.ReportFindingsDecoder;
 import io.stowage.codecs.ReportSpaceBeginDecoder;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
@@ -83,6 +86,8 @@ import io.stowage.engine.command.ExtentManagers;
 import io.stowage.engine.command.Frame;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.extentmanager.ExtentManagerCommands;
+import io.stowage.engine.extentmanager.FindingCommands;
+import io.stowage.engine.extentmanager.TableCommands;
 import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.Speculation;
@@ -145,6 +150,8 @@ public final class CommandDispatcher {
     private final LivenessWatch livenessWatch;
     private final DiskWatch diskWatch;
     private final ExtentManagerCommands extentManagerCommands;
+    private final TableCommands tableCommands;
+    private final FindingCommands findingCommands;
     private final AllocationCommands allocationCommands;
     private final RepositionCommands repositionCommands;
     private final FreeCommands freeCommands;
@@ -226,8 +233,19 @@ public final class CommandDispatcher {
         senders = new ExtentManagers(tables.cluster, tables.ems, replies);
         spreadCommands = new SpreadCommands(tables, senders, replies);
         stopCommands = new StopCommands(tables, isolationCommands, replies);
-        extentManagerCommands =
-                new ExtentManagerCommands(tables, senders, readiness, reports, slots, quotas, spreadCommands, replies);
+        tableCommands = new TableCommands(tables, senders, replies);
+        findingCommands = new FindingCommands(tables, senders, replies);
+        extentManagerCommands = new ExtentManagerCommands(
+                tables,
+                senders,
+                readiness,
+                reports,
+                slots,
+                quotas,
+                spreadCommands,
+                tableCommands,
+                findingCommands,
+                replies);
         placement = new Placement(tables, candidates);
         speculation = new Speculation(tables.cluster, candidates, placement);
         final FunnelCount funnel = new FunnelCount(tables.chunks, candidates, placement);
@@ -347,6 +365,7 @@ public final class CommandDispatcher {
                     clusterCommands.raiseChunkIds(command);
                     locations.revokeAllClaims(command);
                     readiness.onRestore(command);
+                    tableCommands.onRestore();
                     tables.safety.outdateAll();
                 }
             }
@@ -470,6 +489,9 @@ public final class CommandDispatcher {
             case ReportSpreadDecoder.TEMPLATE_ID -> spreadCommands.report(command);
             case CheckStopDecoder.TEMPLATE_ID -> stopCommands.checkStop(command);
             case RevokeDecoder.TEMPLATE_ID -> revoke.revoke(command);
+            case CheckTableDecoder.TEMPLATE_ID -> tableCommands.check(command);
+            case AcceptTableDecoder.TEMPLATE_ID -> tableCommands.accept(command);
+            case ReportFindingsDecoder.TEMPLATE_ID -> findingCommands.report(command);
             default -> onBalanceCommand(command, templateId);
         }
     }

@@ -25,6 +25,7 @@ import io.stowage.engine.spread.SpreadCommands;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ExtentManagerTable.Metadata;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SafetyVersion;
@@ -48,6 +49,8 @@ public final class ExtentManagerCommands {
     private final MoveShares shares;
     private final Modes modes;
     private final SpreadCommands spread;
+    private final TableCommands tableCommands;
+    private final FindingCommands findings;
     private final Troubles faults;
     private final SafetyVersion safety;
     private final Replies replies;
@@ -65,8 +68,12 @@ public final class ExtentManagerCommands {
             final Slots slots,
             final Quotas quotas,
             final SpreadCommands spread,
+            final TableCommands tableCommands,
+            final FindingCommands findings,
             final Replies replies) {
         this.spread = spread;
+        this.tableCommands = tableCommands;
+        this.findings = findings;
         cluster = tables.cluster;
         config = tables.config;
         ems = tables.ems;
@@ -103,20 +110,15 @@ public final class ExtentManagerCommands {
             replies.send(command, ResultCode.CAPABILITY_MISSING, Reason.MISSING_CAPABILITIES, 0, lacking);
             return;
         }
+        if (!mayConnect(command, em, incarnation) || (checksTables() && !tableCommands.admits(command, connect))) {
+            return;
+        }
         if (em == RowTable.NONE) {
-            if (ems.isFull()) {
-                replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, ems.capacity(), ems.count());
-                return;
-            }
             em = ems.create(id);
             readiness.onNew(em);
-        } else if (incarnation < ems.incarnation(em)) {
-            replies.send(command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, ems.incarnation(em), incarnation);
-            return;
-        } else if (senders.isSuperseded(command, em)) {
-            return;
         } else if (incarnation > ems.incarnation(em)) {
             reports.discard(em);
+            findings.onRestarted(em);
             spread.discard(em);
             if (cluster.level() >= FeatureLevel.V0_2) {
                 ems.orphanVersions(em);
@@ -128,7 +130,31 @@ public final class ExtentManagerCommands {
         }
         senders.markSeen(command, em);
         readiness.onConnect(command.timestampMs());
+        if (checksTables()) {
+            tableCommands.dropReplacedRecord(em);
+        }
         replyConnected(command, em);
+        if (checksTables()) {
+            // Last, because the reply carries the previous record.
+            tableCommands.onConnected(em);
+        }
+    }
+
+    /** Sends a refusal and returns false if a new extent manager does not fit, or a known one has been replaced. */
+    private boolean mayConnect(final CommandContext command, final int em, final long incarnation) {
+        if (em == RowTable.NONE && ems.isFull()) {
+            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, ems.capacity(), ems.count());
+            return false;
+        }
+        if (em != RowTable.NONE && incarnation < ems.incarnation(em)) {
+            replies.send(command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, ems.incarnation(em), incarnation);
+            return false;
+        }
+        return em == RowTable.NONE || !senders.isSuperseded(command, em);
+    }
+
+    private boolean checksTables() {
+        return cluster.level() >= FeatureLevel.TABLE_IDENTITY;
     }
 
     private void replyConnected(final CommandContext command, final int em) {
@@ -146,9 +172,9 @@ public final class ExtentManagerCommands {
                         cluster.level() >= FeatureLevel.V0_2
                                 ? cluster.enabledEmCapabilities()
                                 : cluster.enabledCapabilities())
-                .checksTables(BooleanType.FALSE)
-                .tableId(0)
-                .tableVersion(0)
+                .checksTables(checksTables() ? BooleanType.TRUE : BooleanType.FALSE)
+                .tableId(ems.metadata(em, Metadata.TABLE_ID))
+                .tableVersion(ems.metadata(em, Metadata.TABLE_VERSION))
                 .enabledChunkCapabilities(cluster.enabledCapabilities())
                 .reportWanted(isReportWanted(em))
                 .repositions(slots.held(em))
@@ -176,6 +202,9 @@ public final class ExtentManagerCommands {
         if (cluster.level() >= FeatureLevel.V0_4) {
             spread.onHeartbeat(em, heartbeat);
         }
+        if (checksTables()) {
+            findings.onHeartbeat(em, heartbeat);
+        }
         recordFault(command, em, TroubleKind.SEGMENTS_STALE, heartbeat.staleSegments(), heartbeat.staleChunk());
         recordFault(command, em, TroubleKind.SEGMENTS_GONE, heartbeat.goneSegments(), heartbeat.goneChunk());
         recordFault(command, em, TroubleKind.SEGMENTS_UNKNOWN, heartbeat.unknownSegments(), heartbeat.unknownChunk());
@@ -194,7 +223,7 @@ public final class ExtentManagerCommands {
                 .drain(modes.drain())
                 .elevate(modes.elevate())
                 .plan(shares.plan())
-                .checksTables(BooleanType.FALSE)
+                .checksTables(checksTables() ? BooleanType.TRUE : BooleanType.FALSE)
                 .modesVersion(modes.version())
                 .safetyVersion(safety.current())
                 .enabledChunkCapabilities(cluster.enabledCapabilities())
@@ -292,6 +321,8 @@ public final class ExtentManagerCommands {
         slots.releaseAll(command, em);
         quotas.removeAll(em);
         readiness.clearOwedReport(em);
+        findings.onRemoved(em);
+        tableCommands.clearAcceptanceAndRefusal(ems.id(em));
         ems.remove(em);
         replies.send(command, ResultCode.OK);
     }

@@ -19,6 +19,7 @@ import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
+import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SafetyVersion;
@@ -26,6 +27,7 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
+import io.stowage.engine.state.UnexplainedTable;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
@@ -35,6 +37,8 @@ final class ChunkQueries {
     private final NodeTable nodes;
     private final DomainTable domains;
     private final StopNodeTable stopNodes;
+    private final UnexplainedTable unexplained;
+    private final ExtentManagerTable ems;
     private final SafetyVersion safety;
     private final PoolTable pools;
     private final ChunkTable chunks;
@@ -53,6 +57,8 @@ final class ChunkQueries {
         nodes = tables.nodes;
         domains = tables.domains;
         stopNodes = tables.stopNodes;
+        unexplained = tables.unexplained;
+        ems = tables.ems;
         safety = tables.safety;
         pools = tables.pools;
         chunks = tables.chunks;
@@ -111,6 +117,8 @@ final class ChunkQueries {
                 .isolation(ChunkStates.isolationOf(chunks.isolation(chunk)))
                 .slots(chunks.slots(chunk))
                 .running(chunks.runningCommands(chunk));
+        final int em = unexplained.firstEm(chunk);
+        row.unexplainedEm(em == RowTable.NONE ? 0 : ems.id(em));
     }
 
     /**

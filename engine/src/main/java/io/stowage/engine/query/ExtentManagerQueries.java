@@ -13,10 +13,12 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.spread.SpreadReports;
+import io.stowage.engine.state.AcceptanceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ExtentManagerTable.Metadata;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
 import io.stowage.engine.state.ExtentWidthTable;
@@ -40,6 +42,7 @@ final class ExtentManagerQueries {
     private final ExtentManagerTable ems;
     private final RepositionTable repositions;
     private final QuotaTable quotas;
+    private final AcceptanceTable acceptances;
     private final ClusterTable cluster;
     private final ChunkTable chunks;
     private final ConfigTable config;
@@ -60,6 +63,7 @@ final class ExtentManagerQueries {
         ems = tables.ems;
         repositions = tables.repositions;
         quotas = tables.quotas;
+        acceptances = tables.acceptances;
         cluster = tables.cluster;
         chunks = tables.chunks;
         config = tables.config;
@@ -121,6 +125,13 @@ final class ExtentManagerQueries {
                         .prefetchedBytes(spaceRows.prefetchedBytesOf(em))
                         .prefetchedSegments(spaceRows.prefetchedSegmentsOf(em))
                         .spreadReportAgeMs(spreadReports.ageMs(em, query.timestampMs()));
+                rows.tableId(ems.metadata(em, Metadata.TABLE_ID))
+                        .tableVersion(ems.metadata(em, Metadata.TABLE_VERSION))
+                        .acceptedTable(acceptances.version(ems.id(em)))
+                        .listingDisks(
+                                liveness.isListingDisks(em, query.timestampMs())
+                                        ? BooleanType.TRUE
+                                        : BooleanType.FALSE);
                 left--;
             }
         }

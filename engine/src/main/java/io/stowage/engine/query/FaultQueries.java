@@ -9,6 +9,7 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ExampleExtents;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.RestoreWait;
@@ -26,8 +27,15 @@ final class FaultQueries {
      */
     private static final long RETRY_MS = 30_000;
 
+    /** A refused table is listed until an accepted process with the same ID has kept running for this long. */
+    private static final long REFUSED_WHILE_RUNNING_MS = 300_000;
+
+    /** How long the refused table of an unregistered extent manager is listed. Its ID may have been a mistake. */
+    private static final long REFUSED_UNREGISTERED_MS = 3_600_000;
+
     private final Replies replies;
     private final Troubles faults;
+    private final ExampleExtents examples;
     private final ClusterTable cluster;
     private final NodeTable nodes;
     private final ChunkTable chunks;
@@ -39,6 +47,7 @@ final class FaultQueries {
 
     FaultQueries(final Tables tables, final Replies replies) {
         faults = tables.faults;
+        examples = tables.examples;
         cluster = tables.cluster;
         nodes = tables.nodes;
         chunks = tables.chunks;
@@ -67,6 +76,9 @@ final class FaultQueries {
         for (int i = 0; i < faults.count(); i++) {
             final Trouble fault = faults.get(i);
             if (isActive(fault, query.timestampMs())) {
+                if (ExampleExtents.supports(fault.kind)) {
+                    examples.describe(ems.findById(fault.subject), fault);
+                }
                 put(fault, rows);
             }
         }
@@ -129,13 +141,17 @@ final class FaultQueries {
             return true;
         }
         if (fault.kind == TroubleKind.REPORT_REFUSED
-                || fault.kind == TroubleKind.SEGMENTS_STALE
-                || fault.kind == TroubleKind.SEGMENTS_GONE
-                || fault.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || ExampleExtents.supports(fault.kind)
                 || fault.kind == TroubleKind.CALLS_FAILING
                 || fault.kind == TroubleKind.POLICY_NOT_APPLIED
                 || fault.kind == TroubleKind.COPIES_FAILING) {
             return ems.findById(fault.subject) != RowTable.NONE;
+        }
+        if (fault.kind == TroubleKind.TABLE_REFUSED) {
+            final int em = ems.findById(fault.subject);
+            return em == RowTable.NONE
+                    ? nowMs - fault.toldAtMs < REFUSED_UNREGISTERED_MS
+                    : ems.lastSeenMs(em) - fault.toldAtMs < REFUSED_WHILE_RUNNING_MS;
         }
         final boolean isRecent = Math.abs(nowMs - fault.toldAtMs) <= RETRY_MS;
         if (fault.kind == TroubleKind.DATA_LOST) {

@@ -3,6 +3,7 @@ package io.stowage.engine.slots;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.ExtentManagerTable.Metadata;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
@@ -50,6 +51,11 @@ public final class ExtentManagerLiveness {
             return 0;
         }
         return expires() ? Math.max(1, leftMs(em, nowMs)) : NEVER;
+    }
+
+    /** Returns whether the extent manager is responsive, and still listing the disks after its start. */
+    public boolean isListingDisks(final int em, final long nowMs) {
+        return ems.metadata(em, Metadata.IS_LISTING) != 0 && unresponsiveMs(em, nowMs) == 0;
     }
 
     boolean holdsSlots(final int em) {

@@ -86,6 +86,9 @@ public final class RepositionItem extends ReservationItem {
      */
     private boolean readsOwnShard;
 
+    /** Whether a move must read its own chunk, which is the first source. The others are listed only as fallbacks. */
+    private boolean readsOriginal;
+
     private int destination;
     private long number;
     private boolean takesSlots;
@@ -208,6 +211,9 @@ public final class RepositionItem extends ReservationItem {
             }
         }
         readsOwnShard = isMove && data > 0 && sourceCount > 0 && cluster.level() >= FeatureLevel.V0_2;
+        readsOriginal = sourceCount > 0
+                && item.readsOriginal() == BooleanType.TRUE
+                && cluster.level() >= FeatureLevel.TABLE_IDENTITY;
         decodeSources(item.sources());
         if (sourceCount > sourcesLeft) {
             refuse(ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, sourcesLeft, sourceCount);
@@ -364,16 +370,21 @@ public final class RepositionItem extends ReservationItem {
         return slots.isFree(chunk, urgency);
     }
 
+    /** Returns how many of the sources, from the first on, may be chosen for reading. */
+    private int eligibleCount() {
+        return readsOriginal ? 1 : sourceCount;
+    }
+
     private boolean hasFreeSources() {
         int free = 0;
-        for (int i = 0; i < sourceCount; i++) {
+        for (int i = 0; i < eligibleCount(); i++) {
             free += isFree(sources[i]) ? 1 : 0;
         }
         return free >= readCount;
     }
 
     private void awaitSources(final int em) {
-        for (int i = 0; i < sourceCount; i++) {
+        for (int i = 0; i < eligibleCount(); i++) {
             if (!isFree(sources[i])) {
                 slots.await(sources[i], em, urgency);
             }
@@ -381,7 +392,7 @@ public final class RepositionItem extends ReservationItem {
     }
 
     private void awaitDestination(final int em) {
-        for (int i = 0; i < sourceCount; i++) {
+        for (int i = 0; i < eligibleCount(); i++) {
             slots.await(sources[i], em, urgency);
         }
         for (int i = 0; i < placement.busyCount(); i++) {
@@ -448,7 +459,7 @@ public final class RepositionItem extends ReservationItem {
 
     private boolean isAnyReachable() {
         boolean isAny = request.excludedCount() == PlacementRequest.MAX_EXCLUDED;
-        for (int i = 0; i < sourceCount && !isAny; i++) {
+        for (int i = 0; i < eligibleCount() && !isAny; i++) {
             isAny = isReachable(sources[i]);
         }
         return isAny;
@@ -497,7 +508,7 @@ public final class RepositionItem extends ReservationItem {
     private void rank() {
         for (int i = 0; i < sourceCount; i++) {
             final int chunk = sources[i];
-            final int rank = rankOf(chunk);
+            final int rank = readsOriginal && chunk == replace ? Integer.MIN_VALUE : rankOf(chunk);
             int at = i;
             while (at > 0 && ranks[at - 1] > rank) {
                 sources[at] = sources[at - 1];

@@ -26,6 +26,8 @@ import io.stowage.engine.table.TableMemory;
  *  512 the {@link Mover} fields, 8 bytes each
  *  from level 4 on:
  *  576 the {@link Safety} fields, 8 bytes each; then the {@link Answer} fields of each stop check, 8 bytes each
+ *  from level 6 on:
+ *  896 the {@link Metadata} fields, 8 bytes each
  * </pre>
  */
 public final class ExtentManagerTable extends RowTable {
@@ -60,8 +62,9 @@ public final class ExtentManagerTable extends RowTable {
     private static final int SAFETY = MOVER + Mover.values().length * Long.BYTES;
     private static final int ANSWERS = SAFETY + Safety.values().length * Long.BYTES;
     private static final int ANSWER_STRIDE = Answer.values().length * Long.BYTES;
+    private static final int METADATA = ANSWERS + StopCheckTable.CHECKS * ANSWER_STRIDE;
     private static final int[] ROW_LENGTHS = {
-        FIRST_REPOSITION, ALIVE_AT, SAFETY, ANSWERS + StopCheckTable.CHECKS * ANSWER_STRIDE
+        FIRST_REPOSITION, ALIVE_AT, SAFETY, METADATA, METADATA, METADATA + Metadata.values().length * Long.BYTES
     };
 
     private final LongIndex byId;
@@ -300,6 +303,29 @@ public final class ExtentManagerTable extends RowTable {
 
     public void answer(final int row, final int check, final Answer field, final long value) {
         buffer.putLong(offset(row) + ANSWERS + check * ANSWER_STRIDE + field.ordinal() * Long.BYTES, value);
+    }
+
+    /** The fields that track an extent manager's table and its comparison with the disks, from feature level 6 on. */
+    public enum Metadata {
+        TABLE_ID,
+        /** The recorded table's version, or 0 if none is recorded. */
+        TABLE_VERSION,
+        /** Whether the record comes from a backup, so that the table may have been replaced since. */
+        IS_RESTORED,
+        /** Whether this incarnation is still listing the disks after its start. */
+        IS_LISTING,
+        /** Whether this incarnation reports unexplained segments for each chunk. */
+        REPORTS_CHUNKS,
+        /** The ID of the chunk that has unexplained segments only according to a heartbeat, or 0. */
+        HEARTBEAT_CHUNK
+    }
+
+    public long metadata(final int row, final Metadata field) {
+        return buffer.getLong(offset(row) + METADATA + field.ordinal() * Long.BYTES);
+    }
+
+    public void metadata(final int row, final Metadata field, final long value) {
+        buffer.putLong(offset(row) + METADATA + field.ordinal() * Long.BYTES, value);
     }
 
     /** Returns whether the extent manager has segments or reservations, or may have some that are not reported yet. */

@@ -100,7 +100,15 @@ public final class FeatureLevel {
      */
     public static final int V0_5 = 5;
 
-    /** Version 0.6. */
+    /**
+     * Version 0.6.
+     *
+     * <ul>
+     *   <li>Each extent manager's table is recorded, and an outdated, foreign or empty one is refused.
+     *   <li>Unexplained segments block the removal of their chunk, and stop checks that cover it.
+     *   <li>On request, a moved replica is read from its own chunk.
+     * </ul>
+     */
     public static final int TABLE_IDENTITY = 6;
 
     /** The highest level that this build supports. */

@@ -60,6 +60,9 @@ public final class Tables implements AutoCloseable {
     public final SpreadTable spread;
     public final StopCheckTable stopChecks;
     public final StopNodeTable stopNodes;
+    public final AcceptanceTable acceptances;
+    public final UnexplainedTable unexplained;
+    public final ExampleExtents examples;
     public final SafetyVersion safety;
     public final ProbeRings rings;
     public final OpenReportTable openReports;
@@ -100,6 +103,9 @@ public final class Tables implements AutoCloseable {
         spread = new SpreadTable(memory, extentWidths.capacity());
         stopChecks = new StopCheckTable(memory);
         stopNodes = new StopNodeTable(memory, limit.nodes());
+        acceptances = new AcceptanceTable(memory);
+        unexplained = new UnexplainedTable(memory, limit.chunks());
+        examples = new ExampleExtents(limit.extentManagers());
         safety = new SafetyVersion(cluster, steering, stopChecks, ems);
         rings = new ProbeRings(cluster, nodes);
         openReports = new OpenReportTable(memory, limit.extentManagers());
@@ -128,7 +134,9 @@ public final class Tables implements AutoCloseable {
                                 spread,
                                 stopChecks,
                                 stopNodes,
-                                revocations))
+                                revocations,
+                                acceptances,
+                                unexplained))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(

@@ -144,6 +144,8 @@ public final class Troubles {
     private static boolean isMinor(final Trouble fault) {
         return fault.kind == TroubleKind.SEGMENTS_STALE
                 || fault.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || fault.kind == TroubleKind.DISKS_UNLISTED
+                || fault.kind == TroubleKind.REFRESH_UNPROTECTED
                 || fault.kind == TroubleKind.POLICY_NOT_APPLIED
                 || fault.kind == TroubleKind.CAPACITY_UNLICENSED;
     }

@@ -15,7 +15,9 @@ import io.stowage.codecs.StopMode;
 import io.stowage.engine.chunk.IsolationCommands;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.SafetyVersion;
@@ -46,6 +48,7 @@ public final class StopCommands {
     private static final long MAX_CHECK_MS = 60_000;
     private static final long GRACE_MS = 5_000;
 
+    private final ClusterTable cluster;
     private final NodeTable nodes;
     private final DomainTable domains;
     private final StopCheckTable checks;
@@ -63,6 +66,7 @@ public final class StopCommands {
     private final CheckStopReplyEncoder reply = new CheckStopReplyEncoder();
 
     public StopCommands(final Tables tables, final IsolationCommands isolation, final Replies replies) {
+        cluster = tables.cluster;
         nodes = tables.nodes;
         domains = tables.domains;
         checks = tables.stopChecks;
@@ -84,7 +88,8 @@ public final class StopCommands {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_ENUM, 0, request.modeRaw());
         } else if (owner == 0) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, 1, 0);
-        } else if ((locks || own == LOCK) && command.header().role() != Role.OPERATOR) {
+        } else if ((locks || own == LOCK || ignoresUnexplained())
+                && command.header().role() != Role.OPERATOR) {
             replies.send(command, ResultCode.NOT_AUTHORISED, Reason.NONE, 0, CheckStopDecoder.TEMPLATE_ID);
         } else if (mode == StopMode.RELEASE) {
             if (own != RowTable.NONE) {
@@ -105,6 +110,10 @@ public final class StopCommands {
             startOrRenew(command, check, mode == StopMode.HOLD);
             answer(command, check);
         }
+    }
+
+    private boolean ignoresUnexplained() {
+        return cluster.level() >= FeatureLevel.TABLE_IDENTITY && request.ignoreUnexplained() == BooleanType.TRUE;
     }
 
     private void refuseAsLocked(final CommandContext command) {
@@ -189,7 +198,7 @@ public final class StopCommands {
     }
 
     private void answer(final CommandContext command, final int check) {
-        final StopAnswer answer = verdict.evaluate(check, command.timestampMs());
+        final StopAnswer answer = verdict.evaluate(check, ignoresUnexplained(), command.timestampMs());
         if (isUnconfirmed(check) && answer == StopAnswer.YES) {
             checks.set(check, Field.IS_CONFIRMED, 1);
         } else if (isUnconfirmed(check) && answer != StopAnswer.PENDING) {

@@ -3,13 +3,17 @@ package io.stowage.engine.stop;
 import io.stowage.codecs.CheckStopReplyEncoder;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopBasis;
+import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.spread.SpreadReports;
+import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Answer;
 import io.stowage.engine.state.ExtentManagerTable.Safety;
 import io.stowage.engine.state.StopCheckTable;
 import io.stowage.engine.state.StopCheckTable.Field;
+import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.UnexplainedTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,10 @@ final class StopVerdict {
     private final StopCheckTable checks;
     private final SpreadReports reports;
     private final StopInference inference;
+    private final ChunkTable chunks;
+    private final StopNodeTable sets;
+    private final UnexplainedTable unexplained;
+    private final ExtentManagerLiveness liveness;
 
     /** The evidence for each extent manager row, or null if it has no data on the nodes. */
     private final @Nullable StopBasis[] bases;
@@ -33,23 +41,28 @@ final class StopVerdict {
     StopVerdict(final Tables tables) {
         ems = tables.ems;
         checks = tables.stopChecks;
+        chunks = tables.chunks;
+        sets = tables.stopNodes;
+        unexplained = tables.unexplained;
+        liveness = new ExtentManagerLiveness(tables);
         reports = new SpreadReports(tables);
         inference = new StopInference(tables);
         bases = new StopBasis[ems.capacity()];
     }
 
-    StopAnswer evaluate(final int check, final long nowMs) {
+    StopAnswer evaluate(final int check, final boolean ignoresUnexplained, final long nowMs) {
         boolean isAwaited = false;
         boolean isUnknown = false;
         boolean isRefuted = false;
         affectedCount = 0;
         for (int em = 0; em < ems.highWater(); em++) {
-            final StopBasis basis = ems.isUsed(em) ? basisOf(em, check, nowMs) : null;
+            final StopBasis ofTable = ems.isUsed(em) ? basisOf(em, check, nowMs) : null;
+            final StopBasis basis = ignoresUnexplained ? ofTable : withUnexplained(ofTable, em, check, nowMs);
             bases[em] = basis;
             if (basis == StopBasis.COUNTED) {
                 isRefuted |= ems.answer(em, check, Answer.UNREADABLE) > 0;
                 isAwaited |= ems.answer(em, check, Answer.UNVERIFIED) > 0;
-            } else if (basis == StopBasis.AWAITED) {
+            } else if (basis == StopBasis.AWAITED || basis == StopBasis.LISTING_DISKS) {
                 isAwaited = true;
             } else {
                 isUnknown |= basis != null && basis != StopBasis.INFERRED;
@@ -62,6 +75,26 @@ final class StopVerdict {
             return StopAnswer.PENDING;
         }
         return isAwaited || isUnknown ? StopAnswer.NOT_KNOWN : StopAnswer.YES;
+    }
+
+    /** Overrides the evidence from an extent manager's table if the disks may hold more, unless it already proves NO. */
+    private @Nullable StopBasis withUnexplained(
+            final @Nullable StopBasis ofTable, final int em, final int check, final long nowMs) {
+        if (ofTable == StopBasis.COUNTED && ems.answer(em, check, Answer.UNREADABLE) > 0) {
+            return ofTable;
+        } else if (liveness.isListingDisks(em, nowMs)) {
+            return StopBasis.LISTING_DISKS;
+        }
+        return unexplainedChunkId(em, check) == 0 ? ofTable : StopBasis.UNEXPLAINED_SEGMENTS;
+    }
+
+    private int unexplainedChunkId(final int em, final int check) {
+        for (int chunk = 0; chunk < unexplained.highWater(); chunk++) {
+            if (unexplained.isMarked(chunk, em) && sets.isIn(chunks.node(chunk), check)) {
+                return chunks.id(chunk);
+            }
+        }
+        return 0;
     }
 
     private @Nullable StopBasis basisOf(final int em, final int check, final long nowMs) {
@@ -94,7 +127,8 @@ final class StopVerdict {
                         .unreadable(isCounted ? ems.answer(em, check, Answer.UNREADABLE) : 0)
                         .unverified(isCounted ? ems.answer(em, check, Answer.UNVERIFIED) : 0)
                         .lastCopy(isCounted ? ems.answer(em, check, Answer.LAST_COPY) : 0)
-                        .basis(basis);
+                        .basis(basis)
+                        .unexplainedChunk(basis == StopBasis.UNEXPLAINED_SEGMENTS ? unexplainedChunkId(em, check) : 0);
             }
         }
     }

@@ -54,10 +54,10 @@ class PermissionsTest {
             Role.SERVICE_MANAGER, "registerNode maintenance setLicence setMemberList checkStop",
             Role.EXTENT_MANAGER,
                     "connectEm emHeartbeat reserveForAllocation freeForAllocation reserveForReposition freeForReposition reportSpaceBegin"
-                            + " reportSpaceRows reportSpaceEnd spaceDelta updateProvision removeExtents endRepositions reportSpread checkStop",
+                            + " reportSpaceRows reportSpaceEnd spaceDelta updateProvision removeExtents endRepositions reportSpread checkTable reportFindings checkStop",
             Role.OPERATOR,
                     "moveNode removeNode renameNode removeChunk removeChunks cancelRemoval completeRemoval isolate createPool removePool moveChunk"
-                            + " removeEm pauseRebalance rebalanceWindow declareLost holdCapability setConfig leaveOutOfBalance revoke");
+                            + " removeEm pauseRebalance rebalanceWindow declareLost holdCapability setConfig leaveOutOfBalance revoke acceptTable");
 
     /** What the agent of 10.0.1.1 must not do to node 10.0.1.2 and its chunk 902. */
     private static final String FOR_ANOTHER_NODE = """

@@ -28,7 +28,7 @@ public final class AuditFrames {
     public static boolean isAudited(
             final Engine engine, final Role role, final DirectBuffer request, final int offset, final int length) {
         return ClientOrigin.isAudited(role)
-                && AuditRecorder.isChange(request, offset, length)
+                && AuditRecorder.isChange(request, offset, length, engine.level())
                 && engine.level() >= FeatureLevel.V0_5;
     }
 
