@@ -4,6 +4,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.space.FreeRequest;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.codecs.AcceptTableEncoder;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CancelRemovalEncoder;
 import io.stowage.codecs.ChunksQueryEncoder;
@@ -345,7 +346,22 @@ abstract sealed class OperatorCommands permits OperatorClient {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long completeRemoval(final int chunk, final boolean removeNode) {
-        return send(begin(new CompleteRemovalEncoder()).chunk(chunk).removeNode(bool(removeNode)));
+        return completeRemoval(chunk, removeNode, false);
+    }
+
+    /**
+     * Removes a chunk that has been drained, optionally giving up segments that no extent table accounts for.
+     *
+     * @param chunk the chunk id.
+     * @param removeNode whether to remove the node too if this was its last chunk.
+     * @param ignoreUnexplained whether to remove it even if it holds such segments, or has not been listed yet.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long completeRemoval(final int chunk, final boolean removeNode, final boolean ignoreUnexplained) {
+        return send(begin(new CompleteRemovalEncoder())
+                .chunk(chunk)
+                .removeNode(bool(removeNode))
+                .ignoreUnexplained(bool(ignoreUnexplained)));
     }
 
     /**
@@ -398,6 +414,18 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long removeEm(final int em) {
         return send(begin(new RemoveEmEncoder()).em(em));
+    }
+
+    /**
+     * Lets an extent manager start once with a table that the server would refuse. Extents that were created or moved
+     * since that table was current may be lost. Needs feature level 6.
+     *
+     * @param em the extent manager's id; it need not be registered.
+     * @param version the table's version, as in the {@code TABLE_REFUSED} fault; 0 withdraws an acceptance.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long acceptTable(final int em, final long version) {
+        return send(begin(new AcceptTableEncoder()).em(em).tableVersion(version));
     }
 
     /**

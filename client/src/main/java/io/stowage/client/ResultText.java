@@ -339,7 +339,7 @@ public final class ResultText {
             case UNEXPLAINED_SEGMENTS ->
                 "chunk " + found + " holds segments that the table of extent manager " + expected
                         + " does not account for; start it with its newest table, delete the segments if they are obsolete,"
-                        + " or give them up with --ignore-unexplained";
+                        + " or disregard them with --ignore-unexplained";
             case LISTING_DISKS ->
                 "extent manager " + expected
                         + " has just started and is still listing the disks; try again in a few seconds";

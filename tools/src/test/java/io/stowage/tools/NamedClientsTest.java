@@ -248,11 +248,7 @@ class NamedClientsTest {
     @Test
     @Tag("long")
     void shouldKeepRevocationsAcrossFailoverAndMemberReplacement() {
-        final String list = IntStream.range(0, 3)
-                .mapToObj(id -> id + "=localhost:" + (firstPort + id * PORTS_PER_MEMBER + 1))
-                .collect(Collectors.joining(","));
-        offline("init --tls --members " + list).text();
-        listeners = Settings.ofFile(client("operator").resolve(Settings.FILE)).string(Key.CLIENT_CONNECT);
+        final String list = initCluster();
         final List<ClusterMember> members =
                 IntStream.range(0, 3).mapToObj(this::launchMember).toList();
         issuePeople();
@@ -296,6 +292,42 @@ class NamedClientsTest {
         final ClusterMember replaced = launchMember(leader.memberId());
         final ClientIdentity bob = ClientIdentity.ofCertificate(files("bob").chain());
         KeeperFleet.await(() -> replaced.context().sessions().access().refusalOf(bob) != null);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldRefuseAnOldTableOfANamedManagerOnAServer() {
+        runTableDrill(aeron(initServer()));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldRefuseAnOldTableOfANamedManagerOnThreeMembers() {
+        final String list = initCluster();
+        IntStream.range(0, 3).forEach(this::launchMember);
+        final OwnDriver driver = keep(OwnDriver.launch(context -> context.errorHandler(ignored -> {})));
+        runTableDrill(new SessionContext().channel("cluster:" + list).aeronDirectoryName(driver.aeronDirectoryName()));
+    }
+
+    private void runTableDrill(final SessionContext aeron) {
+        issuePeople();
+        offline("client issue store --role extent-manager --em " + ExtentTableDrill.EM)
+                .text();
+        KeeperFleet.await(() -> as("ada", "em accept-table 1 none").status() == 0);
+        keep(new BackgroundCommand(
+                arguments(client("agent"), "agent --chunks 2 --data-ip 127.0.0.1 --first-port " + (firstPort + 7))));
+        KeeperFleet.await(() -> as("ada", "chunk list").out().split("HEALTHY", -1).length == 3);
+
+        final ExtentTableDrill drill =
+                new ExtentTableDrill(command -> as("ada", command), openManager(certified("store")));
+        drill.refuse(openManager(certified("store")));
+        drill.refuse(openManager(aeron.secretsFile(root.resolve("secrets.extent-manager"))));
+        drill.acceptRefusedTable();
+        drill.overrideUnexplainedSegments();
+    }
+
+    private StowageClient openManager(final SessionContext session) {
+        return open(session.role(Role.EXTENT_MANAGER).senderId(ExtentTableDrill.EM));
     }
 
     private void revokeBobAndSharedCredentials(final SessionContext aeron, final SessionContext datagrams) {
@@ -385,6 +417,16 @@ class NamedClientsTest {
         List.of("ada", "bob")
                 .forEach(name ->
                         offline("client issue " + name + " --role operator").text());
+    }
+
+    /** Creates the files of three members, and returns the member list. */
+    private String initCluster() {
+        final String list = IntStream.range(0, 3)
+                .mapToObj(id -> id + "=localhost:" + (firstPort + id * PORTS_PER_MEMBER + 1))
+                .collect(Collectors.joining(","));
+        offline("init --tls --members " + list).text();
+        listeners = Settings.ofFile(client("operator").resolve(Settings.FILE)).string(Key.CLIENT_CONNECT);
+        return list;
     }
 
     private StandaloneServer initServer() {

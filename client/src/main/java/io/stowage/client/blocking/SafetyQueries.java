@@ -3,6 +3,8 @@ package io.stowage.client.blocking;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CheckStopEncoder;
 import io.stowage.codecs.CheckStopReplyDecoder;
+import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.SpreadQueryEncoder;
 import io.stowage.codecs.SpreadReplyDecoder;
@@ -13,7 +15,9 @@ import io.stowage.codecs.StopLockReplyDecoder;
 import io.stowage.codecs.StopMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
 /**
@@ -81,11 +85,23 @@ public final class SafetyQueries {
      * @return the current answer, or the refusal.
      */
     public StopResult checkStop(final StopRequest request) {
+        return checkStop(request, false);
+    }
+
+    /**
+     * Like {@link #checkStop(StopRequest)}, but can disregard segments that no extent table accounts for.
+     *
+     * @param request the nodes, the mode and the owner of the check.
+     * @param ignoreUnexplained whether to answer from the extent tables alone. Only operators may, and it is audited.
+     * @return the current answer, or the refusal.
+     */
+    public StopResult checkStop(final StopRequest request, final boolean ignoreUnexplained) {
         final CheckStopEncoder command = queries.begin(new CheckStopEncoder())
                 .owner(request.owner())
                 .durationMs(request.durationMs())
                 .domain(Integer.toUnsignedLong(request.domain()))
                 .mode(request.mode())
+                .ignoreUnexplained(ignoreUnexplained ? BooleanType.TRUE : BooleanType.FALSE)
                 .holder(request.holder());
         final CheckStopEncoder.NodesEncoder set =
                 command.nodesCount(request.nodes().size());
@@ -101,6 +117,37 @@ public final class SafetyQueries {
                 .forEach(em -> ems.add(new StopResult.Em(
                         (int) em.em(), em.basis(), em.unreadable(), em.example(), em.unverified(), em.lastCopy())));
         return new StopResult(outcome, reply.answer(), reply.held() == BooleanType.TRUE, List.copyOf(ems));
+    }
+
+    /**
+     * Returns the recorded extent tables.
+     *
+     * @return one row for each extent manager; all zeros below feature level 6.
+     */
+    public List<ExtentTableRow> extentTables() {
+        return queries.ems(row -> row.tableVersion() == EmsReplyDecoder.RowsDecoder.tableVersionNullValue()
+                ? new ExtentTableRow((int) row.em(), 0, 0, 0, false)
+                : new ExtentTableRow(
+                        (int) row.em(),
+                        row.tableId(),
+                        row.tableVersion(),
+                        row.acceptedTable(),
+                        row.listingDisks() == BooleanType.TRUE));
+    }
+
+    /**
+     * Returns the chunks that hold segments which their extent manager's table does not account for.
+     *
+     * @return the id of one such extent manager for each chunk id, in ascending order; empty below feature level 6.
+     */
+    public Map<Integer, Integer> unexplained() {
+        final Map<Integer, Integer> emByChunk = new TreeMap<>();
+        queries.<Map.Entry<Integer, Integer>>readChunks(row -> row.unexplainedEm() == 0
+                                || row.unexplainedEm() == ChunksReplyDecoder.RowsDecoder.unexplainedEmNullValue()
+                        ? null
+                        : Map.entry((int) row.chunk(), (int) row.unexplainedEm()))
+                .forEach(mark -> emByChunk.put(mark.getKey(), mark.getValue()));
+        return emByChunk;
     }
 
     static boolean isNotOffered(final DirectBuffer frame) {

@@ -30,6 +30,9 @@ final class Effects {
             case EM_SILENT ->
                 "Only the extent manager knows where its data is. Without it, lost copies are not rebuilt and drains do not finish.";
             case REMOVAL_STUCK -> "The drain does not end, and the disks cannot be pulled: they still hold data.";
+            case TABLE_REFUSED -> "The refused process has not started, and has changed nothing.";
+            case SEGMENTS_UNKNOWN ->
+                "They are not deleted. Their chunks cannot be removed, and do not pass a stop check.";
             case SPREAD_POOR ->
                 "Until they are moved, these extents may survive fewer failures than the topology allows.";
             case SPREAD_UNKNOWN -> "The data may survive fewer failures than it should, and Stowage would not notice.";

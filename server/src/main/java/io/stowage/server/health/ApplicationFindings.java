@@ -32,7 +32,7 @@ final class ApplicationFindings {
                 .forEach((obstacle, rows) -> findings.add(policies(PolicyObstacle.get(obstacle.shortValue()), rows)));
     }
 
-    private static Stream<TroubleRow> ofKind(final List<TroubleRow> faults, final TroubleKind kind) {
+    static Stream<TroubleRow> ofKind(final List<TroubleRow> faults, final TroubleKind kind) {
         return faults.stream().filter(row -> row.kind() == kind).sorted(Comparator.comparingInt(TroubleRow::subject));
     }
 
@@ -91,7 +91,7 @@ final class ApplicationFindings {
                         .toList());
     }
 
-    private static Concern concern(final TroubleRow row, final String detail) {
+    static Concern concern(final TroubleRow row, final String detail) {
         return new Concern("extent manager", row.subject(), "", detail);
     }
 }

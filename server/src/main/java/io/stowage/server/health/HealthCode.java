@@ -230,8 +230,28 @@ public enum HealthCode {
             "wait if their number is falling; otherwise bring their chunks back and end their maintenance, or abandon them with 'stowage chunk declare-lost'",
             Level.WARN),
     SEGMENTS_UNKNOWN(
-            "Disks hold segments that are not in their extent manager's table: written under another chunk id, or newer than the table. They are not deleted.",
+            "Disks hold segments that are not in their extent manager's table: written under another chunk id, or newer than the table. They are not deleted, and [block removals and stop checks](../operating/extent-table.md#unexplained-segments).",
             "if the table was restored, look for a newer one; if the disk got a new id, see docs/operating/backup.md; once nothing is missing, delete them by hand",
+            Level.WARN),
+    TABLE_REFUSED(
+            "An extent manager was started with an [outdated, foreign or empty table](../operating/extent-table.md), and refused. Nothing was changed.",
+            "check the mount and start it with its newest table; only if that is lost, 'stowage em accept-table EM NAME'",
+            Level.WARN),
+    TABLE_SUSPECT(
+            "The disks contradict an extent manager's table, so it is probably old or foreign. Until its restart, it deletes and overwrites nothing on its own.",
+            "restart it with its newest table; if this is the right one, restart it once repairs have ended and lost extents are deleted",
+            Level.ERROR),
+    SHARDS_DIFFER(
+            "Too few shards of some extents have the same generation. All are kept, and none is copied.",
+            "bring back the missing disks; otherwise rewrite or delete these extents",
+            Level.ERROR),
+    REFRESH_UNPROTECTED(
+            "Within the last minute, stale segments were overwritten in place while the others had no redundancy, because no other chunk could take them.",
+            "add a node, or implement Disks.replacesAtomically in the extent manager",
+            Level.WARN),
+    DISKS_UNLISTED(
+            "Responsive chunks have not listed their segments since an extent manager's start, so its table has not been compared with them.",
+            "check the daemon and the disk of the named chunk, and that the extent manager can reach it",
             Level.WARN),
     NODE_POOR(
             "Nodes have a degraded network but still receive new data. Without them, extents would be refused or less spread, or more than half of a rack would be isolated.",

@@ -33,6 +33,7 @@ final class SegmentFindings {
                 " on the disks but in no extent table, not deleted");
         add(findings, seen, TroubleKind.COPIES_FAILING, HealthCode.COPIES_FAILING, " whose copies keep failing");
         ApplicationFindings.add(findings, seen.faults());
+        TableFindings.add(findings, seen.faults());
     }
 
     private static void add(
@@ -60,6 +61,6 @@ final class SegmentFindings {
                 "extent manager",
                 fault.subject(),
                 "",
-                Figures.count(fault.found(), "segment") + where + fault.expected());
+                Figures.count(fault.found(), "segment") + where + fault.expected() + TableFindings.examples(fault));
     }
 }

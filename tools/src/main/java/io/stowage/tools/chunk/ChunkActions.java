@@ -15,6 +15,7 @@ import io.stowage.tools.connect.ActionCommand;
 import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.drain.Drain;
 import io.stowage.tools.drain.DrainOptions;
+import io.stowage.tools.drain.UnexplainedOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -212,6 +213,9 @@ final class ChunkActions {
         @Option(names = "--force", description = "With --wait: start even if the other chunks lack the free space.")
         private boolean force;
 
+        @Mixin
+        private UnexplainedOption unexplained = new UnexplainedOption();
+
         @Option(
                 names = "--dry-run",
                 description = "Only show feasibility, cost and progress. Exits with 4 if removal is not possible.")
@@ -220,7 +224,12 @@ final class ChunkActions {
         @Override
         int act(final BlockingOperator operator) {
             if (waits || dryRun) {
-                return drain(operator, "Remove", confirmation, DrainOptions.waiting(force, dryRun), (_, _) -> "");
+                return drain(
+                        operator,
+                        "Remove",
+                        confirmation,
+                        DrainOptions.waiting(force, dryRun, unexplained),
+                        (_, _) -> "");
             }
             // Scripts rely on the removal starting even if there are obstacles, so these are only warnings.
             final Fleet fleet = Fleet.of(operator);
@@ -257,6 +266,9 @@ final class ChunkActions {
         private boolean removeNode;
 
         @Mixin
+        private UnexplainedOption unexplained = new UnexplainedOption();
+
+        @Mixin
         private Confirmation confirmation = new Confirmation();
 
         @Override
@@ -265,7 +277,8 @@ final class ChunkActions {
             confirmation.require(
                     "Unregister " + label() + (removeNode ? " and its node if it was the last" : "") + "?");
             return printOutcome(
-                    operator.command(() -> operator.client().completeRemoval(chunk(), removeNode)),
+                    operator.command(
+                            () -> operator.client().completeRemoval(chunk(), removeNode, unexplained.isIgnored())),
                     "chunk " + chunk() + " is removed",
                     "chunk",
                     chunk());

@@ -23,6 +23,7 @@ import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.connect.ActionCommand;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -49,6 +50,7 @@ public final class Drain {
     private DrainAssessment contract;
     private long startBytes;
     private long position;
+    private boolean ignoresUnexplained;
     private String waitsFor = "";
     private List<?> holders = List.of();
     private List<?> blockers = List.of();
@@ -97,6 +99,7 @@ public final class Drain {
                         .map(ChunkRow::chunk)
                         .toList());
         drainBlockers.addTo(lines);
+        lines.add("caution", UnexplainedOption.marks(operator, remaining));
         command.printOutcome(
                 outcome(),
                 lines.text(),
@@ -161,6 +164,7 @@ public final class Drain {
                 .map(ChunkRow::chunk)
                 .gather(Gatherers.windowFixed(OperatorClient.MAX_CHUNKS_OF_A_SET))
                 .forEach(this::markRemoving);
+        ignoresUnexplained = options.ignoresUnexplained();
         await(options.waits());
     }
 
@@ -288,7 +292,7 @@ public final class Drain {
         final List<Integer> owing = operator.emsThatOweReports();
         // A chunk that seems empty may hold segments that these extent managers have not reported yet.
         final String refusal = owing.isEmpty()
-                ? unregisters ? unregisterEmpty() : refusedReport()
+                ? unregisters ? unregisterEmpty() : whyNotKnownEmpty()
                 : "waiting for a full report of extent manager " + owing.getFirst();
         if (!unregisters) {
             requireStillRemoving();
@@ -302,14 +306,23 @@ public final class Drain {
         holders = drainBlockers.json();
         blockers = drainBlockers.blockersJson();
         waitsFor = drainBlockers.isEmpty() ? refusal : "waiting for " + drainBlockers.text();
-        return drainBlockers.remedies();
+        return ignoresUnexplained
+                ? drainBlockers.remedies()
+                : Stream.concat(
+                                drainBlockers.remedies().stream(),
+                                UnexplainedOption.marks(operator, remaining).stream())
+                        .toList();
     }
 
-    private String refusedReport() {
+    private String whyNotKnownEmpty() {
         return operator.troubles().stream()
                 .filter(fault -> fault.kind() == TroubleKind.REPORT_REFUSED)
                 .findFirst()
                 .map(fault -> "waiting for an accepted report from extent manager " + fault.subject())
+                .or(() -> ignoresUnexplained
+                        ? Optional.empty()
+                        : UnexplainedOption.obstacles(operator, remaining).stream()
+                                .findFirst())
                 .orElse("");
     }
 
@@ -338,13 +351,15 @@ public final class Drain {
     private String unregisterEmpty() {
         String refusal = "";
         for (final int chunk : List.copyOf(remaining)) {
-            final Outcome outcome = operator.command(() -> operator.client().completeRemoval(chunk, false));
+            final Outcome outcome =
+                    operator.command(() -> operator.client().completeRemoval(chunk, false, ignoresUnexplained));
             position = outcome.position();
             if (outcome.isOk() || outcome.result() == ResultCode.UNKNOWN_CHUNK) {
                 remaining.remove(chunk);
             } else {
                 refusal = switch (outcome.reason()) {
-                    case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT -> outcome.text();
+                    case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT, UNEXPLAINED_SEGMENTS, LISTING_DISKS ->
+                        outcome.text();
                     case NOT_REMOVING -> throw cancelled(chunk);
                     default -> throw new ToolException(outcome.text());
                 };

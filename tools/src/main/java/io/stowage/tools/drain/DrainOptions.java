@@ -1,5 +1,6 @@
 package io.stowage.tools.drain;
 
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin with the options of the commands that drain chunks. */
@@ -12,6 +13,9 @@ public final class DrainOptions {
     @Option(names = "--force", description = "Start even if the other chunks lack the free space.")
     private boolean force;
 
+    @Mixin
+    private UnexplainedOption unexplained = new UnexplainedOption();
+
     @Option(
             names = "--dry-run",
             description = "Only show feasibility, cost and progress. Exits with 4 if removal is not possible.")
@@ -20,9 +24,11 @@ public final class DrainOptions {
     /**
      * Creates options that wait for the drain, for a command that declares its own flags instead of using this mixin.
      */
-    public static DrainOptions waiting(final boolean isForced, final boolean isDryRun) {
+    public static DrainOptions waiting(
+            final boolean isForced, final boolean isDryRun, final UnexplainedOption unexplained) {
         final DrainOptions options = new DrainOptions();
         options.force = isForced;
+        options.unexplained = unexplained;
         options.dryRun = isDryRun;
         return options;
     }
@@ -37,5 +43,9 @@ public final class DrainOptions {
 
     boolean isForced() {
         return force;
+    }
+
+    boolean ignoresUnexplained() {
+        return unexplained.isIgnored();
     }
 }

@@ -3,10 +3,12 @@ package io.stowage.tools.em;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.EmRow;
+import io.stowage.client.blocking.ExtentTableRow;
 import io.stowage.client.blocking.PrefetchRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.ReservationRow;
 import io.stowage.client.blocking.SpreadReporterRow;
+import io.stowage.codecs.wire.TableVersions;
 import io.stowage.common.status.Rows;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
@@ -32,8 +34,14 @@ import picocli.CommandLine.Parameters;
 /** {@code stowage em}: lists and removes extent managers. */
 @Command(
         name = "em",
-        description = "Extent managers: list, show, slots, remove.",
-        subcommands = {EmCommand.ListEms.class, EmCommand.Show.class, EmCommand.Slots.class, EmCommand.Remove.class})
+        description = "Extent managers: list, show, slots, accept-table, remove.",
+        subcommands = {
+            EmCommand.ListEms.class,
+            EmCommand.Show.class,
+            EmCommand.Slots.class,
+            AcceptTable.class,
+            EmCommand.Remove.class
+        })
 public final class EmCommand extends Group {
     public EmCommand() {}
 
@@ -47,12 +55,17 @@ public final class EmCommand extends Group {
     }
 
     private static Map<String, @Nullable Object> json(
-            final EmRow row, final @Nullable SpreadReporterRow report, final PrefetchRow stock) {
+            final EmRow row,
+            final @Nullable SpreadReporterRow report,
+            final PrefetchRow stock,
+            final ExtentTableRow table) {
         final Map<String, @Nullable Object> json = Rows.em(row);
         json.put("spreadReport", report == null ? null : report.state());
         json.put("spreadReportAgeMs", report == null || report.ageMs() < 0 ? null : report.ageMs());
         json.put("prefetchedSegments", stock.segments());
         json.put("prefetchedBytes", stock.bytes());
+        json.put("table", table.version() == 0 ? null : tableName(table.version()));
+        json.put("acceptedTable", table.acceptedVersion() == 0 ? null : tableName(table.acceptedVersion()));
         return json;
     }
 
@@ -60,6 +73,16 @@ public final class EmCommand extends Group {
         final Map<Integer, PrefetchRow> byEm =
                 state.prefetched().stream().collect(Collectors.toMap(PrefetchRow::em, row -> row));
         return row -> byEm.getOrDefault(row.em(), new PrefetchRow(row.em(), 0, 0));
+    }
+
+    private static Function<EmRow, ExtentTableRow> tables(final BlockingQueries state) {
+        final Map<Integer, ExtentTableRow> byEm =
+                state.safety().extentTables().stream().collect(Collectors.toMap(ExtentTableRow::em, row -> row));
+        return row -> byEm.getOrDefault(row.em(), new ExtentTableRow(row.em(), 0, 0, 0, false));
+    }
+
+    private static String tableName(final long version) {
+        return version == 0 ? "-" : TableVersions.format(version);
     }
 
     public static Listing<EmRow> listing(final BlockingQueries state, final List<EmRow> rows) {
@@ -84,9 +107,17 @@ public final class EmCommand extends Group {
         if (rows.stream().anyMatch(row -> stock.apply(row).bytes() > 0)) {
             columns.add(2, Column.size("PREFETCHED", row -> stock.apply(row).bytes()));
         }
+        final Function<EmRow, ExtentTableRow> table = tables(state);
+        if (rows.stream().anyMatch(row -> table.apply(row).version() != 0)) {
+            columns.add(Column.word("TABLE", row -> tableName(table.apply(row).version())));
+        }
+        if (rows.stream().anyMatch(row -> table.apply(row).acceptedVersion() != 0)) {
+            columns.add(Column.word(
+                    "ACCEPTED TABLE", row -> tableName(table.apply(row).acceptedVersion())));
+        }
         return new Listing<>(
                 rows,
-                row -> json(row, reports.get(row.em()), stock.apply(row)),
+                row -> json(row, reports.get(row.em()), stock.apply(row), table.apply(row)),
                 columns,
                 "no extent managers yet; 'stowage alloc' acts as one");
     }

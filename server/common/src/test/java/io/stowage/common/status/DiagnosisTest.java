@@ -162,6 +162,21 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldNameExampleExtents() {
+        inputs.faults = List.of(
+                new TroubleRow(TroubleKind.SEGMENTS_GONE, 7, Reason.NONE, 2, 1, "", 0, "5"),
+                new TroubleRow(TroubleKind.SHARDS_DIFFER, 7, Reason.NONE, 0, 4, "", 0, "8, 9"),
+                new TroubleRow(TroubleKind.REFRESH_UNPROTECTED, 7, Reason.NONE, 0, 1, "", 0, ""),
+                new TroubleRow(TroubleKind.DISKS_UNLISTED, 7, Reason.NONE, 3, 2, "", 0, ""),
+                new TroubleRow(TroubleKind.SBE_UNKNOWN, 7, Reason.SBE_UNKNOWN, 0, 1, "", 0, ""));
+
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false))
+                .contains("on chunk 2; for example extent 5")
+                .contains("ERROR SHARDS_DIFFER", "4 extents; for example extents 8, 9")
+                .contains("WARN REFRESH_UNPROTECTED: 1 extent", "WARN DISKS_UNLISTED: 2", "affecting chunk 3");
+    }
+
+    @Test
     void shouldNameFailingCallsAndUnappliedPolicies() {
         inputs.faults = List.of(
                 new TroubleRow(TroubleKind.CALLS_FAILING, 7, Reason.NONE, ApplicationCall.SAVE.value(), 40, "", 0, ""),

@@ -13,6 +13,7 @@ import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.connect.OptionConverters;
 import io.stowage.tools.drain.NodeChoice;
 import io.stowage.tools.drain.StopSet;
+import io.stowage.tools.drain.UnexplainedOption;
 import io.stowage.tools.node.stop.StopCheck.Answer;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,9 @@ public final class MayStop extends ClientCommand {
     @Option(names = "--lock", paramLabel = "ID", description = "With --hold: extend the hold that printed this id.")
     private @Nullable String lockId;
 
+    @Mixin
+    private UnexplainedOption unexplained = new UnexplainedOption();
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -80,18 +84,20 @@ public final class MayStop extends ClientCommand {
         }
         try (Running running = Running.until(null, spec().commandLine())) {
             if (holdMs == 0) {
-                final StopSession session = StopSession.forChecks(operator, running);
+                final StopSession session =
+                        StopSession.forChecks(operator, running).with(unexplained);
                 session.lock().map(StopSession::describe).ifPresent(cautions::add);
                 return print(checkWithoutLock(session, set).withCautions(cautions), set, "");
             }
-            final StopSession session =
-                    new StopSession(operator, running, "node may-stop --hold", holdMs, StopSession.FAILOVER_MS);
+            final StopSession session = new StopSession(
+                            operator, running, "node may-stop --hold", holdMs, StopSession.FAILOVER_MS)
+                    .with(unexplained);
             final StopReport report = lockId == null ? hold(session, set, quorum) : extend(session, set, lockId);
             return print(report.withCautions(cautions), set, session.isHolding() ? session.id() : "");
         }
     }
 
-    private static StopReport checkWithoutLock(final StopSession session, final StopSet set) {
+    private StopReport checkWithoutLock(final StopSession session, final StopSet set) {
         try {
             return session.awaitAnswer(StopMode.CHECK, set)
                     .orElseGet(() -> session.call(state -> inferred(state, set)));
@@ -105,13 +111,19 @@ public final class MayStop extends ClientCommand {
      * assumes that every extent survives the loss of one node, so a "yes" becomes "not known" if the extent managers
      * report otherwise.
      */
-    private static StopReport inferred(final BlockingOperator state, final StopSet set) {
+    private StopReport inferred(final BlockingOperator state, final StopSet set) {
         final String busy = "too many checks are running, so the extent managers were not asked";
         final StopReport report = StopReport.inferred(state, set);
         if (report.answer() == Answer.YES
                 && state.safety().spread().stream().anyMatch(row -> row.nodes().none() > 0)) {
             final List<String> reasons = List.of("some extents depend on a single node", busy);
             return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), List.of(), List.of(), false);
+        }
+        final List<String> obstacles = unexplained.isIgnored()
+                ? List.of()
+                : UnexplainedOption.obstacles(state, StopReport.chunkIds(state, set));
+        if (report.answer() == Answer.YES && !obstacles.isEmpty()) {
+            return new StopReport(Answer.NOT_KNOWN, obstacles, List.of(busy), List.of(), List.of(), false);
         }
         return report.withCautions(List.of(busy));
     }

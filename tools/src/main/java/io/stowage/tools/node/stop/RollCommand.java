@@ -11,6 +11,7 @@ import io.stowage.tools.cli.Running;
 import io.stowage.tools.connect.ClientCommand;
 import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.drain.StopSet;
+import io.stowage.tools.drain.UnexplainedOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,6 +53,9 @@ public final class RollCommand extends ClientCommand {
             description = "Resume at this group, taking over the hold of your interrupted roll.")
     private @Nullable String from;
 
+    @Mixin
+    private UnexplainedOption unexplained = new UnexplainedOption();
+
     @Option(names = "--dry-run", description = "List the groups, and whether each may stop now. Takes no lock.")
     private boolean isDryRun;
 
@@ -82,11 +86,12 @@ public final class RollCommand extends ClientCommand {
         quorum.unknownLocationWarning().ifPresent(warning -> log.print(RollLog.Event.CAUTION, null, warning));
         try (Running running = Running.until(null, spec().commandLine())) {
             if (isDryRun) {
-                return preview(StopSession.forChecks(operator, running), groups, quorum);
+                return preview(StopSession.forChecks(operator, running).with(unexplained), groups, quorum);
             }
             // The process id makes the holder differ from that of a second process that resumes the same roll.
             final String command = "node roll, pid " + ProcessHandle.current().pid();
-            final StopSession session = new StopSession(operator, running, command, options.holdMs(), options.holdMs());
+            final StopSession session =
+                    new StopSession(operator, running, command, options.holdMs(), options.holdMs()).with(unexplained);
             return new Roll(session, () -> session.call(state -> Quorum.of(state, connection())), options, log)
                     .run(groups, all, from != null);
         }

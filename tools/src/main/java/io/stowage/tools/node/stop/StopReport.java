@@ -1,6 +1,7 @@
 package io.stowage.tools.node.stop;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.StopResult;
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.SpreadReportState;
@@ -13,6 +14,7 @@ import io.stowage.common.text.Text;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.drain.StopSet;
+import io.stowage.tools.drain.UnexplainedOption;
 import io.stowage.tools.node.stop.StopCheck.Answer;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +80,9 @@ record StopReport(
         refused.forEach(id -> reasons.add(name(id) + " may hold anything there: its last space report was refused"));
         if (ems.stream().anyMatch(em -> em.basis() == StopBasis.OTHERS_UNAVAILABLE)) {
             reasons.addAll(othersOutOfService(state, set));
+        }
+        if (ems.stream().anyMatch(em -> em.basis() == StopBasis.UNEXPLAINED_SEGMENTS)) {
+            reasons.addAll(UnexplainedOption.marks(state, chunkIds(state, set)));
         }
         final List<Integer> emsToQuery = Stream.concat(
                         ems.stream().filter(StopReport::isUncertain).map(StopResult.Em::em), refused.stream())
@@ -165,6 +170,8 @@ record StopReport(
         return switch (em.basis()) {
             case COUNTED -> count(em);
             case INFERRED -> "has at most one segment of each extent there, may lose one, and misses none";
+            case UNEXPLAINED_SEGMENTS -> "has unexplained segments there";
+            case LISTING_DISKS -> "has just started and is still listing the disks";
             case AWAITED -> "has not answered in time";
             case UNRESPONSIVE -> "is unresponsive";
             case NO_SPACE_REPORT -> "has no current space report, and may hold anything there";
@@ -196,6 +203,10 @@ record StopReport(
                 .map(chunk -> StopCheck.describeOutOfService(fleet, chunk))
                 .toList();
         return others.isEmpty() ? List.of() : List.of("other chunks are out of service: " + Lines.abbreviate(others));
+    }
+
+    static List<Integer> chunkIds(final BlockingQueries state, final StopSet set) {
+        return set.chunks(Fleet.of(state)).stream().map(ChunkRow::chunk).toList();
     }
 
     static String name(final int em) {

@@ -16,6 +16,7 @@ import io.stowage.common.text.ToolException;
 import io.stowage.tools.cli.Progress;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.drain.StopSet;
+import io.stowage.tools.drain.UnexplainedOption;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.SecureRandom;
@@ -69,6 +70,7 @@ final class StopSession {
     private String formerHolder;
 
     private boolean isInterrupted;
+    private boolean ignoresUnexplained;
 
     /**
      * Creates a session with a random lock ID, without contacting the server.
@@ -94,6 +96,12 @@ final class StopSession {
     /** Creates a session for checks that take no lock. */
     static StopSession forChecks(final BlockingOperator operator, final Running running) {
         return new StopSession(operator, running, "node may-stop", CHECK_MS, FAILOVER_MS);
+    }
+
+    /** Applies {@code --ignore-unexplained} to all later requests. */
+    StopSession with(final UnexplainedOption unexplained) {
+        ignoresUnexplained = unexplained.isIgnored();
+        return this;
     }
 
     /** Returns the lock holder name for this user and machine, such as {@code ada@admin1: node roll}. */
@@ -207,7 +215,7 @@ final class StopSession {
                 owner, mode, durationMs, holder, set.domain(), set.domain() == 0 ? set.ids() : List.of());
         final StopResult result = call(state -> {
             requireLock(state);
-            return state.safety().checkStop(request);
+            return state.safety().checkStop(request, ignoresUnexplained);
         });
         final Outcome outcome = result.outcome();
         if (outcome.reason() == Reason.STOP_LOCK_HELD) {
