@@ -22,7 +22,7 @@ class AuthorisationTest {
     @Test
     void shouldAllowExtentManagersOnlyTheirCommands() {
         assertThat(commandsOf(Role.EXTENT_MANAGER, true))
-                .containsExactly(50, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 88);
+                .containsExactly(50, 52, 53, 54, 55, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65, 66, 88);
     }
 
     @Test
