@@ -109,6 +109,7 @@
             <exclude>io/stowage/client/frame/Frame*.java</exclude>
             <exclude>io/stowage/client/keeper/Keeper.java</exclude>
             <exclude>io/stowage/client/keeper/KeeperInterceptor.java</exclude>
+            <exclude>io/stowage/client/space/KeeperChannel.java</exclude>
             <exclude>io/stowage/client/keeper/KeeperSettings.java</exclude>
             <exclude>io/stowage/client/space/FreeRequest.java</exclude>
           </sourceFileExcludes>

@@ -3,6 +3,7 @@ package io.stowage.sqlite;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
+import io.stowage.client.keeper.TableIdentity;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -179,6 +180,20 @@ public final class SqliteExtentTable implements ExtentTable, Closeable {
         } catch (final SQLException failure) {
             throw new UncheckedIOException(Database.failure("read", directory, failure));
         }
+    }
+
+    @Override
+    public TableIdentity loadTableIdentity() {
+        try {
+            return IdentityRow.read(database);
+        } catch (final SQLException failure) {
+            throw new UncheckedIOException(Database.failure("read", directory, failure));
+        }
+    }
+
+    @Override
+    public void saveTableIdentity(final TableIdentity identity) throws IOException {
+        database.commit(() -> IdentityRow.write(database, identity));
     }
 
     /** {@return a read-only view of the application's own metadata, sorted by key} */

@@ -87,6 +87,7 @@ final class Allocations {
     private final ExtentAccounting accounting;
     private final boolean savesTogether;
     private final ChunkMap chunks;
+    private final SegmentGuard guard;
     private final KeeperCounters counters;
     private final ReportRequests reports;
     private final Prefetcher prefetcher;
@@ -119,6 +120,7 @@ final class Allocations {
         accounting = components.accounting();
         savesTogether = accounting.table().overridesSaveTogether();
         chunks = components.chunks();
+        guard = components.guard();
         counters = components.counters();
         reports = components.reports();
     }
@@ -180,10 +182,10 @@ final class Allocations {
         return true;
     }
 
-    /** Returns true if the table has no extent with this id, and false if it has one or cannot be read. */
+    /** Returns whether the id is known to be neither in the table nor on a disk. */
     private boolean isNew(final long id) {
         try {
-            return accounting.extent(id) == null;
+            return guard.lease().isStarted() && accounting.extent(id) == null && guard.mayAllocate(id);
         } catch (final TableUnavailableException ignored) {
             return false;
         }
@@ -243,6 +245,17 @@ final class Allocations {
                 pending.remove(allocation.id, allocation);
             } else if (extent != null) {
                 complete(allocation, extent);
+            } else if (!guard.lease().isStarted()) {
+                due.add(allocation, nowNs + SEND_RETRY_NS);
+                break;
+            } else if (!guard.mayAllocate(allocation.id)) {
+                fail(
+                        allocation,
+                        new StowageException(
+                                "extent " + allocation.id
+                                        + " is not in the table, but a disk has a segment with that id; check that this is the right table, and never reuse an id",
+                                ResultCode.CONFLICT,
+                                Reason.NONE));
             } else if (prefetcher.isEnabled() && takeFromStock(allocation)) {
                 pending.remove(allocation.id, allocation);
             } else if (accounting.table().isInDoubt(allocation.id)) {
@@ -351,6 +364,7 @@ final class Allocations {
         if (allocation == null
                 || stopCause != null
                 || allocation.result.isDone()
+                || !guard.mayAllocate(allocation.id)
                 || (allocation.isOverdue && !isNew(allocation.id))) {
             scheduleRetry(allocation, 0);
             return ReserveAction.ABANDON;

@@ -28,7 +28,7 @@ final class CallFailures {
      */
     private static final long COPY_EXPIRY_NS = TimeUnit.MINUTES.toNanos(5);
 
-    private static final long HUNG_NS = TimeUnit.MINUTES.toNanos(5);
+    static final long HUNG_NS = TimeUnit.MINUTES.toNanos(5);
     private static final int MAX_SERIES = 1_024;
 
     /**

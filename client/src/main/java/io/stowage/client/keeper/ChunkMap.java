@@ -163,6 +163,17 @@ final class ChunkMap implements ChunkListing.Listener {
                 .toList();
     }
 
+    /** Like {@link #isLost}, but false for an unknown chunk while the chunk list has not been read. */
+    boolean isKnownLost(final int id) {
+        return isLost(id) && (isLoaded || chunks.containsKey(id));
+    }
+
+    /** Returns whether a chunk is removed or unknown. */
+    boolean isRemoved(final int id) {
+        final Chunk chunk = chunks.get(id);
+        return chunk == null || chunk.adminState() == AdminState.REMOVED;
+    }
+
     boolean isAlive(final int id) {
         final Chunk chunk = chunks.get(id);
         return chunk != null && chunk.isAlive();

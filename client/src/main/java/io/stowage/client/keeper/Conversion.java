@@ -20,7 +20,7 @@ public final class Conversion {
         this.target = target;
         this.sources = sources;
         this.destinations = destinations;
-        progress = new CopyProgress(extent, isInPlace() ? List.of() : sources, true);
+        progress = new CopyProgress(extent, isInPlace() ? List.of() : sources, destinations, true);
     }
 
     /**

@@ -43,21 +43,25 @@ final class ConversionJob {
     @Nullable
     Conversion conversion;
 
-    ConversionJob(final long extent, final ConversionPlan plan) {
+    /** The {@link Listings#sequence} at which this job was created. */
+    final long since;
+
+    ConversionJob(final long extent, final ConversionPlan plan, final long since) {
+        this.since = since;
         this.extent = extent;
         this.plan = plan;
     }
 
     /**
      * Returns the chunk ids in {@code readable}, rotated into the order in which to read from them. The list starts at
-     * the chunk that this job's concurrency slot is charged to, if any, and one place further for each of the
-     * {@code failures} so far, in case that source caused them.
+     * the chunk that this job's concurrency slot is charged to, if any, and varies with the
+     * {@code failures} so far, in case a source caused them.
      */
     List<Integer> sources(final List<Integer> readable, final int failures) {
         final List<Integer> ids = new ArrayList<>(readable);
         final int owner = slot == null ? 0 : Math.max(0, ids.indexOf(slot.chunk()));
-        Collections.rotate(ids, -owner - failures);
-        return ids;
+        Collections.rotate(ids, -owner);
+        return SourceChoice.order(ids, plan.from().needed(), failures);
     }
 
     List<Long> currentIncarnations(final ChunkMap chunks) {
@@ -91,5 +95,24 @@ final class ConversionJob {
             running.cancel();
         }
         return cancels;
+    }
+
+    boolean isStalled() {
+        return conversion != null && conversion.progress().isStalled();
+    }
+
+    /** Describes this conversion to the guard. One that serves as a repair has no other destination. */
+    Overwrite overwrite(final Extent current, final List<Integer> sources, final DiskAccess disks) {
+        final int needed = plan.from().needed();
+        return new Overwrite(
+                current,
+                sources.size() < needed ? List.of() : sources.subList(0, needed),
+                plan.isInPlace()
+                        ? List.of()
+                        : destinations.stream()
+                                .map(id -> disks.segment(extent, plan.target(), id, 0))
+                                .toList(),
+                since,
+                plan.isRepair());
     }
 }

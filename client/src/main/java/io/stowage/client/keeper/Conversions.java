@@ -7,6 +7,7 @@ import io.stowage.client.keeper.ConversionJob.State;
 import io.stowage.client.keeper.ConversionPlan.Cause;
 import io.stowage.client.keeper.ConversionPlan.Lane;
 import io.stowage.client.keeper.ConversionPlan.Step;
+import io.stowage.client.keeper.SegmentGuard.Verdict;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
@@ -18,6 +19,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -87,6 +89,7 @@ final class Conversions {
     private final Map<Long, ConversionJob> inFlight = new HashMap<>();
     private final Map<Lane, Integer> waiting = new HashMap<>();
     private int active;
+    private long stalled;
     private boolean needsAdvance;
     private long nowNs;
 
@@ -131,7 +134,9 @@ final class Conversions {
         if (!mayConvert(extent, plan) || !retries.admit(extent.id(), plan, timeNs)) {
             return false;
         }
-        jobs.put(extent.id(), new ConversionJob(extent.id(), plan));
+        jobs.put(
+                extent.id(),
+                new ConversionJob(extent.id(), plan, components.listings().sequence()));
         waiting.merge(plan.lane(), 1, Integer::sum);
         return true;
     }
@@ -179,6 +184,7 @@ final class Conversions {
     int advance(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         needsAdvance = false;
+        stalled = jobs.values().stream().filter(ConversionJob::isStalled).count();
         int work = 0;
         int rebuilds = 0;
         for (final ConversionJob job : jobs.values().stream()
@@ -186,10 +192,12 @@ final class Conversions {
                 .toList()) {
             // A call to the application for an earlier job may have ended this one.
             work += jobs.containsKey(job.extent) && step(protocol, job, rebuilds > 0 || repairs.isRebuilding()) ? 1 : 0;
-            rebuilds +=
-                    job.plan.cause() == Cause.REBUILD && job.state == State.RUNNING && retries.failures(job.extent) == 0
-                            ? 1
-                            : 0;
+            rebuilds += job.plan.cause() == Cause.REBUILD
+                            && job.state == State.RUNNING
+                            && !job.isStalled()
+                            && retries.failures(job.extent) == 0
+                    ? 1
+                    : 0;
         }
         protocol.repositions().rebuildingInOtherTier(rebuilds);
         slots.report(protocol);
@@ -203,7 +211,12 @@ final class Conversions {
                 case REQUESTED -> false;
                 case REFUSED -> end(protocol, job, false);
                 case RESERVED -> begin(protocol, job);
-                case RUNNING -> job.cancelIfObsolete(protocol, chunks);
+                case RUNNING -> {
+                    if (Objects.requireNonNull(job.conversion).progress().isAbandoned()) {
+                        releaseSlot(protocol, job);
+                    }
+                    yield job.cancelIfObsolete(protocol, chunks);
+                }
             };
         } catch (final TableUnavailableException ignored) {
             return retryLater(protocol, job);
@@ -232,7 +245,7 @@ final class Conversions {
             return end(protocol, job, false);
         }
         final boolean yields = isRebuilding && !plan.isInPlace() && !planner.isUrgent(plan);
-        if (yields || active >= components.settings().maxCopies) {
+        if (yields || active - stalled >= components.settings().maxCopies) {
             return false;
         }
         final CommandKind quota = plan.step().quota;
@@ -287,6 +300,9 @@ final class Conversions {
             request.exclude(retries.avoided(job.extent));
         } else if (plan.target().dataShards() == 0 && retries.failures(job.extent) < MAX_LOCAL_FAILURES) {
             request.localNode(policy.attachedNode());
+        }
+        if (!plan.isInPlace()) {
+            components.hungChunks(job.extent).forEach(request::exclude);
         }
         final long correlationId = protocol.reserve(request, nowNs);
         if (correlationId > 0) {
@@ -392,15 +408,24 @@ final class Conversions {
             // The urgency or the topology has changed since the space was granted.
             return end(protocol, job, false);
         }
-        if (components.orphans().isDeleting(job.extent)) {
-            // A deletion in flight could arrive after the conversion and remove a new segment.
-            return false;
+        final List<Integer> sources = job.sources(components.sources(extent), retries.failures(job.extent));
+        final Overwrite overwrite = job.overwrite(extent, sources, components.disks());
+        final Verdict verdict = components.guard().judge(overwrite);
+        if (verdict == Verdict.REFUSED) {
+            retries.onFailed(job.extent, job.destinations, true, nowNs);
+            return end(protocol, job, false);
+        }
+        if (verdict == Verdict.WAIT || components.orphans().isDeleting(job.extent, job.destinations)) {
+            // The slot may be gone after an outage, and a hung chunk would keep it for good.
+            final boolean mayWait = chunks.isCurrent(protocol)
+                    && Collections.disjoint(components.hungChunks(job.extent), job.destinations);
+            return !mayWait && retryLater(protocol, job);
         }
         if (!job.plan.isInPlace()) {
             // The generation may be in memory only. After a crash, segments newer than the table would not be deleted.
             accounting.table().saveAgain(extent);
         }
-        final List<Integer> sources = job.sources(chunks.readable(extent), retries.failures(job.extent));
+
         final Conversion conversion =
                 new Conversion(extent, job.plan.target(), lookUp(sources), lookUp(job.destinations));
         job.state = State.RUNNING;
@@ -414,7 +439,7 @@ final class Conversions {
                         ApplicationCall.CONVERT,
                         job.extent,
                         "convert extent " + job.extent + " on chunks " + job.destinations,
-                        () -> components.disks().convert(conversion),
+                        () -> components.guard().convert(overwrite, conversion),
                         generation -> {
                             try {
                                 store(protocol, job, generation);

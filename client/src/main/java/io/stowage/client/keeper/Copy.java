@@ -19,7 +19,8 @@ public final class Copy {
         this.index = index;
         this.sources = sources;
         this.destination = destination;
-        progress = new CopyProgress(extent, sources, extent.kind().dataShards() == 0);
+        progress = new CopyProgress(
+                extent, sources, List.of(destination), extent.kind().dataShards() == 0);
     }
 
     /** {@return the extent, as the table had it when the copy began} */

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #inBlocks} and {@link #isCancelled} may be called on any thread, and the rest only on the keeper's.
  */
 final class CopyProgress {
+    /** How long a step, or a cancelled copy, may take before it stops delaying the copies of other extents. */
+    private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(30);
+
     private enum Phase {
         NEW,
         CREATING,
@@ -36,6 +41,7 @@ final class CopyProgress {
     private final Extent extent;
     private final long extentBytes;
     private final List<Chunk> sources;
+    private final List<Chunk> destinations;
     private final boolean adoptsSourceGeneration;
     private final AtomicReference<@Nullable Plan> plan = new AtomicReference<>();
     private final CompletableFuture<Long> result = new CompletableFuture<>();
@@ -44,6 +50,9 @@ final class CopyProgress {
     private volatile boolean isCancelled;
     private volatile boolean beganDuringWrite;
     private @Nullable Throwable failure;
+    private @Nullable Long progressedAtNs;
+    private @Nullable Long failedAtNs;
+    private long polledAtNs;
 
     /** The table's generation when the last write was closed, or when the copy began. */
     private long writtenGeneration;
@@ -59,10 +68,16 @@ final class CopyProgress {
      *
      * @param sources the chunks that are read; none if no data moves.
      * @param adoptsSourceGeneration whether the destination gets the sources' generation if that is above the table's.
+     *     Otherwise the copy fails in that case.
      */
-    CopyProgress(final Extent extent, final List<Chunk> sources, final boolean adoptsSourceGeneration) {
+    CopyProgress(
+            final Extent extent,
+            final List<Chunk> sources,
+            final List<Chunk> destinations,
+            final boolean adoptsSourceGeneration) {
         this.extent = extent;
         this.sources = sources;
+        this.destinations = destinations;
         this.adoptsSourceGeneration = adoptsSourceGeneration;
         extentBytes = extent.kind().segmentBytes() * extent.kind().needed();
         writtenGeneration = extent.generation();
@@ -135,16 +150,59 @@ final class CopyProgress {
         }
     }
 
-    int poll(final TableAccess table, final boolean isWriteOpen) {
+    long idleNs() {
+        return progressedAtNs == null ? 0 : polledAtNs - progressedAtNs;
+    }
+
+    /** Returns whether the copy seems to hang. Without steps, that cannot be told from a slow copy until much later. */
+    boolean isStalled() {
+        return sinceFailureNs() >= STALLED_NS || idleNs() >= patienceNs();
+    }
+
+    /** Returns whether the copy was cancelled or has failed long ago, but a call has still not returned. */
+    boolean isAbandoned() {
+        return sinceFailureNs() >= patienceNs();
+    }
+
+    private long sinceFailureNs() {
+        return failedAtNs == null ? 0 : polledAtNs - failedAtNs;
+    }
+
+    private long patienceNs() {
+        return plan.get() == null ? CallFailures.HUNG_NS : STALLED_NS;
+    }
+
+    /** Returns the chunks for which the running calls may be waiting. */
+    List<Integer> awaitedChunks() {
+        final int read = phase == Phase.CREATING || phase == Phase.SEALING
+                ? 0
+                : extent.kind().needed();
+        return Stream.concat(sources.stream().limit(read), destinations.stream())
+                .map(Chunk::id)
+                .distinct()
+                .toList();
+    }
+
+    int poll(final SegmentGuard guard, final boolean isWriteOpen, final long nowNs) {
         final Plan current = plan.get();
-        if (current == null || result.isDone()) {
-            return 0;
-        }
         final int finished = finishSteps();
+        polledAtNs = nowNs;
+        if (progressedAtNs == null || finished > 0 || (current != null && running.isEmpty())) {
+            progressedAtNs = nowNs;
+        }
+        if (failedAtNs == null && (isCancelled || failure != null)) {
+            failedAtNs = nowNs;
+        }
+        if (current == null || result.isDone()) {
+            return finished;
+        }
+        if (guard.lease().isExpired() || idleNs() >= CallFailures.HUNG_NS) {
+            cancel();
+        }
         final int stillRunning = running.size();
-        final Extent now = phase == Phase.SEALED ? null : check(table, isWriteOpen);
-        if (now != null) {
-            startSteps(current, table, now, isWriteOpen);
+        final Extent now = check(guard.table(), isWriteOpen);
+        if (now != null && guard.lease().isHeld()) {
+            startSteps(current, guard, now, isWriteOpen);
         }
         // Otherwise a step of this attempt could overwrite the next one's data.
         if (failure != null && running.isEmpty()) {
@@ -175,23 +233,23 @@ final class CopyProgress {
         return null;
     }
 
-    private void startSteps(final Plan current, final TableAccess table, final Extent now, final boolean isWriteOpen) {
+    private void startSteps(final Plan current, final SegmentGuard guard, final Extent now, final boolean isWriteOpen) {
         if (phase == Phase.NEW) {
             phase = Phase.CREATING;
-            start(() -> current.copier.create().thenApply(ignored -> Phase.COPYING), next -> phase = next);
+            start(guard, () -> current.copier.create().thenApply(ignored -> Phase.COPYING), next -> phase = next);
         } else if (phase == Phase.COPYING) {
             for (int block; (block = current.blocks.take()) >= 0; ) {
-                copyBlock(current, block, now.generation());
+                copyBlock(current, guard, block, now.generation());
             }
             if (current.blocks.isClean() && !isWriteOpen) {
-                seal(current.copier, table, now);
+                seal(current.copier, guard, now);
             }
         }
     }
 
-    private void copyBlock(final Plan current, final int block, final long minGeneration) {
+    private void copyBlock(final Plan current, final SegmentGuard guard, final int block, final long minGeneration) {
         final DirtyBlocks blocks = current.blocks;
-        start(() -> current.copier.copyBlock(blocks.offset(block), blocks.length(block)), generation -> {
+        start(guard, () -> current.copier.copyBlock(blocks.offset(block), blocks.length(block)), generation -> {
             if (generation < minGeneration) {
                 fail("a source has generation " + generation + ", but the table had " + minGeneration);
             }
@@ -202,17 +260,22 @@ final class CopyProgress {
         });
     }
 
-    private void seal(final BlockCopier copier, final TableAccess table, final Extent now) {
+    private void seal(final BlockCopier copier, final SegmentGuard guard, final Extent now) {
+        if (!adoptsSourceGeneration && sourceGeneration > now.generation()) {
+            // Sealing it with the table's generation would hide that it differs from its siblings.
+            fail("a shard has generation " + sourceGeneration + ", but the table has " + now.generation());
+            return;
+        }
         try {
             // The generation may be in memory only. After a crash, segments newer than the table would not be deleted.
-            table.saveAgain(now);
+            guard.table().saveAgain(now);
         } catch (final TableUnavailableException unavailable) {
             failWithCauseOf(unavailable);
             return;
         }
         phase = Phase.SEALING;
-        final long generation = Math.max(now.generation(), adoptsSourceGeneration ? sourceGeneration : 0);
-        start(() -> copier.seal(generation).thenApply(ignored -> generation), stored -> {
+        final long generation = Math.max(now.generation(), sourceGeneration);
+        start(guard, () -> copier.seal(generation).thenApply(ignored -> generation), stored -> {
             // After a failure, writes were admitted again.
             if (failure == null) {
                 phase = Phase.SEALED;
@@ -221,10 +284,11 @@ final class CopyProgress {
         });
     }
 
-    private <T> void start(final Supplier<CompletableFuture<T>> call, final Consumer<T> onDone) {
+    private <T> void start(
+            final SegmentGuard guard, final Supplier<CompletableFuture<T>> call, final Consumer<T> onDone) {
         running.add(new Step<>(
                 CompletableFuture.completedFuture(call)
-                        .thenCompose(Supplier::get)
+                        .thenCompose(guard::step)
                         .thenApply(value -> Objects.requireNonNull(value, "the future completed with null")),
                 onDone));
     }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares one disk with the extent table, in steps of bounded work. It reads the expected segments from the table,
- * lists the disk, queues orphaned segments for deletion, and marks missing or outdated ones as stale if the extent
- * stays readable without them.
+ * lists the disk, records the differences in {@link Listings}, queues orphaned segments for deletion, and marks missing
+ * or outdated ones as stale if the extent stays readable without them.
  *
  * <p>Table and disk change meanwhile. A segment therefore counts as missing only if the table had it as non-stale in
  * the same tier both before and after the listing, and it is compared with the generation from before the listing.
@@ -48,6 +48,9 @@ final class DiskComparison {
     private final ExtentAccounting accounting;
     private final Repairs repairs;
     private final Chunk chunk;
+    private final SegmentGuard guard;
+    private final Listings listings;
+    private final long began;
     private final ExtentsByChunk.Walk walk;
 
     /** The pages of expected extents, keyed by their first id. */
@@ -60,8 +63,7 @@ final class DiskComparison {
     /** The expected segments that were not found so far, and that the table may still list as current. */
     private long unconfirmed;
 
-    private long lost;
-    private long unknown;
+    private long requestedAtNs;
     private boolean isComplete = true;
 
     DiskComparison(final KeeperComponents components, final Repairs repairs, final Chunk chunk) {
@@ -69,6 +71,9 @@ final class DiskComparison {
         this.repairs = repairs;
         this.chunk = chunk;
         accounting = components.accounting();
+        guard = components.guard();
+        listings = components.listings();
+        began = listings.sequence();
         walk = accounting.extentsOn(chunk.id());
     }
 
@@ -89,12 +94,14 @@ final class DiskComparison {
         return unconfirmed > 0 && (phase == Phase.MARK_MISSING || phase == Phase.DONE);
     }
 
-    long lost() {
-        return lost;
+    /** Returns the {@link Listings#sequence} at which this comparison began. */
+    long began() {
+        return began;
     }
 
-    long unknown() {
-        return unknown;
+    /** Returns for how long the disk's listing has been outstanding; 0 if it is not. */
+    long waitedNs(final long nowNs) {
+        return phase == Phase.AWAIT_LISTING ? nowNs - requestedAtNs : 0;
     }
 
     /**
@@ -112,7 +119,7 @@ final class DiskComparison {
     int step(final long nowNs) {
         try {
             return switch (phase) {
-                case READ_TABLE -> readTable();
+                case READ_TABLE -> readTable(nowNs);
                 case CHECK_LISTING -> checkListing(nowNs);
                 case MARK_MISSING -> markMissing(nowNs);
                 case AWAIT_LISTING, DONE, FAILED -> 0;
@@ -133,16 +140,16 @@ final class DiskComparison {
         }
     }
 
-    private int readTable() {
+    private int readTable(final long nowNs) {
         final long[] ids = walk.next();
         final @Nullable Extent[] extents = new Extent[ids.length];
         boolean isAnyExpected = false;
         for (int i = 0; i < ids.length; i++) {
             final Extent extent = lookUpOrSkip(ids[i]);
-            if (extent != null && extent.generation() > 0 && extent.isCurrentOn(chunk.id())) {
+            if (extent != null && extent.isCurrentOn(chunk.id())) {
                 extents[i] = extent;
                 isAnyExpected = true;
-                unconfirmed++;
+                unconfirmed += extent.generation() > 0 ? 1 : 0;
             }
         }
         if (isAnyExpected) {
@@ -150,6 +157,7 @@ final class DiskComparison {
         }
         if (!walk.hasNext()) {
             phase = Phase.AWAIT_LISTING;
+            requestedAtNs = nowNs;
             components
                     .calls()
                     .start(
@@ -173,30 +181,57 @@ final class DiskComparison {
             return 1;
         }
         final DiskSegment segment = listing.next();
-        if (segment.chunk() == chunk.id()) {
-            markFound(segment);
-            if (segment.belongsTo(accounting.extent(segment.extent()))) {
-                return 1;
-            }
+        final boolean hasOwnId = segment.chunk() == chunk.id();
+        final Extent before = hasOwnId ? markFound(segment) : null;
+        final Extent extent = accounting.extent(segment.extent());
+        if (hasOwnId && extent != null && segment.isCurrentIn(extent)) {
+            return before == null ? 1 : checkCurrent(segment, before, extent, nowNs);
         }
-        if (components.orphans().isAccountedFor(segment, chunk.id())) {
-            components.orphans().add(segment, nowNs);
-        } else if (!repairs.isCopying(segment.extent())) {
-            unknown++;
+        final Stray stray = listings.onStray(chunk.id(), segment, began);
+        if (hasOwnId && extent != null && segment.belongsTo(extent)) {
+            stray.index = extent.indexOf(chunk.id());
+            return 1;
+        }
+        guard.doubts().onUnreferenced(stray, extent);
+        // At startup, an extent's other disks may not have been listed yet. The collector judges the segment later.
+        final boolean isJudged =
+                !hasOwnId || extent == null || (guard.lease().isStarted() && !repairs.isCopying(extent.id()));
+        final boolean isUnexplained = isJudged && guard.isUnexplained(stray, extent);
+        listings.setUnexplained(stray, isUnexplained);
+        if (!isUnexplained) {
+            components.orphans().add(segment.withoutGeneration(), nowNs);
         }
         return 3;
     }
 
-    private void markFound(final DiskSegment segment) {
+    /** Checks a segment that the table had as current both before and after the listing. */
+    private int checkCurrent(final DiskSegment segment, final Extent before, final Extent extent, final long nowNs) {
+        if (segment.generation() < before.generation()) {
+            listings.onStray(chunk.id(), segment, began);
+        } else if (segment.isOtherShard(before) && segment.isOtherShard(extent)) {
+            // Even if the extent cannot spare it, because reading it would return wrong data.
+            markStale(extent, nowNs);
+            listings.onStray(chunk.id(), segment, began);
+            return SAVE_WORK;
+        } else if (before.generation() == extent.generation()) {
+            guard.siblings().onListed(extent, chunk.id(), segment.generation(), nowNs);
+        }
+        return 1;
+    }
+
+    /** Ticks off an expected segment unless it is outdated. Returns its extent from before the listing, or null. */
+    private @Nullable Extent markFound(final DiskSegment segment) {
         final Map.Entry<Long, Expected> page = expected.floorEntry(segment.extent());
         final int at = page == null ? -1 : Arrays.binarySearch(page.getValue().ids, segment.extent());
-        if (page != null && at >= 0) {
-            final Extent before = page.getValue().extents[at];
-            if (before != null && segment.belongsTo(before) && segment.generation() >= before.generation()) {
-                page.getValue().extents[at] = null;
-                unconfirmed--;
-            }
+        final Extent before = page == null || at < 0 ? null : page.getValue().extents[at];
+        if (page == null || before == null || !segment.belongsTo(before)) {
+            return null;
         }
+        if (segment.generation() >= before.generation()) {
+            page.getValue().extents[at] = null;
+            unconfirmed -= before.generation() > 0 ? 1 : 0;
+        }
+        return before;
     }
 
     private int markMissing(final long nowNs) {
@@ -208,7 +243,7 @@ final class DiskComparison {
         final @Nullable Extent[] extents = page.getValue().extents;
         while (marked < extents.length) {
             final Extent before = extents[marked++];
-            if (before != null) {
+            if (before != null && before.generation() > 0) {
                 onMissing(before, nowNs);
                 return SAVE_WORK;
             }
@@ -226,18 +261,23 @@ final class DiskComparison {
             unconfirmed--;
             return;
         }
-        if (extent.currentChunks().size() <= extent.kind().needed()) {
-            // The extent cannot spare the segment, so it stays current: the disk may only be unmounted.
-            lost++;
-            return;
+        listings.onMissing(extent.id(), chunk.id(), began);
+        guard.doubts().onMissing(extent.id(), chunk.id());
+        // If the extent cannot spare the segment, it stays current: the disk may only be unmounted.
+        if (guard.mayMarkStale(extent, chunk.id()) && markStale(extent, nowNs)) {
+            unconfirmed--;
         }
+    }
+
+    private boolean markStale(final Extent extent, final long nowNs) {
+        repairs.review(extent.id(), nowNs);
         try {
             accounting.markStale(extent, chunk.id());
-            unconfirmed--;
+            return true;
         } catch (final IOException notSaved) {
             components.calls().reportError("save extent " + extent.id(), notSaved);
             isComplete = false;
+            return false;
         }
-        repairs.review(extent.id(), nowNs);
     }
 }

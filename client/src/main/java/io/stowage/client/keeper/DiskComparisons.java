@@ -15,6 +15,13 @@ import java.util.concurrent.TimeUnit;
  */
 final class DiskComparisons {
     private static final int MAX_CONCURRENT = 4;
+    private static final int MAX_CONCURRENT_AT_STARTUP = 16;
+
+    /** After this time, an outstanding listing does not delay those of other disks. */
+    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** After this time, copies do not wait for an outstanding listing. */
+    private static final long UNRESPONSIVE_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** The work limit of one poll, in table lookups. */
     private static final int WORK_PER_POLL = 1_024;
@@ -42,13 +49,15 @@ final class DiskComparisons {
      */
     private final Set<Integer> unchangedSinceStart = new HashSet<>();
 
-    private final Set<Integer> verified = new HashSet<>();
-    private final Map<Integer, Long> lostByChunk = new HashMap<>();
-    private final Map<Integer, Long> unknownByChunk = new HashMap<>();
+    private final Listings listings;
+
+    /** The incarnation of each live chunk at its last change. */
+    private final Map<Integer, Long> incarnations = new HashMap<>();
 
     DiskComparisons(final KeeperComponents components, final Repairs repairs) {
         this.repairs = repairs;
         this.components = components;
+        listings = components.listings();
         intervalNs = components.settings().compareIntervalNs;
     }
 
@@ -56,66 +65,73 @@ final class DiskComparisons {
      * Marks a chunk as unverified and schedules the comparison of its disk with the extent table for {@code atNs},
      * unless one is due earlier.
      */
-    void onChanged(final int chunk, final long atNs) {
+    private void schedule(final int chunk, final long atNs) {
         unchangedSinceStart.remove(chunk);
-        verified.remove(chunk);
+        listings.setVerified(chunk, false);
         due.add(chunk, atNs);
     }
 
+    void onChanged(final int chunk, final long nowNs) {
+        schedule(chunk, nowNs);
+        final Long before = incarnations.remove(chunk);
+        if (components.chunks().isAlive(chunk)) {
+            incarnations.put(chunk, components.chunks().incarnation(chunk));
+        }
+        if (before == null || !before.equals(incarnations.get(chunk))) {
+            running.remove(chunk);
+            listings.invalidate(chunk);
+        }
+    }
+
     void onSuspect(final int chunk, final long atNs) {
-        onChanged(chunk, atNs + SUSPECT_DELAY_NS);
+        schedule(chunk, atNs + SUSPECT_DELAY_NS);
     }
 
-    /**
-     * Returns whether the chunk's disk was fully compared with the extent table after the chunk last changed or had a
-     * suspected I/O failure, and no non-stale segment is known to be missing. False while the chunk map has an
-     * unprocessed change of the chunk.
-     */
-    boolean isVerified(final int chunk) {
-        return verified.contains(chunk) && !components.chunks().isChanged(chunk);
+    /** Returns whether every live disk has been listed since startup, or has failed to answer. */
+    boolean hasTriedAll() {
+        return listings.neverListed().stream().allMatch(listings::isUnresponsive);
     }
 
-    /**
-     * Returns, by chunk id, how many segments the disk's last finished comparison with the extent table found missing,
-     * with too few others left to rebuild them.
-     */
-    Map<Integer, Long> lost() {
-        return lostByChunk;
-    }
-
-    /**
-     * Returns, by chunk id, how many segments the disk's last finished comparison found that the extent table neither
-     * refers to nor shows to be obsolete.
-     */
-    Map<Integer, Long> unknown() {
-        return unknownByChunk;
-    }
-
-    int poll(final long nowNs) {
+    private int startDue(final long nowNs) {
+        listings.drainRequests(chunk -> {
+            // A request that a running listing does not satisfy is repeated.
+            if (!listings.isUnresponsive(chunk) && !running.containsKey(chunk)) {
+                due.add(chunk, nowNs);
+            }
+        });
+        int limit = components.guard().lease().isStarted() ? MAX_CONCURRENT : MAX_CONCURRENT_AT_STARTUP;
+        for (final DiskComparison each : running.values()) {
+            limit += each.waitedNs(nowNs) >= SLOW_NS ? 1 : 0;
+        }
         int work = 0;
-        for (Integer id; running.size() < MAX_CONCURRENT && (id = due.pollDue(nowNs)) != null; work++) {
+        for (Integer id; running.size() < limit && (id = due.pollDue(nowNs)) != null; work++) {
             final Chunk chunk = components.chunks().get(id);
-            if (chunk == null || !chunk.isAlive()) {
-                lostByChunk.remove(id);
-                unknownByChunk.remove(id);
-            } else if (running.containsKey(id)) {
+            if (running.containsKey(id)) {
                 due.add(id, nowNs + SUSPECT_DELAY_NS);
-            } else {
+            } else if (chunk != null && chunk.isAlive()) {
                 unchangedSinceStart.add(id);
                 running.put(id, new DiskComparison(components, repairs, chunk));
             }
         }
+        return work;
+    }
+
+    int poll(final long nowNs) {
+        int work = startDue(nowNs);
         for (final int chunk : running.isEmpty() ? List.<Integer>of() : List.copyOf(running.keySet())) {
             final DiskComparison comparison = Objects.requireNonNull(running.get(chunk));
             for (int step; work < WORK_PER_POLL && (step = comparison.step(nowNs)) > 0; ) {
                 work += step;
             }
             if (comparison.contradictsTable()) {
-                verified.remove(chunk);
+                listings.setVerified(chunk, false);
             }
-            if (comparison.hasFailed()) {
+            if (comparison.hasFailed() || comparison.waitedNs(nowNs) >= UNRESPONSIVE_NS) {
+                listings.setUnresponsive(chunk, true);
+            }
+            if (comparison.hasFailed() || comparison.waitedNs(nowNs) >= CallFailures.HUNG_NS) {
                 running.remove(chunk);
-                onChanged(chunk, nowNs + AFTER_FAILURE_NS);
+                schedule(chunk, nowNs + AFTER_FAILURE_NS);
             } else if (comparison.isDone()) {
                 running.remove(chunk);
                 end(chunk, comparison, nowNs);
@@ -125,12 +141,12 @@ final class DiskComparisons {
     }
 
     private void end(final int chunk, final DiskComparison result, final long nowNs) {
-        setCount(lostByChunk, chunk, result.lost());
-        setCount(unknownByChunk, chunk, result.unknown());
-        if (result.isComplete() && result.lost() == 0 && unchangedSinceStart.contains(chunk)) {
-            verified.add(chunk);
+        listings.onListed(chunk, result.began(), result.isComplete());
+        listings.setUnresponsive(chunk, false);
+        if (result.isComplete() && !result.contradictsTable() && unchangedSinceStart.contains(chunk)) {
+            listings.setVerified(chunk, true);
         }
-        final long pauseNs = result.lost() + result.unknown() > 0
+        final long pauseNs = listings.hasFindings(chunk)
                 ? Math.min(AFTER_FINDING_NS, jitteredIntervalNs(chunk))
                 : jitteredIntervalNs(chunk);
         due.add(chunk, nowNs + (result.isComplete() ? pauseNs : AFTER_FAILURE_NS));
@@ -142,9 +158,5 @@ final class DiskComparisons {
      */
     private long jitteredIntervalNs(final int chunk) {
         return intervalNs - intervalNs / 256 * Math.floorMod(chunk * 37, 64);
-    }
-
-    private static void setCount(final Map<Integer, Long> byChunk, final int chunk, final long count) {
-        byChunk.compute(chunk, (id, previous) -> count == 0 ? null : count);
     }
 }

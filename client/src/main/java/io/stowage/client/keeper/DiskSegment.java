@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
  * A {@link StoredSegment} with its tier.
  *
  * @param tier null for plain {@link Disks}, which hold one segment of an extent whatever its tier.
+ * @param shard the listed shard index, or {@link #NO_SHARD}.
  */
-record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation) {
+record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation, int shard) {
+    static final int NO_SHARD = -1;
+
     DiskSegment withoutGeneration() {
-        return new DiskSegment(extent, chunk, tier, 0);
+        return new DiskSegment(extent, chunk, tier, 0, NO_SHARD);
     }
 
     /**
@@ -18,8 +21,19 @@ record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation)
      * tier, is in that tier. False for null.
      */
     boolean belongsTo(final @Nullable Extent entry) {
-        return entry != null
-                && entry.indexOf(chunk) >= 0
-                && (tier == null || tier == entry.kind().tier());
+        return entry != null && entry.indexOf(chunk) >= 0 && isInTierOf(entry);
+    }
+
+    boolean isCurrentIn(final @Nullable Extent entry) {
+        return entry != null && entry.isCurrentOn(chunk) && isInTierOf(entry);
+    }
+
+    boolean isInTierOf(final Extent entry) {
+        return tier == null || tier == entry.kind().tier();
+    }
+
+    /** Returns whether the disk has listed another shard than the one that the table expects on it. */
+    boolean isOtherShard(final Extent entry) {
+        return shard != NO_SHARD && entry.kind().dataShards() > 0 && shard != entry.indexOf(chunk);
     }
 }

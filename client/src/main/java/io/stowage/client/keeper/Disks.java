@@ -1,6 +1,8 @@
 package io.stowage.client.keeper;
 
+import io.stowage.codecs.Tier;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -40,4 +42,26 @@ public interface Disks {
      * @return a future that completes when the segment is deleted.
      */
     CompletableFuture<?> delete(Chunk chunk, long extent);
+
+    /**
+     * Lists which shard each erasure-coded segment on a disk is, if your daemons store {@link Copy#index}. The keeper
+     * calls it together with {@link #list}, and marks a segment stale whose index differs from the table's.
+     *
+     * @param chunk the chunk to query.
+     * @param tier the tier to list; ignore it unless these are {@link TieredDisks}.
+     * @return the shard indexes by extent id, for any of the segments; none by default.
+     */
+    default CompletableFuture<Map<Long, Integer>> listShardIndexes(final Chunk chunk, final Tier tier) {
+        return CompletableFuture.completedFuture(Map.of());
+    }
+
+    /**
+     * Returns whether a copy leaves the destination's existing segment intact until it is complete, for example by
+     * renaming a temporary file. If not, a stale segment is rebuilt on another chunk when its extent has no redundancy.
+     *
+     * @return false by default.
+     */
+    default boolean replacesAtomically() {
+        return false;
+    }
 }

@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +41,11 @@ final class ExtentAccounting {
     private final ExtentsByChunk byChunk = new ExtentsByChunk();
     private final long[] extentsByWidth = new long[Long.SIZE];
     private final Map<Integer, Long> staleByChunk = new HashMap<>();
+    private final Set<Long> staleExtents = new LinkedHashSet<>();
     private LongConsumer listener = ignored -> {};
     private Consumer<Extent> undoInsert = ignored -> {};
+    private Consumer<Extent> insertListener = ignored -> {};
+    private BiConsumer<Extent, @Nullable Extent> updateListener = (before, after) -> {};
 
     ExtentAccounting(final Collection<Extent> extents, final TableAccess table) {
         this.table = table;
@@ -63,6 +69,12 @@ final class ExtentAccounting {
     /** Sets the listener that receives the id of each added, changed or removed extent. */
     void setChangeListener(final LongConsumer changes) {
         listener = changes;
+    }
+
+    /** Sets the listeners for new extents, and for an extent before and after a stored change; null after its removal. */
+    void setLayoutListeners(final Consumer<Extent> inserts, final BiConsumer<Extent, @Nullable Extent> updates) {
+        insertListener = inserts;
+        updateListener = updates;
     }
 
     void attach(final ExtentProtocol protocol) {
@@ -108,6 +120,10 @@ final class ExtentAccounting {
         return staleByChunk;
     }
 
+    Set<Long> staleExtents() {
+        return staleExtents;
+    }
+
     /**
      * Saves a new extent in the table and indexes it. Its space is counted separately, when the caller accepts the
      * server's reservation.
@@ -123,6 +139,7 @@ final class ExtentAccounting {
     void addUnsaved(final Extent extent, final long version) {
         recordVersion(extent.id(), version);
         count(extent, 1);
+        insertListener.accept(extent);
     }
 
     /** Reverts {@link #addUnsaved}, and releases the extent's space. */
@@ -222,6 +239,7 @@ final class ExtentAccounting {
         table.write(extent.id(), null, isStored -> {
             if (isStored) {
                 forget(protocol, extent);
+                updateListener.accept(extent, null);
                 onRemoved.run();
             }
         });
@@ -238,12 +256,14 @@ final class ExtentAccounting {
         cachedIds = null;
     }
 
-    private void change(final Extent before, final Extent after, final TableAccess.Outcome outcome) throws IOException {
+    /** Saves a changed extent and updates the indexes, but not the ledger. */
+    void change(final Extent before, final Extent after, final TableAccess.Outcome outcome) throws IOException {
         try {
             table.write(after.id(), after, isStored -> {
                 if (isStored) {
                     count(before, -1);
                     count(after, 1);
+                    updateListener.accept(before, after);
                 } else {
                     addToIndex(before);
                 }
@@ -295,6 +315,11 @@ final class ExtentAccounting {
             }
             if (segment.isStale()) {
                 staleByChunk.merge(segment.chunk(), sign, (total, delta) -> total + delta == 0 ? null : total + delta);
+                if (sign > 0) {
+                    staleExtents.add(extent.id());
+                } else {
+                    staleExtents.remove(extent.id());
+                }
             }
         }
     }

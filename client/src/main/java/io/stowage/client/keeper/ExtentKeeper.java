@@ -2,8 +2,10 @@ package io.stowage.client.keeper;
 
 import io.stowage.client.ExtentManagerClient;
 import io.stowage.client.InProcessServer;
+import io.stowage.client.ResultText;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
+import io.stowage.client.frame.Refusal;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import java.io.IOException;
@@ -43,6 +45,9 @@ public final class ExtentKeeper implements AutoCloseable {
     private ExtentKeeper(final Context context, final boolean isBlocking) {
         final SessionContext session = context.session;
         interceptor = InProcessServer.of(session) instanceof KeeperInterceptor testKit ? testKit : null;
+        context.options.clock = session.nanoClock();
+        // The disks are searched within the time that is allowed for connecting.
+        context.options.surveyTimeoutNs = Math.min(context.options.startupWaitNs, session.connectTimeoutNs() / 2);
         keeper = new Keeper(
                 context.table,
                 interceptor == null ? context.disks : interceptor.intercept(this, context.table, context.disks),
@@ -62,18 +67,27 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Connects and blocks until the list of chunks has been loaded.
+     * Connects and blocks until the keeper {@link #isReady is ready}. It calls {@link Disks#list} meanwhile.
      *
      * @param context a context that has not been used before.
      * @return a keeper that is ready.
-     * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
+     * @throws StowageException if the connection times out, or it or the {@link ExtentTable#loadTableIdentity table} is
+     *     refused; the message gives the cause and the remedy.
      */
     public static ExtentKeeper connect(final Context context) {
         final ExtentKeeper keeper = new ExtentKeeper(context, true);
         final long startNs = keeper.clock.nanoTime();
         try {
-            while (!keeper.isReady()) {
-                if (keeper.clock.nanoTime() - startNs > context.session.connectTimeoutNs()) {
+            while (!keeper.keeper.isReady()) {
+                final Refusal refusal = keeper.client.protocol().refusal();
+                if (refusal != null && refusal.isFinal()) {
+                    throw new StowageException(
+                            ResultText.of(refusal.result(), refusal.reason(), refusal.expected(), refusal.found()),
+                            refusal.result(),
+                            refusal.reason());
+                }
+                if (!keeper.keeper.knowsChunks()
+                        && keeper.clock.nanoTime() - startNs > context.session.connectTimeoutNs()) {
                     throw new StowageException("the server accepted the session but did not list its chunks in time");
                 }
                 context.session.idleStrategy().idle(keeper.poll());
@@ -114,7 +128,7 @@ public final class ExtentKeeper implements AutoCloseable {
      * @param kind the space class, size and resiliency.
      * @return a future that is already complete if a {@link Context#prefetch prefetched} placement was in stock.
      *     Otherwise {@link #poll()} completes it, so do not block the polling thread on it. It fails with a
-     *     {@link StowageException} if retrying cannot help, or with the table's exception if the extent cannot be
+     *     {@link StowageException} if retrying cannot help or a disk already has the id, or with the table's exception if the extent cannot be
      *     saved.
      */
     public CompletableFuture<Extent> allocate(final long id, final ExtentKind kind) {
@@ -220,8 +234,8 @@ public final class ExtentKeeper implements AutoCloseable {
      *
      * @param id the extent id.
      * @param chunk the id of the segment's chunk.
-     * @return true if the segment is stale now or does not exist; false if too few current segments would remain to
-     *     read the extent: the segment stays current, and the write has failed.
+     * @return true if the segment is stale now or does not exist; false if too few readable segments would remain: the
+     *     segment stays current, and the write has failed.
      * @throws IOException if the table fails; call this method again. If the table threw an unchecked exception, the
      *     mark may have been saved.
      */
@@ -234,7 +248,8 @@ public final class ExtentKeeper implements AutoCloseable {
      * the result. Several writes to an extent may be open, also across polls.
      *
      * <p>During a copy {@link Copy#inBlocks in blocks}, writes wait only for its final step, and briefly if they outpace
-     * it. During any other copy they wait until it ends.
+     * it. During any other copy they wait until it ends. They also wait for the startup, and after a gap of two seconds
+     * between polls for the server to confirm that this keeper was not replaced, but at most five seconds.
      *
      * @param id the extent id.
      * @param offset the position in the extent, not in a shard.
@@ -280,9 +295,12 @@ public final class ExtentKeeper implements AutoCloseable {
         return keeper.location(chunk);
     }
 
-    /** {@return whether the keeper has a session and has loaded the list of chunks} */
+    /**
+     * {@return whether the keeper has a session, has loaded the list of chunks, and has compared the disks with the table
+     * or {@link Context#startupWaitNs waited long enough} for them}
+     */
     public boolean isReady() {
-        return client.isReady() && keeper.knowsChunks();
+        return client.isReady() && keeper.isReady();
     }
 
     /**
@@ -297,6 +315,26 @@ public final class ExtentKeeper implements AutoCloseable {
     /** {@return counts of outstanding work and unresolved problems} */
     public KeeperStatus status() {
         return keeper.status();
+    }
+
+    /**
+     * Lists the extents that cannot be read or rebuilt, because too many of their segments are missing from their disks
+     * or are on lost chunks. Reads the table for each extent that awaits a repair.
+     *
+     * @return the extent ids in ascending order.
+     */
+    public List<Long> lostExtents() {
+        return keeper.lostExtents();
+    }
+
+    /** {@return the ids of the extents that have a stale segment, in ascending order} */
+    public List<Long> staleExtents() {
+        return keeper.staleExtents();
+    }
+
+    /** {@return the extent ids of the segments on the disks that the table cannot account for, in ascending order} */
+    public List<Long> unknownExtents() {
+        return keeper.unknownExtents();
     }
 
     /** {@return the totals of allocations and copies} Unlike the other methods, any thread may call this one. */
@@ -329,16 +367,24 @@ public final class ExtentKeeper implements AutoCloseable {
 
     /**
      * Closes the session. Copies in progress are not saved in the table; they are repeated after the next start. A
-     * connected keeper first releases its prefetched placements, and waits up to two seconds for that. A pending allocation
-     * completes if its extent is already saved, and otherwise fails.
+     * connected keeper first releases its prefetched placements and records the table's last changes with the server, and
+     * waits up to two seconds for each. A pending allocation completes if its extent is already saved, and otherwise fails.
      */
     @Override
     public void close() {
         try {
             releaseStock();
+            recordTable();
         } finally {
             client.close();
             keeper.close();
+        }
+    }
+
+    private void recordTable() {
+        final long endNs = System.nanoTime() + RELEASE_TIMEOUT_NS;
+        while (!client.isClosed() && client.isReady() && keeper.recordTable() && System.nanoTime() - endNs < 0) {
+            idleStrategy.idle(client.poll());
         }
     }
 
@@ -425,8 +471,20 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
+         * Sets how long allocations, writes and repairs wait at startup for the first listings of the disks. Disks that
+         * have not answered by then are reported.
+         *
+         * @param waitNs the limit in nanoseconds; ten seconds by default.
+         * @return this context.
+         */
+        public Context startupWaitNs(final long waitNs) {
+            options.startupWaitNs = requirePositive(waitNs);
+            return this;
+        }
+
+        /**
          * Sets the maximum number of concurrent {@link Disks#copy} calls, and separately that of {@link TieredDisks#convert} calls. A queued copy holds no slot and does not
-         * block writes.
+         * block writes. A copy that hangs does not count: after 30 s without a finished step, or 5 min if it has no steps.
          *
          * @param copies the limit; 16 by default. Lower it if each copy holds a whole segment in memory. Raise it in a
          *     large cluster whose daemons copy directly to each other.

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The application's metadata store, which maps each extent to its chunks. It is the only record of these locations, so
  * it must survive a restart.
  *
- * <p>Only the keeper adds and removes extents and changes their segments; the application updates their generations.
+ * <p>Only the keeper adds and removes extents and changes their segments; the application updates their generations,
+ * and the keeper raises one that is behind the disks.
  * The keeper calls the table only from within its own methods.
  *
  * <p>Any method may throw an unchecked exception, which the keeper reports and retries. A {@link #save} or
@@ -103,4 +104,25 @@ public interface ExtentTable {
      * @return true if the extent was deleted; false if in doubt.
      */
     boolean wasDeleted(long id);
+
+    /**
+     * Returns what {@link #saveTableIdentity} stored; called at startup. Implement both methods, so that the keeper
+     * refuses to start on an old backup, another manager's table, or an empty one while the disks have segments.
+     *
+     * @return {@link TableIdentity#UNASSIGNED} before the first save. By default null: the table cannot store one.
+     */
+    default @Nullable TableIdentity loadTableIdentity() {
+        return null;
+    }
+
+    /**
+     * Durably and atomically stores the table's identity, up to five times a second. Keep it with the extents: a backup
+     * that has an identity must also have all changes that preceded it.
+     *
+     * @param identity replaces the previous one.
+     * @throws IOException if it was not stored. The keeper retries, and deletes nothing that depends on it.
+     */
+    default void saveTableIdentity(final TableIdentity identity) throws IOException {
+        throw new IOException("a table that implements loadTableIdentity must also implement saveTableIdentity");
+    }
 }

@@ -1,37 +1,118 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.StowageException;
 import io.stowage.client.space.DiskFinding;
 import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.KeeperChannel;
+import io.stowage.client.space.KeeperChannel.Finding;
+import io.stowage.codecs.TroubleKind;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Passes the keeper's unresolved problems to the heartbeat, for {@code stowage health}. */
+/** Passes the keeper's unresolved problems to the server, for {@code stowage health}. */
 final class Findings {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final int EXAMPLES = 3;
 
     private final KeeperComponents components;
-    private final DiskComparisons comparisons;
+    private final Listings listings;
     private final Repairs repairs;
     private final Tiering tiering;
-    private long reportedAtNs;
+    private @Nullable Long reportedAtNs;
+    private boolean isSuspicionReported;
 
-    Findings(
-            final KeeperComponents components,
-            final DiskComparisons comparisons,
-            final Repairs repairs,
-            final Tiering tiering) {
+    /** The live chunks that were not listed during startup, nor since. */
+    private final Set<Integer> late = new TreeSet<>();
+
+    Findings(final KeeperComponents components, final Repairs repairs, final Tiering tiering) {
+
         this.components = components;
-        this.comparisons = comparisons;
+        listings = components.listings();
         this.repairs = repairs;
         this.tiering = tiering;
     }
 
-    void poll(final ExtentProtocol protocol, final long nowNs) {
-        if (Math.abs(nowNs - reportedAtNs) >= INTERVAL_NS) {
+    void onStarted() {
+        listings.neverListed().stream().filter(components.chunks()::isAlive).forEach(late::add);
+        if (!late.isEmpty()) {
+            components
+                    .calls()
+                    .reportError(
+                            new StowageException("starting without the listings of " + late.size() + " chunks, such as "
+                                    + late.stream().limit(EXAMPLES).toList()
+                                    + "; nothing is copied to them until Disks.list succeeds"));
+        }
+    }
+
+    void poll(final ExtentProtocol protocol, final KeeperChannel channel, final long nowNs) {
+        if (reportedAtNs == null || Math.abs(nowNs - reportedAtNs) >= INTERVAL_NS) {
             reportedAtNs = nowNs;
             report(protocol);
+            reportListings(channel);
+        }
+    }
+
+    private void reportListings(final KeeperChannel channel) {
+        final SegmentGuard guard = components.guard();
+        if (guard.doubts().isSuspect() && !isSuspicionReported) {
+            isSuspicionReported = true;
+            components
+                    .calls()
+                    .reportError(new StowageException("the disks contradict the table for extent "
+                            + guard.doubts().contradicted().iterator().next()
+                            + ", so no leftover is deleted or overwritten; restart on the newest table"));
+        }
+        late.retainAll(listings.neverListed());
+        final List<Integer> silent =
+                late.stream().filter(components.chunks()::isAlive).toList();
+        final NavigableMap<Integer, Long> unexplained = listings.unexplainedByChunk();
+        listings.neverListed().forEach(chunk -> unexplained.putIfAbsent(chunk, 0L));
+        channel.report(
+                unexplained,
+                List.of(
+                        examples(TroubleKind.SEGMENTS_STALE, 0, components.accounting().staleExtents().stream()),
+                        examples(TroubleKind.SEGMENTS_GONE, 0, listings.missingExtents()),
+                        examples(TroubleKind.SEGMENTS_UNKNOWN, 0, listings.unexplainedExtents()),
+                        counted(TroubleKind.SHARDS_DIFFER, guard.siblings().conflicts()),
+                        counted(TroubleKind.REFRESH_UNPROTECTED, repairs.unprotected()),
+                        counted(TroubleKind.TABLE_SUSPECT, guard.doubts().contradicted()),
+                        new Finding(
+                                TroubleKind.DISKS_UNLISTED,
+                                silent.size(),
+                                silent.isEmpty() ? 0 : silent.getFirst(),
+                                List.of())));
+    }
+
+    private static Finding counted(final TroubleKind kind, final Set<Long> extents) {
+        return examples(kind, extents.size(), extents.stream());
+    }
+
+    private static Finding examples(final TroubleKind kind, final long affected, final Stream<Long> extents) {
+        return new Finding(kind, affected, 0, extents.limit(EXAMPLES).toList());
+    }
+
+    List<Long> lostExtents() {
+        return Stream.concat(listings.missingExtents(), repairs.extents().stream())
+                .distinct()
+                .filter(this::isLost)
+                .sorted()
+                .toList();
+    }
+
+    private boolean isLost(final long id) {
+        try {
+            final Extent extent = components.accounting().extent(id);
+            return extent != null && components.guard().isLost(extent);
+        } catch (final TableUnavailableException ignored) {
+            return false;
         }
     }
 
@@ -40,8 +121,8 @@ final class Findings {
         tiering.failing().forEach((chunk, count) -> failing.merge(chunk, count, Long::sum));
         protocol.diskFindings(
                 finding(components.accounting().stale()),
-                finding(comparisons.lost()),
-                finding(comparisons.unknown()),
+                finding(listings.missingByChunk()),
+                finding(listings.unexplainedByChunk()),
                 finding(failing));
         final CallFailures.Call call = components.calls().failures().worst(each -> isCovered(each, !failing.isEmpty()));
         protocol.failingCall(call.kind(), call.subject());
@@ -59,11 +140,11 @@ final class Findings {
 
     KeeperStatus status() {
         return new KeeperStatus(
-                repairs.count(),
+                repairs.extents().size(),
                 sum(components.accounting().stale()),
                 components.orphans().count(),
-                sum(comparisons.lost()),
-                sum(comparisons.unknown()));
+                sum(listings.missingByChunk()),
+                sum(listings.unexplainedByChunk()));
     }
 
     private static DiskFinding finding(final Map<Integer, Long> byChunk) {

@@ -5,6 +5,8 @@ import io.stowage.client.StowageException;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.KeeperChannel;
+import io.stowage.client.space.KeeperChannel.Claim;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.ApplicationCall;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * protocol's events to the keeper's components, and is polled after the protocol.
  */
 @SuppressWarnings("doclint:missing") // Public only for the simulator; not part of the SDK.
-public final class Keeper implements ExtentListener {
+public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     private static final int CHUNKS_PER_POLL = 16;
 
     private final KeeperComponents components;
@@ -47,12 +49,14 @@ public final class Keeper implements ExtentListener {
     private final LeaseOwners leaseOwners;
     private final RepairScan repairScan;
     private final Findings findings;
+    private final SegmentGuard guard;
+    private @Nullable KeeperChannel channel;
 
     /**
-     * False until the first chunk listing has been processed. That listing needs no repair scan for each chunk, because
-     * all extents are scanned at startup.
+     * When the first chunk listing was processed, or null. That listing needs no repair scan for each chunk, because all
+     * extents are scanned at startup.
      */
-    private boolean hasProcessedFirstListing;
+    private @Nullable Long firstListingAtNs;
 
     private long polledAtNs;
 
@@ -62,6 +66,7 @@ public final class Keeper implements ExtentListener {
         accounting = components.accounting();
         chunks = components.chunks();
         calls = components.calls();
+        guard = components.guard();
         orphans = components.orphans();
         prefetcher = new Prefetcher(components);
         allocations = new Allocations(components, prefetcher);
@@ -73,7 +78,7 @@ public final class Keeper implements ExtentListener {
         attachments = new Attachments(components);
         policies = new PolicyScan(components, tiering, attachments);
         leaseOwners = new LeaseOwners(chunks, calls, settings.leaseHintListener);
-        findings = new Findings(components, comparisons, repairs, tiering);
+        findings = new Findings(components, repairs, tiering);
         accounting.setChangeListener(policies::review);
         accounting.table().setResolvedListener(this::onResolved);
         repairs.setBlockedListener(policies::review);
@@ -86,10 +91,10 @@ public final class Keeper implements ExtentListener {
 
     /** Binds this keeper to its protocol. Must be called before the first poll. */
     public void attach(final ExtentProtocol protocol) {
-        chunks.subscribeTo(protocol.chunkListing());
+
         accounting.attach(protocol);
         tiering.attach(protocol);
-        protocol.reportSpread(accounting.index(), comparisons::isVerified);
+        protocol.reportSpread(accounting.index(), guard.listings()::isVerified);
         repairs.pickMoves(protocol);
         protocol.takeMoves(components.settings().balances);
         protocol.repositions().maxRunning(components.settings().maxCopies);
@@ -97,6 +102,7 @@ public final class Keeper implements ExtentListener {
 
     public int poll(final ExtentProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
+        guard.lease().onPoll(nowNs);
         final int work = pollComponents(protocol, nowNs);
         calls.reportErrors();
         return work;
@@ -104,33 +110,60 @@ public final class Keeper implements ExtentListener {
 
     private int pollComponents(final ExtentProtocol protocol, final long nowNs) {
         allocations.saveGranted();
-        int work = components.writes().poll()
+        int work = components.writes().poll(nowNs)
                 + calls.poll(nowNs)
                 + accounting.table().poll(nowNs)
                 + prefetcher.poll(protocol, nowNs)
                 + allocations.poll(protocol, nowNs)
                 + leaseOwners.poll(nowNs);
         components.reports().poll(protocol, nowNs);
-        if (!chunks.isLoaded() || accounting.table().isReadOnly()) {
+        work += guard.proof().poll(channel(), nowNs);
+        if (!chunks.isLoaded()
+                || !guard.proof().isAccepted()
+                || accounting.table().isReadOnly()) {
             return work;
         }
-        work += processChunkChanges(nowNs)
-                + repairs.poll(protocol, nowNs)
-                + policies.poll(nowNs)
-                + tiering.poll(protocol, nowNs)
-                + comparisons.poll(nowNs)
-                + orphans.poll(protocol, comparisons::isVerified, repairs::isCopying, nowNs);
-        findings.poll(protocol, nowNs);
+        work += processChunkChanges(nowNs) + comparisons.poll(nowNs);
+        if (!guard.lease().isStarted()) {
+            work += pollStartup(protocol, nowNs);
+        }
+        if (guard.lease().isStarted()) {
+            components.hung().poll(components.writes().copies(), nowNs);
+            work += repairScan.poll(nowNs)
+                    + repairs.poll(protocol, nowNs)
+                    + policies.poll(nowNs)
+                    + tiering.poll(protocol, nowNs)
+                    + judgeListings(protocol, nowNs);
+            findings.poll(protocol, channel(), nowNs);
+        }
         return work;
+    }
+
+    /** Ends the startup once the disks' first listings are judged and the server has recorded it, or the time is up. */
+    private int pollStartup(final ExtentProtocol protocol, final long nowNs) {
+        final boolean isListed = comparisons.hasTriedAll();
+        final int work = isListed ? judgeListings(protocol, nowNs) : 0;
+        if ((isListed && work == 0 && guard.proof().isStartRecorded())
+                || nowNs - Objects.requireNonNull(firstListingAtNs) >= components.settings().startupWaitNs) {
+            guard.lease().onStarted();
+            findings.onStarted();
+        }
+        return work;
+    }
+
+    private int judgeListings(final ExtentProtocol protocol, final long nowNs) {
+        return guard.siblings().poll(components, repairs, nowNs) + orphans.poll(protocol, repairs::isCopying, nowNs);
+    }
+
+    private KeeperChannel channel() {
+        return Objects.requireNonNull(channel);
     }
 
     private int processChunkChanges(final long nowNs) {
         int work = 0;
-        for (int id;
-                (work < CHUNKS_PER_POLL || !hasProcessedFirstListing) && (id = chunks.nextChanged()) != 0;
-                work++) {
+        for (int id; (work < CHUNKS_PER_POLL || firstListingAtNs == null) && (id = chunks.nextChanged()) != 0; work++) {
             comparisons.onChanged(id, nowNs);
-            if (hasProcessedFirstListing) {
+            if (firstListingAtNs != null) {
                 repairScan.onChanged(id);
                 repairs.onChunkChanged(id);
             }
@@ -142,8 +175,10 @@ public final class Keeper implements ExtentListener {
                         () -> components.settings().chunkListener.accept(chunk));
             }
         }
-        hasProcessedFirstListing = true;
-        return work + repairScan.poll(nowNs);
+        if (firstListingAtNs == null) {
+            firstListingAtNs = nowNs;
+        }
+        return work;
     }
 
     /**
@@ -218,7 +253,7 @@ public final class Keeper implements ExtentListener {
             return true;
         }
         comparisons.onSuspect(chunk, nowNs);
-        if (extent.currentChunks().size() <= extent.kind().needed()) {
+        if (!guard.mayMarkStale(extent, chunk)) {
             return false;
         }
         accounting.markStale(extent, chunk);
@@ -235,7 +270,11 @@ public final class Keeper implements ExtentListener {
     }
 
     public boolean knowsChunks() {
-        return chunks.isLoaded();
+        return chunks.isLoaded() && guard.proof().isAccepted();
+    }
+
+    public boolean isReady() {
+        return knowsChunks() && guard.lease().isStarted();
     }
 
     public @Nullable Chunk chunk(final int id) {
@@ -256,6 +295,23 @@ public final class Keeper implements ExtentListener {
 
     public KeeperStatus status() {
         return findings.status();
+    }
+
+    public List<Long> lostExtents() {
+        return findings.lostExtents();
+    }
+
+    public List<Long> staleExtents() {
+        return accounting.staleExtents().stream().sorted().toList();
+    }
+
+    public List<Long> unknownExtents() {
+        return guard.listings().unexplainedExtents().sorted().toList();
+    }
+
+    /** Records the table's last changes with the server, before closing. Returns true while it waits for a reply. */
+    public boolean recordTable() {
+        return guard.proof().flush(channel());
     }
 
     /**
@@ -285,6 +341,23 @@ public final class Keeper implements ExtentListener {
     }
 
     // Replies and events from the server
+
+    @Override
+    public void bind(final KeeperChannel newChannel) {
+        channel = newChannel;
+        chunks.subscribeTo(newChannel.chunkListing());
+        guard.lease().bind(newChannel);
+    }
+
+    @Override
+    public @Nullable Claim claim(final long nowNs) {
+        return guard.proof().claim(nowNs);
+    }
+
+    @Override
+    public void onTableAccepted(final int sender, final long recordedId, final long recordedVersion) {
+        guard.proof().onAccepted(sender, recordedId, recordedVersion);
+    }
 
     @Override
     public void onReady(final long version) {

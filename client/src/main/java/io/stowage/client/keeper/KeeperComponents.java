@@ -1,5 +1,8 @@
 package io.stowage.client.keeper;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
 
 /** The components and state that the classes of one keeper share. */
@@ -12,25 +15,65 @@ record KeeperComponents(
         OrphanCollector orphans,
         KeeperCounters counters,
         ReportRequests reports,
-        WriteGate writes) {
+        WriteGate writes,
+        SegmentGuard guard,
+        HungDisks hung) {
 
     static KeeperComponents of(
             final ExtentTable table, final Disks daemons, final KeeperSettings settings, final ErrorHandler errors) {
         final CallDispatcher calls = new CallDispatcher(errors);
-        final ExtentAccounting accounting = new ExtentAccounting(table.extents(), new TableAccess(table, calls));
+        final TableAccess access = new TableAccess(table, calls);
+        final Collection<Extent> extents = table.extents();
+        final ExtentAccounting accounting = new ExtentAccounting(extents, access);
         final ChunkMap chunks = new ChunkMap();
         final DiskAccess disks = new DiskAccess(daemons);
 
+        final Lease lease = new Lease(settings);
+        final Listings listings = new Listings(chunks, disks);
+        final SiblingCheck siblings = new SiblingCheck(accounting, listings, chunks, lease);
+        final DiskSurvey survey = new DiskSurvey(chunks, disks, access, settings.surveyTimeoutNs);
+        final TableProof proof = new TableProof(access, table.loadTableIdentity(), extents, survey, settings.random);
+        final TableDoubts doubts = new TableDoubts(proof, listings);
+        final SegmentGuard guard = new SegmentGuard(daemons, access, chunks, listings, siblings, proof, doubts, lease);
+        accounting.setLayoutListeners(
+                extent -> {
+                    proof.onInserted();
+                    doubts.onAllocated(extent);
+                },
+                (before, after) -> {
+                    proof.onChanged(before.id());
+                    listings.onChanged(before, after, chunk -> siblings.generation(before, chunk));
+                });
         return new KeeperComponents(
                 settings,
                 accounting,
                 chunks,
                 disks,
                 calls,
-                new OrphanCollector(accounting, chunks, disks, calls),
+                new OrphanCollector(guard, disks, calls),
                 new KeeperCounters(),
                 new ReportRequests(),
-                new WriteGate(accounting.table()));
+                new WriteGate(guard),
+                guard,
+                new HungDisks());
+    }
+
+    Listings listings() {
+        return guard.listings();
+    }
+
+    /** Returns the chunks on which copies, or a deletion of the extent's segment, hang. */
+    List<Integer> hungChunks(final long extent) {
+        return Stream.concat(hung.chunks().stream(), orphans.stalledChunks(extent).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the chunks to read an extent from: those that the guard allows, except hung ones. */
+    List<Integer> sources(final Extent extent) {
+        return guard.sources(extent).stream()
+                .filter(chunk -> !hung.chunks().contains(chunk))
+                .toList();
     }
 
     /**

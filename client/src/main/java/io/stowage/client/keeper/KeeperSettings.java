@@ -1,8 +1,12 @@
 package io.stowage.client.keeper;
 
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
 
 /** The optional values of an {@link ExtentKeeper.Context}, which documents and checks them. */
 @SuppressWarnings("doclint:missing") // Public only for the simulator; not part of the SDK.
@@ -13,6 +17,8 @@ public final class KeeperSettings {
     public long normalIdleNs = TimeUnit.MINUTES.toNanos(30);
     public long elevationWindowNs = TimeUnit.MINUTES.toNanos(10);
     public long attachmentDelayNs = TimeUnit.MINUTES.toNanos(10);
+    public long startupWaitNs = TimeUnit.SECONDS.toNanos(10);
+    public long surveyTimeoutNs = TimeUnit.SECONDS.toNanos(5);
     public int maxCopies = 16;
     public int minRedundancy = 1;
     public int maxPrefetchedExtents;
@@ -21,4 +27,9 @@ public final class KeeperSettings {
     public Consumer<Chunk> chunkListener = ignored -> {};
     public LeaseHintListener leaseHintListener = (chunk, mayOwn) -> {};
     public LongConsumer chunkCapabilityListener = ignored -> {};
+
+    public LongSupplier random = () -> UUID.randomUUID().getLeastSignificantBits();
+
+    /** Without a clock, time advances only with each poll. */
+    public @Nullable NanoClock clock;
 }

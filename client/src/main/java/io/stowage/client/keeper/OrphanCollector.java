@@ -1,42 +1,46 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.SegmentGuard.Verdict;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.codecs.ApplicationCall;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
-import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Deletes orphans: segments on the disks that the extent table does not refer to. No other class deletes data, and this
- * one requires all of the following:
- *
- * <ul>
- *   <li>The segment was written under its chunk's current id. Otherwise the table may refer to it under the former id.
- *   <li>Either the table has a record of the extent's deletion, or the orphan is no newer than the table and all of the
- *       extent's segments are current, on live and verified disks. For the source of a move, segments lost before the
- *       move ended are ignored, because the extent keeps the redundancy that it had.
- *   <li>The server has accepted a space report in this session. A server that has lost its state accepts none until it
- *       knows all chunks of the table again.
- *   <li>The server is reachable, so the states of the chunks are current and no other keeper has taken over.
- * </ul>
+ * Schedules the deletion of orphans: segments on the disks that the extent table does not refer to. {@link SegmentGuard}
+ * decides on each. The server must also be reachable, and have accepted a space report in this session: one that has
+ * lost its state accepts none until it knows all chunks of the table again.
  */
 final class OrphanCollector {
     private static final int MAX_CONCURRENT = 16;
+    private static final int MAX_STALLED_PER_CHUNK = 4;
     private static final int CHECKS_PER_POLL = 256;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final ExtentAccounting accounting;
+    /** After this time, a deletion blocks only the others on its chunk. */
+    private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private record Deletion(int chunk, long startNs) {}
+
+    private final SegmentGuard guard;
     private final ChunkMap chunks;
     private final DiskAccess disks;
     private final CallDispatcher calls;
     private final DeadlineQueue<DiskSegment> waiting = new DeadlineQueue<>();
-    private final Set<Long> deleting = new HashSet<>();
+    private final Map<Long, Deletion> deleting = new HashMap<>();
+
+    /** The chunk of each stalled deletion, by extent. */
+    private final Map<Long, Integer> stalled = new TreeMap<>();
 
     /**
      * For the source segment of each finished move, the extent's other chunks that were already lost when the move
@@ -50,28 +54,11 @@ final class OrphanCollector {
     private IntConsumer suspectListener = ignored -> {};
     private boolean isReported;
 
-    OrphanCollector(
-            final ExtentAccounting accounting,
-            final ChunkMap chunks,
-            final DiskAccess disks,
-            final CallDispatcher calls) {
-        this.accounting = accounting;
-        this.chunks = chunks;
+    OrphanCollector(final SegmentGuard guard, final DiskAccess disks, final CallDispatcher calls) {
+        this.guard = guard;
+        chunks = guard.chunks();
         this.disks = disks;
         this.calls = calls;
-    }
-
-    /**
-     * Returns whether the extent table explains an unreferenced segment found on the disk of {@code chunk}. Both must
-     * hold: the segment was written under that chunk id; and its extent is either recorded as deleted or has at least
-     * the segment's generation. Otherwise the table may be wrong, and the segment must be kept.
-     */
-    boolean isAccountedFor(final DiskSegment segment, final int chunk) {
-        final Extent extent = accounting.extent(segment.extent());
-        return segment.chunk() == chunk
-                && (extent == null
-                        ? accounting.table().wasDeleted(segment.extent())
-                        : segment.generation() <= extent.generation());
     }
 
     void add(final DiskSegment segment, final long nowNs) {
@@ -106,8 +93,15 @@ final class OrphanCollector {
         isReported = isAccepted;
     }
 
-    boolean isDeleting(final long extent) {
-        return deleting.contains(extent);
+    /** Returns whether a deletion in flight could arrive after a copy to these chunks, and remove the new segment. */
+    boolean isDeleting(final long extent, final List<Integer> destinations) {
+        final Deletion deletion = deleting.get(extent);
+        return deletion != null && destinations.contains(deletion.chunk);
+    }
+
+    /** Returns the chunk, if any, on which the deletion of a segment of this extent hangs. */
+    List<Integer> stalledChunks(final long extent) {
+        return Stream.ofNullable(stalled.get(extent)).toList();
     }
 
     int count() {
@@ -118,27 +112,27 @@ final class OrphanCollector {
      * Starts deleting the orphans (segments that the extent table does not refer to) that are safe to delete now, and
      * returns the number checked.
      *
-     * @param isVerified tests whether a chunk's disk was compared with the table since it last changed or became
-     *     suspect.
      * @param isCopying tests whether an extent is being copied or converted; its new segments are on disk before they
      *     are in the table.
      */
-    int poll(
-            final ExtentProtocol protocol,
-            final IntPredicate isVerified,
-            final LongPredicate isCopying,
-            final long nowNs) {
+    int poll(final ExtentProtocol protocol, final LongPredicate isCopying, final long nowNs) {
+
         if (!chunks.isCurrent(protocol)) {
             return 0;
         }
+        deleting.forEach((extent, deletion) -> {
+            if (nowNs - deletion.startNs >= STALLED_NS) {
+                stalled.put(extent, deletion.chunk);
+            }
+        });
         int work = 0;
         for (DiskSegment segment;
                 work < CHECKS_PER_POLL
-                        && deleting.size() < MAX_CONCURRENT
+                        && deleting.size() - stalled.size() < MAX_CONCURRENT
                         && (segment = waiting.pollDue(nowNs)) != null;
                 work++) {
             try {
-                review(protocol, segment, isVerified, isCopying, nowNs);
+                review(protocol, segment, isCopying, nowNs);
             } catch (final TableUnavailableException ignored) {
                 waiting.add(segment, nowNs + RETRY_NS);
             }
@@ -147,17 +141,21 @@ final class OrphanCollector {
     }
 
     private void review(
-            final ExtentProtocol protocol,
-            final DiskSegment segment,
-            final IntPredicate isVerified,
-            final LongPredicate isCopying,
-            final long nowNs) {
+            final ExtentProtocol protocol, final DiskSegment segment, final LongPredicate isCopying, final long nowNs) {
+
         final Chunk chunk = chunks.get(segment.chunk());
-        final Extent extent = accounting.extent(segment.extent());
+        final Extent extent = guard.table().extent(segment.extent());
         if (extent != null) {
             suspectLateDeletions(extent);
         }
-        if (chunk == null || !chunk.isAlive() || segment.belongsTo(extent) || !isAccountedFor(segment, chunk.id())) {
+        final Set<Integer> lost = lostBeforeMove.getOrDefault(segment, Set.of());
+        final Verdict verdict = !segment.belongsTo(extent) && isCopying.test(segment.extent())
+                ? Verdict.WAIT
+                : guard.judgeDeletion(segment, extent, lost);
+        if (verdict == Verdict.REFUSED && !segment.belongsTo(extent)) {
+            guard.listings().straysAt(segment).forEach(stray -> guard.listings().setUnexplained(stray, true));
+        }
+        if (chunk == null || !chunk.isAlive() || verdict == Verdict.REFUSED) {
             // If the segment is an orphan after all, the next disk comparison finds it.
             lostBeforeMove.remove(segment);
             failedDeletions.remove(segment.withoutGeneration());
@@ -167,13 +165,15 @@ final class OrphanCollector {
             protocol.reportSpace();
         }
         if (!isReported
-                || isCopying.test(segment.extent())
-                || (extent != null && !isIntact(extent, isVerified, lostBeforeMove.getOrDefault(segment, Set.of())))) {
-            waiting.add(segment, nowNs + RETRY_NS);
-        } else if (deleting.add(segment.extent())) {
+                || verdict == Verdict.WAIT
+                || Collections.frequency(stalled.values(), chunk.id()) >= MAX_STALLED_PER_CHUNK) {
+            waiting.add(
+                    segment,
+                    nowNs + (isReported && !guard.proof().isRecorded(segment.extent()) ? RETRY_NS / 10 : RETRY_NS));
+        } else if (deleting.putIfAbsent(segment.extent(), new Deletion(chunk.id(), nowNs)) == null) {
             lostBeforeMove.remove(segment);
             failedDeletions.remove(segment.withoutGeneration());
-            delete(chunk, segment, nowNs);
+            delete(verdict, chunk, segment, nowNs);
         } else {
             waiting.add(segment, nowNs + RETRY_NS / 10);
         }
@@ -191,23 +191,25 @@ final class OrphanCollector {
         }
     }
 
-    private boolean isIntact(final Extent extent, final IntPredicate isVerified, final Set<Integer> ignoredChunks) {
-        return extent.segments().stream()
-                .filter(each -> !ignoredChunks.contains(each.chunk()))
-                .allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()) && isVerified.test(each.chunk()));
-    }
-
-    private void delete(final Chunk chunk, final DiskSegment segment, final long nowNs) {
+    private void delete(final Verdict verdict, final Chunk chunk, final DiskSegment segment, final long nowNs) {
         calls.start(
                 ApplicationCall.DELETE,
                 chunk.id(),
                 "delete the segment of extent " + segment.extent() + " on chunk " + chunk.id(),
-                () -> disks.delete(chunk, segment).thenApply(ignored -> segment),
-                ignored -> deleting.remove(segment.extent()),
+                () -> guard.delete(verdict, chunk, segment).thenApply(ignored -> segment),
+                ignored -> {
+                    onEnded(segment);
+                    guard.listings().onReplaced(segment);
+                },
                 () -> {
-                    deleting.remove(segment.extent());
+                    onEnded(segment);
                     failedDeletions.add(segment.withoutGeneration());
                     waiting.add(segment, nowNs + 5 * RETRY_NS);
                 });
+    }
+
+    private void onEnded(final DiskSegment segment) {
+        deleting.remove(segment.extent());
+        stalled.remove(segment.extent());
     }
 }

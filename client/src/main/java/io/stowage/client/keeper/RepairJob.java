@@ -1,13 +1,14 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
 import io.stowage.codecs.Reason;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The plan, progress and retry state of one extent's repair or move; see {@link Repairs}. */
@@ -22,6 +23,9 @@ final class RepairJob {
     private static final int MAX_IN_PLACE_FAILURES = 8;
 
     private static final int FAILURES_TO_REPORT = 5;
+
+    /** After this many failures, which include one with another destination, a move also tries the segment's siblings. */
+    private static final int MAX_ORIGINAL_FAILURES = 3;
 
     /**
      * How long a repair must lack a destination before it may change tier. A space report or the release of prefetched
@@ -74,34 +78,69 @@ final class RepairJob {
     /** Whether the server keeps choosing the chunk to which copies fail, which implies that it has no other. */
     boolean hasOnlyFailingDestination;
 
-    RepairJob(final long extent) {
+    /** Whether the server has found no destination that leaves the extent's stale and leftover segments intact. */
+    boolean isLastResort;
+
+    /** The {@link Listings#sequence} at which this job was created, or its last copy ended. */
+    long since;
+
+    long grantedAtNs;
+    boolean isAwaitingCall;
+
+    /** Whether the space and slots of the current attempt were released. The result of its copy is then discarded. */
+    boolean isReleased;
+
+    RepairJob(final long extent, final long since) {
         this.extent = extent;
+        this.since = since;
+    }
+
+    /** Returns whether this is a move that reads the segment it replaces, which may be the only undamaged one. */
+    boolean readsOriginal(final List<Integer> usable) {
+        final RepairPlan planned = Objects.requireNonNull(plan);
+        return planned.isMove()
+                && usable.contains(planned.chunk())
+                && (failures < MAX_ORIGINAL_FAILURES
+                        || failures % 2 == 0
+                        || usable.size() <= planned.kind().needed());
     }
 
     /**
-     * Returns the ids of the chunks to read for a segment copy. The candidates are {@code ranked}, the server's order
-     * of preference, then the other live sources. They rotate with each failure, because the server does not know of
-     * read errors; the concurrency slots stay on its choice. If the segment's own chunk is a candidate, it is read
-     * alone if it comes first or the others are too few. Otherwise the result is the first other candidates: one for a
-     * replica, k for an erasure code.
+     * Returns which of the {@code usable} chunks to read, or none if they are too few. The first attempt follows
+     * {@code ranked}, the server's order of preference. The concurrency slots stay on the server's choice.
      */
-    List<Integer> sources(final Extent extent, final int[] ranked, final ChunkMap chunks) {
+    List<Integer> sources(final int[] ranked, final List<Integer> usable) {
         final RepairPlan planned = Objects.requireNonNull(plan);
-        final List<Integer> ids = new ArrayList<>(Arrays.stream(ranked).boxed().toList());
-        planned.sources().stream()
-                .filter(id -> chunks.isAlive(id) && !ids.contains(id))
-                .forEach(ids::add);
-        Collections.rotate(ids, -failures);
-        final Integer moved = planned.chunk();
-        // A segment that moves is either read from its own chunk or reconstructed from its siblings.
-        final boolean readsOriginal = ids.contains(moved)
-                && (ids.getFirst().equals(moved) || ids.size() <= extent.kind().needed());
-        return readsOriginal
-                ? List.of(moved)
-                : ids.stream()
-                        .filter(id -> !id.equals(moved))
-                        .limit(extent.kind().needed())
-                        .toList();
+        if (readsOriginal(usable)) {
+            return List.of(planned.chunk());
+        }
+        final List<Integer> ids = Stream.concat(Arrays.stream(ranked).boxed(), planned.sources().stream())
+                .distinct()
+                .filter(id -> id != planned.chunk() && usable.contains(id))
+                .toList();
+        final int needed = planned.kind().needed();
+        final int attempts = planned.isMove() && usable.contains(planned.chunk()) ? failures / 2 - 1 : failures;
+        return ids.size() < needed
+                ? List.of()
+                : SourceChoice.order(ids, needed, attempts).subList(0, needed);
+    }
+
+    /** Creates the request for the job's plan. {@code usable} are the chunks that may be read. */
+    Reposition request(final ExtentPolicy current, final List<Integer> usable) {
+        isReleased = false;
+        reposition = Objects.requireNonNull(plan)
+                .toReposition(current)
+                .readsOriginal(readsOriginal(usable))
+                .attach(this);
+        return reposition;
+    }
+
+    /** Releases the space and slots of a copy that will not be saved. */
+    void release(final ExtentProtocol protocol) {
+        if (!isReleased) {
+            isReleased = true;
+            protocol.endReposition(Objects.requireNonNull(reposition), false);
+        }
     }
 
     void countFailure(final int destination, final int minRedundancy, final long nowNs) {

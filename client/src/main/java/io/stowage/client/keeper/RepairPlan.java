@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  segment  its chunk                       action
- *  stale    alive and in service            refresh in place
+ *  stale    alive and in service            refresh in place, unless it must be kept
  *  any      lost or unknown                 rebuild elsewhere
  *  stale    draining, or copies to it fail  rebuild elsewhere
  *  stale    unresponsive or in maintenance  wait; rebuild elsewhere if below the minimum redundancy
@@ -45,13 +45,22 @@ record RepairPlan(
     }
 
     /**
+     * The chunks that a copy should not write to.
+     *
+     * @param failing a chunk to which copies have failed, or 0. If it has the segment, it remains the last choice.
+     * @param excluded chunks that hang, or have a segment that must not be overwritten.
+     */
+    record Avoided(int failing, List<Integer> excluded) {
+        static final Avoided NONE = new Avoided(0, List.of());
+    }
+
+    /**
      * Returns the most urgent repair or drain move of an extent, or null if there is nothing to do now.
      *
-     * @param avoided a chunk to which copies have failed, or 0.
      * @param minRedundancy the redundancy below which a stale segment does not wait for its chunk.
      */
     static @Nullable RepairPlan of(
-            final Extent extent, final ChunkMap chunks, final int avoided, final int minRedundancy) {
+            final Extent extent, final ChunkMap chunks, final Avoided avoided, final int minRedundancy) {
         final boolean mayWait = Math.max(0, spareSegments(extent, chunks)) >= minRedundancy;
         Action first = null;
         int index = 0;
@@ -69,16 +78,17 @@ record RepairPlan(
     /** Returns whether all segments are current and reachable, and none needs a repair or is on a draining chunk. */
     static boolean isIntact(final Extent extent, final ChunkMap chunks) {
         return extent.segments().stream().allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()))
-                && of(extent, chunks, 0, 0) == null;
+                && of(extent, chunks, Avoided.NONE, 0) == null;
     }
 
     /**
      * Returns a plan to move an extent's segment off a chunk, or null if it has none there or is not
      * {@link #isIntact intact}.
      */
-    static @Nullable RepairPlan forBalance(final Extent extent, final ChunkMap chunks, final int chunk) {
+    static @Nullable RepairPlan forBalance(
+            final Extent extent, final ChunkMap chunks, final int chunk, final Avoided avoided) {
         return isIntact(extent, chunks) && extent.indexOf(chunk) >= 0
-                ? of(Action.BALANCE, extent.indexOf(chunk), extent, chunks, 0)
+                ? of(Action.BALANCE, extent.indexOf(chunk), extent, chunks, avoided)
                 : null;
     }
 
@@ -86,18 +96,16 @@ record RepairPlan(
      * Returns a plan to refresh or drain the extent's segment on chunk {@code sibling} while this plan has no
      * destination, or null if it needs neither. A refresh has one more possible destination, its own chunk. A rebuild
      * does not, so it waits for this plan.
-     *
-     * @param avoided a chunk to which copies have failed, or 0.
      */
     @Nullable
-    RepairPlan siblingCopy(final Extent extent, final ChunkMap chunks, final int sibling, final int avoided) {
+    RepairPlan siblingCopy(final Extent extent, final ChunkMap chunks, final int sibling, final Avoided avoided) {
         final int at = extent.indexOf(sibling);
         if (at < 0 || at == index) {
             return null;
         }
         return actionFor(extent.segments().get(at), chunks.get(sibling), avoided, true) == Action.REFRESH
                 ? of(Action.REFRESH, at, extent, chunks, avoided)
-                : siblingMove(Action.MOVE, extent, chunks, sibling);
+                : siblingMove(Action.MOVE, extent, chunks, sibling, new Avoided(0, avoided.excluded));
     }
 
     /**
@@ -108,7 +116,8 @@ record RepairPlan(
      * @param move {@link Action#MOVE} if the chunk is draining, else {@link Action#BALANCE}; a mismatch returns null.
      */
     @Nullable
-    RepairPlan siblingMove(final Action move, final Extent extent, final ChunkMap chunks, final int from) {
+    RepairPlan siblingMove(
+            final Action move, final Extent extent, final ChunkMap chunks, final int from, final Avoided avoided) {
         final Chunk source = chunks.get(from);
         if (source == null
                 || !source.isAlive()
@@ -121,7 +130,9 @@ record RepairPlan(
         final boolean isAnyUnresponsive = extent.segments().stream()
                 .map(segment -> chunks.get(segment.chunk()))
                 .anyMatch(other -> other != null && !other.isLost() && !other.isAlive());
-        return move == Action.BALANCE && isAnyUnresponsive ? null : of(move, extent.indexOf(from), extent, chunks, 0);
+        return move == Action.BALANCE && isAnyUnresponsive
+                ? null
+                : of(move, extent.indexOf(from), extent, chunks, avoided);
     }
 
     /**
@@ -133,7 +144,7 @@ record RepairPlan(
     }
 
     private static RepairPlan of(
-            final Action action, final int index, final Extent extent, final ChunkMap chunks, final int avoided) {
+            final Action action, final int index, final Extent extent, final ChunkMap chunks, final Avoided avoided) {
         final int spare = spareSegments(extent, chunks);
         final Segment replaced = extent.segments().get(index);
         final List<Integer> sources = new ArrayList<>();
@@ -147,14 +158,19 @@ record RepairPlan(
                 (isSource ? sources : excluded).add(chunk.id());
             }
         }
-        if (avoided != 0 && extent.indexOf(avoided) < 0) {
-            excluded.add(avoided);
+        if (avoided.failing != 0 && extent.indexOf(avoided.failing) < 0) {
+            excluded.add(avoided.failing);
+        }
+        for (final int chunk : avoided.excluded) {
+            if (!extent.isCurrentOn(chunk) && !excluded.contains(chunk)) {
+                excluded.add(chunk);
+            }
         }
         return new RepairPlan(extent.kind(), action, index, replaced.chunk(), sources, excluded, Math.max(0, spare));
     }
 
     private static @Nullable Action actionFor(
-            final Segment segment, final @Nullable Chunk chunk, final int avoided, final boolean mayWait) {
+            final Segment segment, final @Nullable Chunk chunk, final Avoided avoided, final boolean mayWait) {
         if (chunk == null || chunk.isLost()) {
             return Action.REBUILD;
         }
@@ -165,7 +181,9 @@ record RepairPlan(
             return Action.REBUILD;
         }
         if (chunk.isAlive() && chunk.isolation() != Isolation.MAINTENANCE) {
-            return chunk.id() == avoided ? Action.REBUILD : Action.REFRESH;
+            return chunk.id() == avoided.failing || avoided.excluded.contains(chunk.id())
+                    ? Action.REBUILD
+                    : Action.REFRESH;
         }
         return mayWait ? null : Action.REBUILD;
     }

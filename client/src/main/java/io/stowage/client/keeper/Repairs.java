@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.RepairPlan.Avoided;
+import io.stowage.client.keeper.SegmentGuard.Verdict;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.MovableSegments;
 import io.stowage.client.space.MovePicker;
@@ -7,6 +9,7 @@ import io.stowage.client.space.Reposition;
 import io.stowage.codecs.ApplicationCall;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
@@ -35,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
     private static final long RECHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** How long a granted copy keeps its permit while it waits for listings. */
+    private static final long MAX_HOLD_NS = TimeUnit.SECONDS.toNanos(2);
 
     /**
      * How long a destination is avoided after failed copies. It is then tried again, because there may be no other
@@ -114,7 +121,26 @@ final class Repairs implements MovableSegments {
     }
 
     private @Nullable RepairPlan planRepair(final Extent extent, final RepairJob job) {
-        return RepairPlan.of(extent, chunks, job.avoidedChunk, components.settings().minRedundancy);
+        return RepairPlan.of(
+                extent,
+                chunks,
+                avoided(extent, job.avoidedChunk, job.isLastResort),
+                components.settings().minRedundancy);
+    }
+
+    private Avoided avoided(final Extent extent, final int failingChunk, final boolean isLastResort) {
+        final List<Integer> excluded = new ArrayList<>(components.guard().keptChunks(extent, isLastResort));
+        excluded.addAll(components.hungChunks(extent.id()));
+        return new Avoided(failingChunk, excluded);
+    }
+
+    private RepairJob newJob(final long extent) {
+        return new RepairJob(extent, components.listings().sequence());
+    }
+
+    /** Returns the extents in which a segment was recently overwritten although the others had no redundancy. */
+    Set<Long> unprotected() {
+        return running.unprotected(nowNs);
     }
 
     /**
@@ -164,24 +190,27 @@ final class Repairs implements MovableSegments {
         if (extent == null || plan == null) {
             return null;
         }
-        final RepairJob job = new RepairJob(id);
+        final RepairJob job = newJob(id);
         job.plan = plan;
         job.policy = components.policy(extent);
-        job.reposition = plan.toReposition(job.policy).attach(job);
-        return job.reposition;
+        return job.request(job.policy, components.sources(extent));
     }
 
     private @Nullable RepairPlan planForBalance(final Extent extent, final int chunk) {
         if (!jobs.containsKey(extent.id())) {
-            return RepairPlan.forBalance(extent, chunks, chunk);
+            return RepairPlan.forBalance(extent, chunks, chunk, avoided(extent, 0, false));
         }
         final RepairPlan waiting = planWithoutDestination(extent);
-        return waiting == null ? null : waiting.siblingMove(RepairPlan.Action.BALANCE, extent, chunks, chunk);
+        return waiting == null
+                ? null
+                : waiting.siblingMove(RepairPlan.Action.BALANCE, extent, chunks, chunk, avoided(extent, 0, false));
     }
 
     private @Nullable RepairPlan planSiblingCopy(final RepairJob job, final Extent extent, final int chunk) {
         final RepairPlan waiting = planWithoutDestination(extent);
-        return waiting == null ? null : waiting.siblingCopy(extent, chunks, chunk, job.avoidedChunk);
+        return waiting == null
+                ? null
+                : waiting.siblingCopy(extent, chunks, chunk, avoided(extent, job.avoidedChunk, job.isLastResort));
     }
 
     /** Returns the plan of an extent's queued job if it is up to date and has no destination; otherwise null. */
@@ -206,9 +235,23 @@ final class Repairs implements MovableSegments {
             return;
         }
         try {
+            reconsider(job);
             queueSiblingCopies(protocol, job);
         } catch (final TableUnavailableException ignored) {
             // The request will be repeated, and its next refusal leads here again.
+        }
+    }
+
+    /** Plans a job without a destination again if fewer chunks need to be excluded. */
+    private void reconsider(final RepairJob job) {
+        final Extent extent = accounting.extent(job.extent);
+        if (extent != null && job.equals(jobs.get(job.extent))) {
+            // If a destination is avoided, one exists, and the copies to it may have failed because of their source.
+            job.isLastResort |= job.avoidedChunk == 0
+                    && !components.guard().keptChunks(extent, false).isEmpty();
+            if (!Objects.equals(planRepair(extent, job), job.plan)) {
+                review(job.extent, nowNs);
+            }
         }
     }
 
@@ -222,15 +265,15 @@ final class Repairs implements MovableSegments {
                 .filter(Objects::nonNull)
                 .toList();
         for (int i = 0; i < plans.size(); i++) {
-            final RepairJob sibling = new RepairJob(job.extent);
+            final RepairJob sibling = new RepairJob(job.extent, job.since);
+            sibling.isLastResort = job.isLastResort;
             sibling.overtaken = job;
             sibling.failures = job.siblingFailures;
             // The order rotates, so that a segment whose copies keep failing does not block the others.
             sibling.plan = plans.get((i + job.siblingFailures) % plans.size());
-            sibling.reposition =
-                    sibling.plan.toReposition(components.policyOrNone(extent)).attach(sibling);
-            job.siblingCopies.add(sibling.reposition);
-            protocol.repositions().add(sibling.reposition);
+            final Reposition request = sibling.request(components.policyOrNone(extent), components.sources(extent));
+            job.siblingCopies.add(request);
+            protocol.repositions().add(request);
         }
     }
 
@@ -248,6 +291,7 @@ final class Repairs implements MovableSegments {
     }
 
     void onGranted(final Reposition reposition) {
+        jobOf(reposition).grantedAtNs = nowNs;
         granted.add(reposition);
     }
 
@@ -263,11 +307,11 @@ final class Repairs implements MovableSegments {
     }
 
     /**
-     * Returns the number of extents whose segment copy is running, queued or waiting for a retry. A balance, spread or
+     * Returns the extents whose segment copy is running, queued or waiting for a retry. A balance, spread or
      * locality move counts only once it has started.
      */
-    int count() {
-        return jobs.size();
+    Set<Long> extents() {
+        return jobs.keySet();
     }
 
     /**
@@ -280,6 +324,7 @@ final class Repairs implements MovableSegments {
 
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
+        running.releaseStalled(protocol, components.settings().maxCopies);
         int work = 0;
         for (int i = granted.size(); i > 0; i--) {
             final Reposition next = granted.remove();
@@ -303,7 +348,7 @@ final class Repairs implements MovableSegments {
                     // The end of a copy or conversion causes another review.
                     running.review(extent, accounting);
                 } else {
-                    plan(protocol, jobs.computeIfAbsent(extent, RepairJob::new));
+                    plan(protocol, jobs.computeIfAbsent(extent, this::newJob));
                 }
             } catch (final TableUnavailableException ignored) {
                 review(extent, nowNs + TableUnavailableException.RETRY_NS);
@@ -349,21 +394,20 @@ final class Repairs implements MovableSegments {
             return;
         }
         job.plan = plan;
-        job.reposition = plan.toReposition(components.policyOrNone(extent))
-                .failsRepeatedly(job.failsRepeatedly() || job.isOvertaken)
-                .attach(job);
+        final Reposition request = job.request(components.policyOrNone(extent), components.sources(extent))
+                .failsRepeatedly(job.failsRepeatedly() || job.isOvertaken);
         job.isBackingOff = isBackingOff;
         if (isBackingOff) {
-            protocol.repositions().postpone(job.reposition);
+            protocol.repositions().postpone(request);
         } else {
-            protocol.repositions().add(job.reposition);
+            protocol.repositions().add(request);
         }
     }
 
     /**
      * Starts a segment copy for which the server has reserved a destination, or releases that reservation if the plan
-     * is outdated or the destination is unknown; returns true in both cases. Returns false, to be called again, while a
-     * deletion of one of the extent's segments is in flight.
+     * is outdated or the destination is unknown; returns true in both cases. Returns false, to be called again, while it
+     * waits for the {@link SegmentGuard} or for a deletion at the destination.
      */
     private boolean begin(final ExtentProtocol protocol, final Reposition reposition) {
         final RepairJob job = jobOf(reposition);
@@ -372,19 +416,41 @@ final class Repairs implements MovableSegments {
         if (extent == null
                 || plan == null
                 || !plan.equals(job.plan)
+                || nowNs - job.grantedAtNs > MAX_HOLD_NS
+                || !chunks.isCurrent(protocol)
                 || !chunks.containsOrRefresh(reposition.destination())) {
             protocol.endReposition(reposition, false);
             end(job, nowNs + RECHECK_NS);
             return true;
         }
-        if (orphans.isDeleting(job.extent)) {
-            // A deletion in flight could arrive after the copy and remove the new segment.
+        final int destination = reposition.destination();
+        final List<Integer> sources = job.sources(reposition.readFrom(), components.sources(extent));
+        final Overwrite overwrite = new Overwrite(
+                extent,
+                sources,
+                List.of(components.disks().segment(job.extent, extent.kind(), destination, 0)),
+                job.since,
+                job.isLastResort);
+        final Verdict verdict = components.guard().judge(overwrite);
+        if (verdict == Verdict.REFUSED) {
+            calls.reportThrottled(
+                    "copy a segment of extent " + job.extent + " to chunk " + destination,
+                    new IllegalStateException(
+                            sources.isEmpty()
+                                    ? "its sources are missing, differ or hang"
+                                    : "one of the disks cannot be listed"));
+            endAsFailed(protocol, job, reposition);
+            return true;
+        }
+        if (verdict == Verdict.WAIT || orphans.isDeleting(job.extent, List.of(destination))) {
             return false;
         }
-        final List<Chunk> sources = job.sources(extent, reposition.readFrom(), chunks).stream()
-                .map(this::chunk)
-                .toList();
-        final Copy copy = new Copy(extent, plan.index(), sources, chunk(reposition.destination()));
+        if (components.guard().isUnprotected(overwrite)) {
+            running.onUnprotected(job.extent, nowNs);
+        }
+        final Copy copy =
+                new Copy(extent, plan.index(), sources.stream().map(this::chunk).toList(), chunk(destination));
+        job.isAwaitingCall = true;
         job.copy = copy;
         job.refusedSinceNs = null;
         job.destinationIncarnation = chunks.incarnation(reposition.destination());
@@ -394,12 +460,12 @@ final class Repairs implements MovableSegments {
             withdrawSiblingCopies(protocol, waiting);
         }
         components.writes().onCopyStarted(job.extent, copy.progress());
-        running.add(reposition.number(), copy, plan, job.failsRepeatedly());
+        running.add(job, reposition.number(), copy, plan);
         calls.start(
                 ApplicationCall.COPY,
                 reposition.destination(),
                 "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
-                () -> components.disks().copy(copy),
+                () -> components.guard().copy(overwrite, copy),
                 generation -> store(protocol, job, reposition, copy, generation),
                 () -> fail(protocol, job, reposition, copy));
         return true;
@@ -424,6 +490,7 @@ final class Repairs implements MovableSegments {
             final Reposition reposition,
             final Copy copy,
             final long generation) {
+        job.isAwaitingCall = false;
         final Extent extent;
         try {
             extent = accounting.extent(job.extent);
@@ -432,6 +499,7 @@ final class Repairs implements MovableSegments {
             return;
         }
         if (extent == null
+                || job.isReleased
                 || generation < extent.generation()
                 // The disk comparison after the destination's restart did not check this segment.
                 || chunks.incarnation(reposition.destination()) != job.destinationIncarnation
@@ -450,7 +518,7 @@ final class Repairs implements MovableSegments {
             // that this copy would replace.
             protocol.endReposition(reposition, false);
             end(job, nowNs);
-            orphans.add(segment(copy, reposition.destination(), 0), nowNs);
+            orphans.add(segment(copy, reposition.destination()), nowNs);
             return;
         }
         // Unlike a replica, a shard with an unfinished write cannot refresh its siblings, so its generation must not
@@ -459,7 +527,7 @@ final class Repairs implements MovableSegments {
         try {
             accounting.replace(protocol, extent, copy.index(), savedGeneration, reposition, isStored -> {
                 if (isStored) {
-                    onStored(job, extent, copy, savedGeneration);
+                    onStored(job, extent, copy);
                 } else {
                     fail(protocol, job, reposition, copy);
                 }
@@ -469,14 +537,15 @@ final class Repairs implements MovableSegments {
         }
     }
 
-    private void onStored(final RepairJob job, final Extent extent, final Copy copy, final long savedGeneration) {
+    private void onStored(final RepairJob job, final Extent extent, final Copy copy) {
+        job.isLastResort = false;
         job.failures = 0;
         job.hasOnlyFailingDestination = false;
         failing.remove(job.extent);
         job.avoidedChunk = 0;
         end(job, nowNs, true);
         final DiskSegment oldSegment =
-                segment(copy, extent.segments().get(copy.index()).chunk(), savedGeneration);
+                segment(copy, extent.segments().get(copy.index()).chunk());
         if (Objects.requireNonNull(job.plan).isMove()) {
             orphans.onMoved(oldSegment, extent);
         }
@@ -485,7 +554,13 @@ final class Repairs implements MovableSegments {
 
     private void fail(
             final ExtentProtocol protocol, final RepairJob job, final Reposition reposition, final Copy copy) {
-        protocol.endReposition(reposition, false);
+        endAsFailed(protocol, job, reposition);
+        orphans.add(segment(copy, reposition.destination()), nowNs);
+        copy.sources().forEach(source -> markSuspect(source.id()));
+    }
+
+    private void endAsFailed(final ExtentProtocol protocol, final RepairJob job, final Reposition reposition) {
+        job.release(protocol);
         if (job.overtaken != null) {
             job.overtaken.siblingFailures++;
         } else if (!isOptionalMove(reposition)) {
@@ -496,8 +571,6 @@ final class Repairs implements MovableSegments {
             }
         }
         end(job, nowNs);
-        orphans.add(segment(copy, reposition.destination(), 0), nowNs);
-        copy.sources().forEach(source -> markSuspect(source.id()));
     }
 
     private static boolean isOptionalMove(final Reposition reposition) {
@@ -517,6 +590,7 @@ final class Repairs implements MovableSegments {
                             job.copy.isCancelled(),
                             job.copy.extent().kind().segmentBytes());
             running.remove(job.extent, nowNs);
+            job.since = components.listings().sequence();
             components.writes().onCopyEnded(job.extent);
         }
         job.copy = null;
@@ -524,8 +598,8 @@ final class Repairs implements MovableSegments {
         review(job.extent, reviewAtNs);
     }
 
-    private DiskSegment segment(final Copy copy, final int chunk, final long generation) {
-        return components.disks().segment(copy.extent().id(), copy.extent().kind(), chunk, generation);
+    private DiskSegment segment(final Copy copy, final int chunk) {
+        return components.disks().segment(copy.extent().id(), copy.extent().kind(), chunk, 0);
     }
 
     private Chunk chunk(final int id) {

@@ -1,8 +1,11 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.space.ExtentProtocol;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,9 @@ final class RunningCopies {
      */
     private static final long REBUILD_GAP_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How long an overwrite without redundancy is reported, so that a short one is seen. */
+    private static final long UNPROTECTED_NS = TimeUnit.MINUTES.toNanos(1);
+
     /**
      * A segment copy in progress.
      *
@@ -25,27 +31,58 @@ final class RunningCopies {
      * @param isRebuild whether it is a rebuild on another chunk, for which non-urgent moves between tiers wait; false
      *     for one that keeps failing.
      */
-    private record Running(long number, Copy copy, boolean isMove, boolean isRebuild) {}
+    private record Running(RepairJob job, long number, Copy copy, boolean isMove, boolean isRebuild) {}
 
     private final Map<Long, Running> byExtent = new HashMap<>();
-    private int rebuilds;
+
+    /** When the latest copy began that overwrote a segment although the extent had no redundancy, by extent. */
+    private final Map<Long, Long> unprotected = new LinkedHashMap<>();
+
     private @Nullable Long rebuiltAtNs;
 
-    void add(final long number, final Copy copy, final RepairPlan plan, final boolean failsRepeatedly) {
-        final boolean isRebuild = plan.action() == RepairPlan.Action.REBUILD && !failsRepeatedly;
-        byExtent.put(copy.extent().id(), new Running(number, copy, plan.isMove(), isRebuild));
-        rebuilds += isRebuild ? 1 : 0;
+    void add(final RepairJob job, final long number, final Copy copy, final RepairPlan plan) {
+        final boolean isRebuild = plan.action() == RepairPlan.Action.REBUILD && !job.failsRepeatedly();
+        byExtent.put(job.extent, new Running(job, number, copy, plan.isMove(), isRebuild));
+    }
+
+    void onUnprotected(final long extent, final long nowNs) {
+        unprotected.put(extent, nowNs);
+    }
+
+    Set<Long> unprotected(final long nowNs) {
+        unprotected
+                .entrySet()
+                .removeIf(each -> nowNs - each.getValue() >= UNPROTECTED_NS && !byExtent.containsKey(each.getKey()));
+        return unprotected.keySet();
+    }
+
+    /**
+     * Keeps copies that hang from delaying other extents: they do not count towards {@code maxCopies}, and cancelled ones
+     * also lose their space and slots. Their own extents stay blocked, because the calls may still write.
+     */
+    void releaseStalled(final ExtentProtocol protocol, final int maxCopies) {
+        long limit = maxCopies;
+        for (final Running each : byExtent.values()) {
+            if (each.job.isAwaitingCall && each.copy.progress().isAbandoned()) {
+                each.job.release(protocol);
+            }
+            limit += !each.job.isReleased && each.copy.progress().isStalled() ? 1 : 0;
+        }
+        protocol.repositions().maxRunning((int) Math.min(limit, Integer.MAX_VALUE));
     }
 
     void remove(final long extent, final long nowNs) {
         if (Objects.requireNonNull(byExtent.remove(extent)).isRebuild) {
-            rebuilds--;
+
             rebuiltAtNs = nowNs;
         }
     }
 
     boolean isRebuilding(final long nowNs) {
-        return rebuilds > 0 || (rebuiltAtNs != null && nowNs - rebuiltAtNs < REBUILD_GAP_NS);
+        return byExtent.values().stream()
+                        .anyMatch(
+                                each -> each.isRebuild && !each.copy.progress().isStalled())
+                || (rebuiltAtNs != null && nowNs - rebuiltAtNs < REBUILD_GAP_NS);
     }
 
     void onSlotsLost(final long number) {

@@ -265,6 +265,37 @@ final class TableAccess {
         storeAgain(extent.id(), extent);
     }
 
+    /** Saves extents of which only the generation changes, so that either outcome is valid. A failure is only reported. */
+    void saveGenerations(final List<Extent> batch) {
+        try {
+            if (!batch.isEmpty() && !isReadOnly()) {
+                table.saveTogether(batch);
+            }
+        } catch (final Exception | Error failure) {
+            // One extent may be the cause.
+            for (final Extent extent : batch) {
+                try {
+                    saveAgain(extent);
+                } catch (final TableUnavailableException ignored) {
+                    // It has been reported, and the caller retries.
+                }
+            }
+        }
+    }
+
+    /** Returns whether the identity is known to be stored. A failure is reported. */
+    boolean saveIdentity(final TableIdentity identity) {
+        try {
+            table.saveTableIdentity(identity);
+            calls.failures().onSuccess(ApplicationCall.SAVE, 0);
+            return true;
+        } catch (final Exception | Error failure) {
+            calls.onThrown(ApplicationCall.SAVE, 0, failure);
+            calls.reportThrottled("save the table's identity", failure);
+            return false;
+        }
+    }
+
     private void storeAgain(final long id, final @Nullable Extent extent) {
         try {
             store(id, extent);

@@ -1,6 +1,7 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.StowageException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteGate {
     private final TableAccess table;
+    private final SegmentGuard guard;
     private final Long2LongCounterMap openWrites = new Long2LongCounterMap(0);
     private final Map<Long, CopyProgress> copies = new LinkedHashMap<>();
 
     private @Nullable StowageException stopCause;
 
-    WriteGate(final TableAccess table) {
-        this.table = table;
+    WriteGate(final SegmentGuard guard) {
+        this.guard = guard;
+        table = guard.table();
     }
 
     /** Fails all further writes: one that waits might wait forever, and another keeper's copies would miss the rest. */
@@ -35,6 +38,14 @@ final class WriteGate {
 
     void onCopyEnded(final long extent) {
         Objects.requireNonNull(copies.remove(extent)).onEnded();
+    }
+
+    Collection<CopyProgress> copies() {
+        return copies.values();
+    }
+
+    boolean isWriting(final long extent) {
+        return openWrites.containsKey(extent);
     }
 
     boolean isCopying(final long extent) {
@@ -53,9 +64,12 @@ final class WriteGate {
                     stopCause.reason());
         }
         final CopyProgress copy = copyOf(extent);
-        if (table.isInDoubt(extent) || (copy != null && !copy.admitWrite(table, openWrites.containsKey(extent)))) {
+        if (!guard.lease().admitsWrites()
+                || table.isInDoubt(extent)
+                || (copy != null && !copy.admitWrite(table, openWrites.containsKey(extent)))) {
             return null;
         }
+        guard.siblings().onWrite(extent);
         openWrites.incrementAndGet(extent);
         return new ExtentWrite(this, extent, offset, length);
     }
@@ -72,14 +86,14 @@ final class WriteGate {
         return copies.isEmpty() ? null : copies.get(extent);
     }
 
-    int poll() {
+    int poll(final long nowNs) {
         if (copies.isEmpty()) {
             return 0;
         }
         int work = 0;
         // A step may call the keeper, and thereby end another copy.
         for (final CopyProgress copy : List.copyOf(copies.values())) {
-            work += copy.poll(table, openWrites.containsKey(copy.extentId()));
+            work += copy.poll(guard, isWriting(copy.extentId()), nowNs);
         }
         return work;
     }

@@ -4,6 +4,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.frame.Refusal;
+import io.stowage.client.space.KeeperChannel.Claim;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConnectEmEncoder;
 import io.stowage.codecs.ConnectEmReplyDecoder;
@@ -53,6 +54,7 @@ final class EmConnector {
     private long extentBytes;
     private long thinBlockBytes;
     private @Nullable Refusal refusal;
+    private Claim table = Claim.NONE;
 
     EmConnector(
             final ExtentSettings settings,
@@ -108,6 +110,10 @@ final class EmConnector {
             case STOPPED -> OfferCode.STOPPED;
             default -> OfferCode.NOT_READY;
         };
+    }
+
+    void present(final Claim claim) {
+        table = claim;
     }
 
     void onConnected() {
@@ -247,7 +253,12 @@ final class EmConnector {
         final long correlationId = identity.nextCorrelationId();
         Blank.message(connectEm, buffer, messageHeader);
         identity.writeTo(connectEm.header(), correlationId);
-        connectEm.capabilities(settings.capabilities());
+        connectEm
+                .capabilities(settings.capabilities())
+                .tableState(table.state())
+                .tableSender(Integer.toUnsignedLong(table.sender()))
+                .tableId(table.id())
+                .tableVersion(table.version());
         return send(out, connectEm.encodedLength(), correlationId, ExtentState.AWAIT_CONNECT, nowNs);
     }
 

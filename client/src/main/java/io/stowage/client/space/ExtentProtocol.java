@@ -71,6 +71,7 @@ public final class ExtentProtocol {
     private final ReplyAdapter replies;
     private final SpreadReporting spread;
     private final PoolModeListing poolModes;
+    private final KeeperChannel keeper;
     private final TieringBacklogs backlogs = new TieringBacklogs();
     private final CommandIdentity identity;
     private final long requestTimeoutNs;
@@ -111,8 +112,10 @@ public final class ExtentProtocol {
                 settings, ledger, identity, listener, requests, report, connector, deltas, running, lease);
         moves = new MoveQuotas(listener);
         heartbeat = new Heartbeat(settings, identity, report, notifier, quotas, running, states.queue(), lease, moves);
+        keeper = new KeeperChannel(listener, identity, connector, heartbeat, lease, spread.listing(), requestTimeoutNs);
         replies = new ReplyAdapter(
-                identity, listener, connector, heartbeat, notifier, report, states, running, quotas, spread, poolModes);
+                identity, listener, connector, heartbeat, notifier, report, states, running, quotas, spread, poolModes,
+                keeper);
     }
 
     /**
@@ -151,6 +154,7 @@ public final class ExtentProtocol {
         sink = null;
         states.sink(null);
         heartbeat.onDisconnected();
+        keeper.onDisconnected();
         report.onDisconnected();
         running.onDisconnected();
         states.queue().onDisconnected();
@@ -181,12 +185,16 @@ public final class ExtentProtocol {
         if (out == null) {
             return work;
         }
+        if (connector.state() == ExtentState.CONNECT && !keeper.prepareConnect(out, nowNs)) {
+            return work;
+        }
         if (connector.state() != ExtentState.READY) {
             spread.onDisconnected();
             return work + connector.poll(out, nowNs);
         }
         return work
                 + states.repeat(out, nowNs)
+                + keeper.poll(out, nowNs)
                 + heartbeat.poll(out, nowNs)
                 + deltas.poll(out, nowNs)
                 + running.poll(out, nowNs)

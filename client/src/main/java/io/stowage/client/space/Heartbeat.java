@@ -93,6 +93,11 @@ final class Heartbeat {
         return recoverChanges;
     }
 
+    /** Makes the next heartbeat due immediately. */
+    void request() {
+        isScheduled = false;
+    }
+
     void reportsSpread() {
         reportsSpread = true;
     }

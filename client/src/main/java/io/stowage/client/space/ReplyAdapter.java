@@ -45,6 +45,7 @@ final class ReplyAdapter {
     private final CommandQuotas quotas;
     private final SpreadReporting spread;
     private final PoolModeListing poolModes;
+    private final KeeperChannel keeper;
     private final FrameReader reader = new FrameReader();
     private final CommandReplyDecoder commandReply = new CommandReplyDecoder();
     private final ConnectEmReplyDecoder connectReply = new ConnectEmReplyDecoder();
@@ -79,7 +80,9 @@ final class ReplyAdapter {
             final RunningRepositions running,
             final CommandQuotas quotas,
             final SpreadReporting spread,
-            final PoolModeListing poolModes) {
+            final PoolModeListing poolModes,
+            final KeeperChannel keeper) {
+        this.keeper = keeper;
         this.spread = spread;
         this.poolModes = poolModes;
         this.identity = identity;
@@ -134,6 +137,7 @@ final class ReplyAdapter {
             case ConnectEmReplyDecoder.TEMPLATE_ID:
                 connectReply.wrapAndApplyHeader(frame, offset, reader.header());
                 if (isAwaitedIn(ExtentState.AWAIT_CONNECT, connectReply.header())) {
+                    keeper.onConnectReply(connectReply);
                     connector.onConnectReply(connectReply, nowNs);
                 }
                 return true;
@@ -249,6 +253,7 @@ final class ReplyAdapter {
         if (heartbeat.awaits(reply.header().correlationId())) {
             spread.listing().onSafetyVersion(reply.safetyVersion());
             poolModes.onVersion(reply.modesVersion());
+            keeper.onHeartbeatReply(reply);
             heartbeat.onReply(reply);
         } else {
             unmatched++;
@@ -308,6 +313,8 @@ final class ReplyAdapter {
         }
         if (heartbeat.awaits(correlationId)) {
             heartbeat.onRefused();
+        } else if (keeper.awaits(correlationId)) {
+            keeper.onReply(correlationId, result, reason);
         } else if (running.awaits(correlationId)) {
             running.onReply();
         } else if (requests.awaits(correlationId, header.position())) {

@@ -63,6 +63,7 @@ public final class Reposition {
     private boolean isForSpread;
     private boolean isForLocality;
     private boolean failsRepeatedly;
+    private boolean readsOriginal;
     private @Nullable Object attachment;
 
     State state = State.IDLE;
@@ -199,6 +200,18 @@ public final class Reposition {
      */
     public Reposition failsRepeatedly(final boolean fails) {
         failsRepeatedly = fails;
+        return this;
+    }
+
+    /**
+     * Sets whether a move reads the replica that it replaces, so that the server takes the source's slot on that chunk.
+     * Ignored below feature level 6.
+     *
+     * @param reads false by default: the server chooses any replica.
+     * @return this reposition.
+     */
+    public Reposition readsOriginal(final boolean reads) {
+        readsOriginal = reads;
         return this;
     }
 
@@ -453,13 +466,13 @@ public final class Reposition {
     /**
      * Returns the ids of the chunks that may be read for this copy, without checking their health. For a rebuild, these
      * are the chunks of the other segments; for a moved replica, those and its own chunk; for a moved erasure-coded
-     * shard, only its own chunk.
+     * shard, or with {@link #readsOriginal(boolean)}, only its own chunk.
      */
     int[] readable() {
         if (kind == RepositionKind.RECOVER) {
             return sources;
         }
-        final int[] chunks = Arrays.copyOf(sources, data > 0 ? 1 : sources.length + 1);
+        final int[] chunks = Arrays.copyOf(sources, data > 0 || readsOriginal ? 1 : sources.length + 1);
         chunks[chunks.length - 1] = replaced;
         return chunks;
     }
@@ -502,6 +515,9 @@ public final class Reposition {
                 .prefer(preferred)
                 .preferZone(preferredZone)
                 .localNode(localNode);
+        if (readsOriginal) {
+            request.readsOriginal();
+        }
         if (isForBalance) {
             request.forBalance();
         }

@@ -170,6 +170,10 @@ public final class RepositionRequest extends ItemizedRequest {
         return this;
     }
 
+    void readsOriginal() {
+        item.readsOriginal(BooleanType.TRUE);
+    }
+
     /**
      * Sets what the move must improve; the server refuses it otherwise. Ignored below feature level 4.
      *

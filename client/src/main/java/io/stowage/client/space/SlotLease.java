@@ -67,8 +67,16 @@ final class SlotLease {
         return isValid;
     }
 
+    boolean isValidAt(final long nowNs) {
+        return isValid && (timeoutNs == 0 || nowNs - renewedAtNs <= timeoutNs);
+    }
+
+    boolean isRenewedSince(final long timeNs) {
+        return isValid && renewedAtNs - timeNs >= 0;
+    }
+
     int poll(final long nowNs) {
-        if (!isValid || timeoutNs == 0 || nowNs - renewedAtNs <= timeoutNs) {
+        if (!isValid || isValidAt(nowNs)) {
             return 0;
         }
         isValid = false;

@@ -136,7 +136,8 @@ class KeeperBalanceTest {
         store.disks.copies.removeAll(running);
         writeUntilEven();
 
-        assertEvenAndEachMovedOnce(183);
+        // Depending on the moment of the restart, between 174 and 191 segments move.
+        assertEvenAndEachMovedOnce(191);
         store.awaitConsistent();
     }
 
@@ -196,10 +197,7 @@ class KeeperBalanceTest {
         assertThat(store.requestedRepositions).isZero();
     }
 
-    /**
-     * A shard is read from the draining chunk itself, so three chunks allow 24 concurrent copies. A replica can be read
-     * from any sibling, and twelve chunks have slots for 48.
-     */
+    /** A segment is read from the draining chunk itself, so three chunks allow 24 concurrent copies. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldDrainManySegmentsAtThePaceOfTheSlots(final boolean isCoded) {
@@ -218,7 +216,7 @@ class KeeperBalanceTest {
         store.await("all have begun", () -> store.disks.copies.size() >= segments);
 
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(store.nowNs() - startNs);
-        assertThat(tookMs).isLessThan(segments * copyMs / (isCoded ? 24 : 48) * 3 / 2);
+        assertThat(tookMs).isLessThan(segments * copyMs / 24 * 3 / 2);
         assertThat(store.requestedRepositions).isLessThan(12L * segments);
         store.runFor(2 * copyMs);
         assertThat(draining)

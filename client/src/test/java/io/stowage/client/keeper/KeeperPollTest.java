@@ -112,7 +112,7 @@ class KeeperPollTest {
             store.disconnect();
             store.settings.maxCopies = 16;
             store.settings.compareIntervalNs = Long.MAX_VALUE / 4;
-            store.keeper = new Keeper(table, table, store.settings, Throwable::printStackTrace);
+            store.keeper = new Keeper(table, table, store.settings, _ -> {});
             store.protocol = new ExtentProtocol(
                     new ExtentSettings(),
                     store.keeper.ledger(),

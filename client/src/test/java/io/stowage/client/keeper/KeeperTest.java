@@ -67,7 +67,7 @@ class KeeperTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
     void shouldRunNoMoreCopiesThanItsBoundAndHoldNoOtherSlots(final int bound) {
-        store.protocol.repositions().maxRunning(bound);
+        store.settings.maxCopies = bound;
         final List<Extent> extents = store.fill(40, REPLICAS);
         final IntSummaryStatistics copying = new IntSummaryStatistics();
         store.disks.of(2).refusesReads = true;
@@ -375,7 +375,7 @@ class KeeperTest {
     void shouldKeepUnknownSegmentsAfterTheTableIsLost() {
         store.fill(10, REPLICAS);
 
-        store.restart(new MemoryTable());
+        store.restart(new MemoryTable().withoutIdentity());
         store.runFor(2 * COMPARE_MS);
 
         assertThat(store.disks.deletions).isZero();
@@ -395,11 +395,13 @@ class KeeperTest {
         store.write(extent.id());
         offline.isUp = true;
 
-        store.restart(backup);
+        store.restart(backup.withoutIdentity());
         store.runFor(2 * COMPARE_MS);
 
         assertThat(store.disks.deletions).isZero();
-        assertThat(store.keeper.status().unknown()).isEqualTo(1);
+        assertThat(store.keeper.status().unknown())
+                .as("the rebuilt and the outdated replica")
+                .isEqualTo(2);
     }
 
     @Test

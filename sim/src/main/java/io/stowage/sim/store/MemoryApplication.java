@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 
 /** The data path of a block store in memory. It remembers the writes that it has acknowledged, so that their loss can be detected. */
 public class MemoryApplication {
@@ -27,6 +28,7 @@ public class MemoryApplication {
     public MemoryApplication(final MemoryDisks disks, final MemoryTable table) {
         this.disks = disks;
         this.table = table;
+        settings.random = new Random(1)::nextLong;
     }
 
     public Extent extent(final long id) {

@@ -2,6 +2,7 @@ package io.stowage.sim.store;
 
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentTable;
+import io.stowage.client.keeper.TableIdentity;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -19,6 +20,9 @@ public class MemoryTable implements ExtentTable {
     public final Set<Long> deleted = new HashSet<>();
     public boolean isFull;
 
+    /** Null for a table that cannot store an identity. */
+    public @Nullable TableIdentity identity = TableIdentity.UNASSIGNED;
+
     private final Map<Long, Extent> saved = new TreeMap<>();
     private final Map<Long, Extent> extents = new TreeMap<>();
 
@@ -27,7 +31,13 @@ public class MemoryTable implements ExtentTable {
         copy.saved.putAll(saved);
         copy.extents.putAll(saved);
         copy.deleted.addAll(deleted);
+        copy.identity = identity;
         return copy;
+    }
+
+    public MemoryTable withoutIdentity() {
+        identity = null;
+        return this;
     }
 
     public MemoryTable emptyLikeThis() {
@@ -70,5 +80,18 @@ public class MemoryTable implements ExtentTable {
     @Override
     public boolean wasDeleted(final long id) {
         return deleted.contains(id);
+    }
+
+    @Override
+    public @Nullable TableIdentity loadTableIdentity() {
+        return identity;
+    }
+
+    @Override
+    public void saveTableIdentity(final TableIdentity next) throws IOException {
+        if (isFull) {
+            throw new IOException("no space left for the table");
+        }
+        identity = next;
     }
 }

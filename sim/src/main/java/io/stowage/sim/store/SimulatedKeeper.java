@@ -50,6 +50,7 @@ public final class SimulatedKeeper {
         }
         application = new MemoryApplication(disks, new MemoryTable());
         final KeeperSettings settings = application.settings;
+        settings.clock = clock;
         settings.compareIntervalNs = TimeUnit.SECONDS.toNanos(20);
         settings.policyScanIntervalNs = TimeUnit.SECONDS.toNanos(2);
         settings.slowIdleNs = TimeUnit.SECONDS.toNanos(8);

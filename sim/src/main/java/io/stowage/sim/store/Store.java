@@ -98,6 +98,9 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     /** The keeper's frames are held back from the server until this time. */
     public long delayedUntilNs;
 
+    /** Whether the extent manager is suspended, while the server and the disks run. */
+    public boolean isFrozen;
+
     /** Intercepts the frames of the keeper's session, and may change them. */
     public Tap tap = new Tap() {};
 
@@ -150,7 +153,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         keeper = newKeeper();
         protocol = newProtocol();
         connect();
-        await("the chunks are known", keeper::knowsChunks);
+        await("the keeper is ready", keeper::isReady);
     }
 
     // The server and the disks
@@ -398,6 +401,9 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
                 disks.all.forEach(this::keepAlive);
             }
             disks.run(nowMs);
+            if (isFrozen) {
+                continue;
+            }
             for (UnsafeBuffer frame; (frame = toClient.poll()) != null; ) {
                 tap.beforeClient(frame);
                 protocol.onFrame(frame, 0, frame.capacity(), nowNs());
@@ -486,6 +492,10 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
                 () -> keeper.status().equals(KeeperStatus.SETTLED)
                         && isFullyRedundant()
                         && orphans().isEmpty());
+        awaitCounted();
+    }
+
+    public void awaitCounted() {
         await("the server counts what the table has", this::isCounted);
     }
 

@@ -52,6 +52,7 @@ final class SdkJar {
             "io/stowage/client/keeper/Keeper",
             "io/stowage/client/keeper/KeeperSettings",
             "io/stowage/client/keeper/KeeperInterceptor",
+            "io/stowage/client/space/KeeperChannel",
             "io/stowage/client/InProcessServer",
             "io/stowage/codecs/wire/DurableFiles");
 

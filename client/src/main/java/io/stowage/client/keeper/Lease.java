@@ -1,0 +1,81 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.KeeperChannel;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this keeper may act as the extent manager now. A standby can take over from a frozen process before
+ * the lease expires, so after a gap between polls the keeper first waits for the server, for a bounded time.
+ */
+final class Lease {
+    private static final long GAP_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final KeeperSettings settings;
+    private @Nullable KeeperChannel channel;
+    private boolean hasTime;
+    private long createdAtNs;
+    private long polledAtNs;
+    private long resumedAtNs;
+    private boolean isResuming;
+    private boolean isStarted;
+
+    Lease(final KeeperSettings settings) {
+        this.settings = settings;
+    }
+
+    void bind(final KeeperChannel newChannel) {
+        channel = newChannel;
+    }
+
+    void onPoll(final long nowNs) {
+        isPaused(nowNs);
+        polledAtNs = nowNs;
+    }
+
+    void onStarted() {
+        isStarted = true;
+    }
+
+    /** Returns whether the table is accepted, and the wait for the first listings of the disks has ended. */
+    boolean isStarted() {
+        return isStarted;
+    }
+
+    /** Returns false for a bounded time at startup and after a gap, whether or not the server is reachable. */
+    boolean admitsWrites() {
+        final long nowNs = nowNs();
+        return !isPaused(nowNs) && (isStarted || nowNs - createdAtNs >= settings.startupWaitNs);
+    }
+
+    boolean isExpired() {
+        return channel == null || !channel.hasLease(nowNs());
+    }
+
+    boolean isHeld() {
+        return isStarted && !isPaused(nowNs()) && !isExpired();
+    }
+
+    /** Reads the clock if there is one, because a call to the table may have blocked since the poll began. */
+    private long nowNs() {
+        return settings.clock == null ? polledAtNs : settings.clock.nanoTime();
+    }
+
+    private boolean isPaused(final long nowNs) {
+        final KeeperChannel server = Objects.requireNonNull(channel);
+        if (!hasTime) {
+            hasTime = true;
+            createdAtNs = nowNs;
+            polledAtNs = nowNs;
+        } else if (nowNs - polledAtNs >= GAP_NS) {
+            isResuming = true;
+            resumedAtNs = nowNs;
+            polledAtNs = nowNs;
+            server.requestHeartbeat();
+        }
+        isResuming = isResuming && nowNs - resumedAtNs < MAX_WAIT_NS && !server.isAnsweredSince(resumedAtNs);
+        return isResuming;
+    }
+}

@@ -1,0 +1,264 @@
+package io.stowage.client.keeper;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the disks hold, from their listings and the keeper's later changes. To save memory, it keeps only the differences
+ * from the table: missing segments and {@link Stray strays}. {@link SiblingCheck} has those that are ahead of the table.
+ */
+final class Listings {
+    private static final class Disk {
+        final Set<Stray> strays = new LinkedHashSet<>();
+        final Set<Stray> unexplained = new LinkedHashSet<>();
+
+        /** The extents that the table has as current here, each with the sequence of the listing that lacked it. */
+        final Map<Long, Long> missing = new LinkedHashMap<>();
+
+        /** The sequence at which the last finished listing began; 0 if there is none since the daemon started. */
+        long listedAt;
+
+        boolean isVerified;
+        boolean isUnresponsive;
+    }
+
+    private final ChunkMap chunks;
+    private final DiskAccess access;
+    private final Map<Integer, Disk> disks = new TreeMap<>();
+    private final Long2ObjectHashMap<List<Stray>> straysByExtent = new Long2ObjectHashMap<>();
+    private final Set<Integer> neverListed = new TreeSet<>();
+    private final Set<Integer> requests = new LinkedHashSet<>();
+    private long sequence;
+
+    Listings(final ChunkMap chunks, final DiskAccess access) {
+        this.chunks = chunks;
+        this.access = access;
+    }
+
+    private Disk disk(final int chunk) {
+        return disks.computeIfAbsent(chunk, id -> {
+            if (!chunks.isRemoved(id)) {
+                neverListed.add(id);
+            }
+            return new Disk();
+        });
+    }
+
+    /** Returns a number that orders this moment among the starts of listings. */
+    long sequence() {
+        return ++sequence;
+    }
+
+    /** Returns whether a listing that began after {@code since} has finished. If not, requests one. */
+    boolean awaitListing(final int chunk, final long since) {
+        if (disk(chunk).listedAt <= since) {
+            requests.add(chunk);
+            return false;
+        }
+        return !chunks.isChanged(chunk);
+    }
+
+    /** Passes on each chunk whose listing is awaited. */
+    void drainRequests(final Consumer<Integer> scheduler) {
+        requests.forEach(scheduler);
+        requests.clear();
+    }
+
+    /** Ends a listing. If every segment was checked, whatever it did not find again is forgotten. */
+    void onListed(final int chunk, final long began, final boolean isComplete) {
+        final Disk disk = disk(chunk);
+        disk.listedAt = began;
+        neverListed.remove(chunk);
+        if (isComplete) {
+            disk.missing.values().removeIf(seen -> seen < began);
+            forgetIf(disk.strays, stray -> stray.sequence < began);
+        }
+    }
+
+    /** Discards the listing of a chunk that is new, has restarted or is down. Unexplained segments stay until its removal. */
+    void invalidate(final int chunk) {
+        final Disk disk = disk(chunk);
+        disk.listedAt = 0;
+        disk.isUnresponsive = false;
+        if (chunks.isRemoved(chunk)) {
+            forgetIf(disk.strays, stray -> true);
+            neverListed.remove(chunk);
+            disks.remove(chunk);
+        } else if (chunks.isLost(chunk)) {
+            forgetIf(disk.strays, stray -> !disk.unexplained.contains(stray));
+        }
+    }
+
+    /** Returns the chunks, live or not, that have not been listed since startup. */
+    Set<Integer> neverListed() {
+        return neverListed;
+    }
+
+    /**
+     * Returns whether the disk was fully compared with the table after the chunk last changed or had a suspected I/O
+     * failure, and no current segment is known to be missing.
+     */
+    boolean isVerified(final int chunk) {
+        final Disk disk = disks.get(chunk);
+        return disk != null && disk.isVerified && !chunks.isChanged(chunk);
+    }
+
+    void setVerified(final int chunk, final boolean isVerified) {
+        disk(chunk).isVerified = isVerified;
+    }
+
+    /** Returns whether the chunk is down, or its last listing has failed or hangs. */
+    boolean isUnresponsive(final int chunk) {
+        return !chunks.isAlive(chunk) || disk(chunk).isUnresponsive;
+    }
+
+    void setUnresponsive(final int chunk, final boolean isUnresponsive) {
+        disk(chunk).isUnresponsive = isUnresponsive;
+    }
+
+    void onMissing(final long extent, final int chunk, final long began) {
+        disk(chunk).missing.put(extent, began);
+    }
+
+    /** Returns the chunks of the extent's current segments, except those whose listing lacks it or has it outdated. */
+    List<Integer> present(final Extent extent) {
+        return extent.currentChunks().stream()
+                .filter(chunk -> !isMissing(extent.id(), chunk))
+                .toList();
+    }
+
+    private boolean isMissing(final long extent, final int chunk) {
+        final Disk disk = disks.get(chunk);
+        return disk != null && disk.missing.containsKey(extent);
+    }
+
+    List<Stray> strays(final long extent) {
+        return straysByExtent.getOrDefault(extent, List.of());
+    }
+
+    /** Returns the strays that a call for this segment may affect, including those written under other chunk ids. */
+    List<Stray> straysAt(final DiskSegment place) {
+        return strays(place.extent()).stream()
+                .filter(stray -> stray.disk == place.chunk() && stray.segment.tier() == place.tier())
+                .toList();
+    }
+
+    /** Records that a stray existed on a chunk at the sequence {@code seen}. */
+    Stray onStray(final int chunk, final DiskSegment segment, final long seen) {
+        final List<Stray> known = straysByExtent.computeIfAbsent(segment.extent(), id -> new ArrayList<>(1));
+        final Stray stray = known.stream()
+                .filter(each ->
+                        each.disk == chunk && each.segment.withoutGeneration().equals(segment.withoutGeneration()))
+                .findAny()
+                .orElseGet(() -> new Stray(chunk, segment));
+        if (disk(chunk).strays.add(stray)) {
+            known.add(stray);
+        }
+        if (seen > stray.sequence || segment.generation() > stray.segment.generation()) {
+            stray.segment = segment;
+        }
+        stray.sequence = Math.max(seen, stray.sequence);
+        return stray;
+    }
+
+    void setUnexplained(final Stray stray, final boolean isUnexplained) {
+        if (isUnexplained) {
+            disk(stray.disk).unexplained.add(stray);
+        } else {
+            disk(stray.disk).unexplained.remove(stray);
+        }
+    }
+
+    /** Forgets the stray that a deletion or a saved copy has replaced. */
+    void onReplaced(final DiskSegment place) {
+        forgetIf(straysAt(place), stray -> stray.segment.chunk() == stray.disk);
+    }
+
+    private void forgetIf(final Collection<Stray> strays, final Predicate<Stray> isGone) {
+        for (final Stray stray : strays.stream().filter(isGone).toList()) {
+            disk(stray.disk).strays.remove(stray);
+            setUnexplained(stray, false);
+            final List<Stray> siblings = strays(stray.segment.extent());
+            siblings.remove(stray);
+            if (siblings.isEmpty()) {
+                straysByExtent.remove(stray.segment.extent());
+            }
+        }
+    }
+
+    /**
+     * Applies a saved change of an extent: segments that are not current any more become strays.
+     *
+     * @param after null if the extent was deleted.
+     * @param generations the generation that each chunk of {@code before} has.
+     */
+    void onChanged(final Extent before, final @Nullable Extent after, final IntToLongFunction generations) {
+        for (final int chunk : before.currentChunks()) {
+            final DiskSegment segment =
+                    access.segment(before.id(), before.kind(), chunk, generations.applyAsLong(chunk));
+            if (!segment.isCurrentIn(after)
+                    && disk(chunk).missing.remove(before.id()) == null
+                    && after != null
+                    && chunks.isAlive(chunk)) {
+                onStray(chunk, segment, sequence()).index = before.indexOf(chunk);
+            }
+        }
+        if (after != null) {
+            after.currentChunks().stream()
+                    .map(chunk -> access.segment(after.id(), after.kind(), chunk, 0))
+                    .filter(segment -> !segment.isCurrentIn(before))
+                    .forEach(this::onReplaced);
+        }
+    }
+
+    /** Returns the number of current segments that each live chunk lacks. */
+    NavigableMap<Integer, Long> missingByChunk() {
+        return countByChunk((chunk, disk) -> chunks.isAlive(chunk) ? disk.missing.size() : 0);
+    }
+
+    NavigableMap<Integer, Long> unexplainedByChunk() {
+        return countByChunk((chunk, disk) -> disk.unexplained.size());
+    }
+
+    private NavigableMap<Integer, Long> countByChunk(final ToLongBiFunction<Integer, Disk> count) {
+        final NavigableMap<Integer, Long> counts = new TreeMap<>();
+        disks.forEach((chunk, disk) -> {
+            if (count.applyAsLong(chunk, disk) > 0) {
+                counts.put(chunk, count.applyAsLong(chunk, disk));
+            }
+        });
+        return counts;
+    }
+
+    boolean hasFindings(final int chunk) {
+        return !disk(chunk).missing.isEmpty() || !disk(chunk).unexplained.isEmpty();
+    }
+
+    Stream<Long> missingExtents() {
+        return missingByChunk().keySet().stream()
+                .flatMap(chunk -> disk(chunk).missing.keySet().stream())
+                .distinct();
+    }
+
+    Stream<Long> unexplainedExtents() {
+        return disks.values().stream()
+                .flatMap(disk -> disk.unexplained.stream())
+                .map(stray -> stray.segment.extent())
+                .distinct();
+    }
+}

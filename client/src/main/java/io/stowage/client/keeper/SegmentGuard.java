@@ -1,0 +1,232 @@
+package io.stowage.client.keeper;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes every call that deletes or overwrites a segment. It judges by what the disks have listed, so its rules also hold
+ * for a wrong table:
+ *
+ * <ol>
+ *   <li>Nothing starts without the lease, and nothing is destroyed before the server has recorded the extent's change.
+ *   <li>A segment is kept if it is newer than what replaces it, or if the disks contradict the table.
+ *   <li>An overwrite needs fresh listings that show its sources. The other segments must have redundancy, unless the
+ *       replacement is atomic or has no other destination.
+ *   <li>A deletion needs a record that the extent was deleted, or all of the extent's segments on verified disks.
+ *   <li>An id that is on a disk is not allocated, and the last readable copy is not marked stale.
+ * </ol>
+ */
+record SegmentGuard(
+        Disks disks,
+        TableAccess table,
+        ChunkMap chunks,
+        Listings listings,
+        SiblingCheck siblings,
+        TableProof proof,
+        TableDoubts doubts,
+        Lease lease) {
+
+    enum Verdict {
+        ALLOWED,
+        /** Ask again: a listing or an answer of the server is outstanding. */
+        WAIT,
+        REFUSED
+    }
+
+    // The calls. Callers ask for the verdict first, so that they can wait or choose differently.
+
+    CompletableFuture<Long> copy(final Overwrite overwrite, final Copy copy) {
+        require(judge(overwrite));
+        return copy.progress().verify(disks.copy(copy));
+    }
+
+    CompletableFuture<Long> convert(final Overwrite overwrite, final Conversion conversion) {
+        require(judge(overwrite));
+        return conversion.progress().verify(((TieredDisks) disks).convert(conversion));
+    }
+
+    /** Starts a step of a {@link BlockCopier}. */
+    <T> CompletableFuture<T> step(final Supplier<CompletableFuture<T>> call) {
+        require(lease.isHeld() ? Verdict.ALLOWED : Verdict.WAIT);
+        return call.get();
+    }
+
+    CompletableFuture<?> delete(final Verdict judged, final Chunk chunk, final DiskSegment segment) {
+        require(lease.isHeld() ? judged : Verdict.WAIT);
+        return disks instanceof TieredDisks tiered
+                ? tiered.delete(chunk, Objects.requireNonNull(segment.tier()), segment.extent())
+                : disks.delete(chunk, segment.extent());
+    }
+
+    private static void require(final Verdict verdict) {
+        if (verdict != Verdict.ALLOWED) {
+            throw new IllegalStateException("the keeper was paused, and may have been replaced");
+        }
+    }
+
+    // Overwriting
+
+    Verdict judge(final Overwrite overwrite) {
+        final Extent extent = overwrite.extent();
+        final List<Stray> replaced = replacedBy(overwrite);
+        if (!hasSources(overwrite)
+                || replaced.stream().anyMatch(stray -> mustKeep(stray, extent, overwrite.isLastResort()))) {
+            return Verdict.REFUSED;
+        }
+        final List<Integer> awaited = awaitListings(overwrite, !replaced.isEmpty());
+        if (awaited.stream().anyMatch(listings::isUnresponsive)) {
+            return Verdict.REFUSED;
+        }
+        final boolean isReady = awaited.isEmpty()
+                && (replaced.isEmpty() || proof.isRecorded(extent.id()))
+                && (extent.kind().dataShards() == 0 || siblings.isSettled(extent));
+        return isReady && lease.isHeld() ? Verdict.ALLOWED : Verdict.WAIT;
+    }
+
+    private boolean hasSources(final Overwrite overwrite) {
+        return !overwrite.sources().isEmpty() && sources(overwrite.extent()).containsAll(overwrite.sources());
+    }
+
+    /** Returns the chunks that must still be listed. Any listing of a destination shows that it has nothing to lose. */
+    private List<Integer> awaitListings(final Overwrite overwrite, final boolean replaces) {
+        return Stream.concat(
+                        overwrite.destinations().stream().map(DiskSegment::chunk),
+                        replaces ? overwrite.sources().stream() : Stream.empty())
+                .filter(chunk -> !listings.awaitListing(chunk, replaces ? overwrite.since() : 0))
+                .toList();
+    }
+
+    /** Returns the chunks that may be read for a copy: live, not listed as missing, and not behind another replica. */
+    List<Integer> sources(final Extent extent) {
+        final long oldest = extent.kind().dataShards() == 0 ? newest(extent) : 0;
+        return siblings.conflicts().contains(extent.id())
+                ? List.of()
+                : readable(extent).stream()
+                        .filter(chunk -> siblings.generation(extent, chunk) >= oldest)
+                        .toList();
+    }
+
+    /** Returns the chunks whose segment of the extent must not be overwritten by a copy within its tier. */
+    List<Integer> keptChunks(final Extent extent, final boolean isLastResort) {
+        return listings.strays(extent.id()).stream()
+                .filter(stray -> stray.segment.isInTierOf(extent) && mustKeep(stray, extent, isLastResort))
+                .map(stray -> stray.disk)
+                .toList();
+    }
+
+    /** Returns whether an allowed overwrite could lose blocks that its sources turn out to lack. */
+    boolean isUnprotected(final Overwrite overwrite) {
+        return !replacedBy(overwrite).isEmpty() && !survivesFailedCopy(overwrite.extent());
+    }
+
+    private List<Stray> replacedBy(final Overwrite overwrite) {
+        return overwrite.destinations().stream()
+                .flatMap(place -> listings.straysAt(place).stream())
+                .filter(SegmentGuard::hasData)
+                .toList();
+    }
+
+    private boolean mustKeep(final Stray stray, final Extent extent, final boolean isLastResort) {
+        return hasData(stray)
+                && (doubts.isSuspect() || isNewer(stray, extent) || !(isLastResort || survivesFailedCopy(extent)));
+    }
+
+    private boolean survivesFailedCopy(final Extent extent) {
+        return sources(extent).size() > extent.kind().needed() || disks.replacesAtomically();
+    }
+
+    /** A shard of an interrupted write does not count as newer if too few such shards can exist to decode it. */
+    private boolean isNewer(final Stray stray, final Extent extent) {
+        final long newest = newest(extent);
+        final long possiblyNewer = listings.strays(extent.id()).stream()
+                        .filter(each -> each.segment.generation() > newest)
+                        .mapToInt(each -> each.index >= 0 ? each.index : -each.disk)
+                        .distinct()
+                        .count()
+                + (proof.isProven() ? 0 : listings.neverListed().size());
+        return stray.segment.generation() > newest
+                && !(stray.index >= 0
+                        && stray.segment.isInTierOf(extent)
+                        && possiblyNewer < extent.kind().needed());
+    }
+
+    // Deleting
+
+    /** Judges a deletion. {@code lostBeforeMove} are chunks of the extent that the source of a move need not wait for. */
+    Verdict judgeDeletion(final DiskSegment segment, final @Nullable Extent extent, final Set<Integer> lostBeforeMove) {
+        if (segment.belongsTo(extent)
+                || (extent == null && !table.wasDeleted(segment.extent()))
+                || listings.straysAt(segment).stream().anyMatch(stray -> isUnexplained(stray, extent))) {
+            return Verdict.REFUSED;
+        }
+        final boolean isReady = proof.isRecorded(segment.extent())
+                && (extent == null || (listings.awaitListing(segment.chunk(), 0) && isIntact(extent, lostBeforeMove)));
+        return isReady && lease.isHeld() ? Verdict.ALLOWED : Verdict.WAIT;
+    }
+
+    /** Returns whether a segment that the table does not refer to may hold data that is needed. */
+    boolean isUnexplained(final Stray stray, final @Nullable Extent extent) {
+        if (stray.segment.chunk() != stray.disk || (hasData(stray) && doubts.isSuspect())) {
+            // Under another chunk id, the table may still refer to it.
+            return true;
+        }
+        return extent == null
+                ? !table.wasDeleted(stray.segment.extent())
+                : hasData(stray) && (isNewer(stray, extent) || isLost(extent));
+    }
+
+    private boolean isIntact(final Extent extent, final Set<Integer> ignoredChunks) {
+        return siblings.isSettled(extent)
+                && extent.segments().stream()
+                        .filter(each -> !ignoredChunks.contains(each.chunk()))
+                        .allMatch(each ->
+                                !each.isStale() && chunks.isAlive(each.chunk()) && listings.isVerified(each.chunk()));
+    }
+
+    // Changes of the table that lead to overwrites
+
+    boolean mayAllocate(final long id) {
+        return listings.strays(id).isEmpty();
+    }
+
+    /** Returns whether enough other segments remain that are at least as available as the one on this chunk. */
+    boolean mayMarkStale(final Extent extent, final int chunk) {
+        final List<Integer> others = new ArrayList<>(listings.present(extent));
+        final boolean isPresent = others.remove(Integer.valueOf(chunk));
+        others.removeIf(
+                other -> chunks.isKnownLost(other) || (isPresent && chunks.isAlive(chunk) && !chunks.isAlive(other)));
+        return others.size() >= extent.kind().needed();
+    }
+
+    /** Returns whether too few of the extent's current segments exist to read it, counting unresponsive chunks. */
+    boolean isLost(final Extent extent) {
+        return listings.present(extent).stream()
+                        .filter(chunk -> !chunks.isLost(chunk))
+                        .count()
+                < extent.kind().needed();
+    }
+
+    private List<Integer> readable(final Extent extent) {
+        return listings.present(extent).stream()
+                .filter(chunk -> chunks.isAlive(chunk) && !chunks.isLost(chunk))
+                .toList();
+    }
+
+    private long newest(final Extent extent) {
+        return readable(extent).stream()
+                .mapToLong(chunk -> siblings.generation(extent, chunk))
+                .max()
+                .orElse(extent.generation());
+    }
+
+    /** A segment with generation 0 was never written, or is an unfinished copy. */
+    private static boolean hasData(final Stray stray) {
+        return stray.segment.generation() > 0;
+    }
+}

@@ -1,0 +1,77 @@
+package io.stowage.client.keeper;
+
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.agrona.collections.LongHashSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects evidence, from each disk's first listing, that a table which the server could not vouch for is old or
+ * foreign. One such extent discredits the whole table, because most of its errors leave no trace on the disks.
+ */
+final class TableDoubts {
+    private final TableProof proof;
+    private final Listings listings;
+    private final LongHashSet missing = new LongHashSet();
+    private final Set<Long> contradicted = new LinkedHashSet<>();
+
+    /** The extents that were allocated while a disk that might already hold their ids had not been listed. */
+    private final IdSet unchecked = new IdSet();
+
+    TableDoubts(final TableProof proof, final Listings listings) {
+        this.proof = proof;
+        this.listings = listings;
+    }
+
+    void onAllocated(final Extent extent) {
+        final Set<Integer> unlisted = listings.neverListed();
+        if (!proof.isProven() && !unlisted.isEmpty() && Collections.disjoint(unlisted, extent.currentChunks())) {
+            unchecked.add(extent.id());
+        }
+    }
+
+    void onMissing(final long extent, final int chunk) {
+        if (isEvidence(chunk)) {
+            missing.add(extent);
+            checkForUnrecordedMove(extent);
+        }
+    }
+
+    /** Handles a segment that lacks the writes up to {@code generation}, which its siblings have. */
+    void onBehind(final long extent, final long generation) {
+        if (listings.strays(extent).stream()
+                .anyMatch(stray -> stray.isUnrecordedCopy && stray.segment.generation() >= generation)) {
+            contradicted.add(extent);
+        }
+    }
+
+    void onUnreferenced(final Stray stray, final @Nullable Extent extent) {
+        final DiskSegment segment = stray.segment;
+        if (isEvidence(stray.disk) && segment.generation() > 0 && segment.chunk() == stray.disk) {
+            stray.isUnrecordedCopy = extent != null && segment.generation() >= extent.generation();
+            checkForUnrecordedMove(segment.extent());
+            if (unchecked.contains(segment.extent())) {
+                contradicted.add(segment.extent());
+            }
+        }
+    }
+
+    private boolean isEvidence(final int chunk) {
+        return !proof.isProven() && listings.neverListed().contains(chunk);
+    }
+
+    private void checkForUnrecordedMove(final long extent) {
+        if (missing.contains(extent)) {
+            onBehind(extent, 0);
+        }
+    }
+
+    boolean isSuspect() {
+        return !contradicted.isEmpty();
+    }
+
+    Set<Long> contradicted() {
+        return contradicted;
+    }
+}

@@ -1,0 +1,130 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.TroubleKind;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.MemoryDisks.Name;
+import io.stowage.sim.store.Store;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the comparison of an extent's segments with each other. */
+class SiblingCheckTest extends StoreFixture {
+    private List<Disk> diverge(final ExtentKind kind, final long... generations) {
+        final List<Disk> segments = writeOne(kind);
+        for (int i = 0; i < generations.length; i++) {
+            segments.get(i).put(1, generations[i]);
+        }
+        return segments;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, 2, 1, 1, 2",
+        "false, 9, 5, 9, 9",
+        "false, 9, 9, 9, 9",
+        "true, 2, 1, 1, 1",
+        "true, 9, 5, 9, 9",
+        "true, 9, 5, 5, 5"
+    })
+    void shouldAgreeOnAGenerationBeforeTheKeeperIsReady(
+            final boolean isCoded, final long first, final long second, final long third, final long agreed) {
+        final List<Disk> segments = diverge(isCoded ? CODED : THREE, first, second, third);
+
+        store.restart(store.table.asOnDisk());
+        store.await("writes are admitted", () -> {
+            try (ExtentWrite write = store.keeper.tryWrite(1, 0, 1)) {
+                return write != null;
+            }
+        });
+
+        assertThat(store.extent(1).generation()).isEqualTo(agreed);
+        assertThat(segments).allMatch(disk -> store.extent(1).isCurrentOn(disk.chunk) == (generation(disk) == agreed));
+        store.runFor(30_000);
+        assertThat(files().values()).containsExactly(agreed, agreed, agreed);
+        assertThat(store.keeper.status()).isEqualTo(KeeperStatus.SETTLED);
+    }
+
+    @Test
+    void shouldKeepAndReportShardsWithoutACommonGeneration() {
+        diverge(CODED, 3, 2, 1);
+        final Map<Name, Long> before = files();
+        addDisks(1);
+        start(store.table.asOnDisk());
+        beginDrain(1);
+        store.runFor(Store.COMPARE_MS);
+
+        assertThat(files()).isEqualTo(before);
+        assertThat(store.keeper.staleExtents()).isEmpty();
+        assertThat(findings()).contains(TroubleKind.SHARDS_DIFFER);
+    }
+
+    @Test
+    void shouldWaitForAShardThatMayCompleteAHigherGeneration() {
+        addDisks(1);
+        final Disk absent = diverge(ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2), 2, 2, 1, 1)
+                .getFirst();
+        absent.isUp = false;
+        start(store.table.asOnDisk());
+        store.runFor(20_000);
+        assertThat(store.keeper.staleExtents()).isEmpty();
+
+        absent.isUp = true;
+        store.runFor(Store.COMPARE_MS);
+        assertThat(files().values()).containsExactly(2L, 2L, 2L, 2L);
+    }
+
+    @Test
+    void shouldIgnoreAnOpenWriteAndRepairAFailedOne() {
+        diverge(THREE, 2);
+        final ExtentWrite write = Objects.requireNonNull(store.keeper.tryWrite(1, 0, 1));
+        store.runFor(3 * Store.COMPARE_MS);
+        assertThat(store.extent(1).generation()).isOne();
+        assertThat(disks.copies).isEmpty();
+
+        write.close();
+        store.runFor(30_000);
+        assertThat(files().values()).containsExactly(2L, 2L, 2L);
+    }
+
+    @Test
+    void shouldIgnoreSlowWritesThatAreNotDeclared() {
+        final Disk fastest = writeOne(THREE).getFirst();
+        for (long generation = 2; generation < 12; generation++) {
+            fastest.put(1, generation);
+            store.runFor(40_000);
+            assertThat(store.extent(1).generation()).isEqualTo(generation - 1);
+            store.write(1);
+        }
+        assertThat(disks.copies).isEmpty();
+    }
+
+    @Test
+    void shouldNotHideAnUnfinishedWriteByMovingItsShard() {
+        final Disk torn = writeOne(CODED).getFirst();
+        addDisks(1);
+        beginDrain(torn.chunk);
+        store.await("it moves", () -> disks.steps > 0);
+        torn.put(1, 2);
+        store.await("it has moved", torn.files::isEmpty);
+
+        assertThat(disks.copies.getLast().sources()).hasSize(2);
+    }
+
+    @Test
+    void shouldRebuildAShardWithAnotherIndex() {
+        final List<Disk> shards = writeOne(CODED);
+        disks.indexes.put(shards.get(0).chunk, Map.of(1L, 0));
+        disks.indexes.put(shards.get(1).chunk, Map.of(1L, 0));
+
+        start(store.table.asOnDisk());
+
+        assertThat(store.extent(1).segments()).extracting(Segment::isStale).containsExactly(false, true, false);
+        store.awaitConsistent();
+    }
+}
