@@ -51,6 +51,7 @@ public abstract class DisksContract<D extends Disks> extends ClusterContract {
                 test("rebuilds the last segment", trial -> trial.rebuild(kind, kind.segments() - 1)),
                 test("moves a segment", trial -> trial.move(kind)),
                 test("replaces a stale segment", trial -> trial.refresh(kind)),
+                test("replaces atomically if it says so", trial -> trial.replaceAtomically(kind)),
                 test("copies an extent that was never written", trial -> trial.copyUnwritten(kind)),
                 test("fails to copy an outdated segment", trial -> trial.copyOutdated(kind, 1)),
                 test("fails to copy a missing segment", trial -> trial.copyOutdated(kind, 0)));

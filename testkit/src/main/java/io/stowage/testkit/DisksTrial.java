@@ -13,6 +13,7 @@ import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -129,6 +130,31 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
         verifyCopy(data);
     }
 
+    /** Reads the destination throughout a copy that meets an I/O error, and throughout its retry. */
+    void replaceAtomically(final ExtentKind kind) throws Exception {
+        if (!disks.replacesAtomically()) {
+            return;
+        }
+        final Extent extent = allocate(kind).withGeneration(GENERATION);
+        final List<Chunk> chunks = contract.readSets(extent).getFirst();
+        final byte[] data = write(withStale(extent, 0));
+        // A shard can only be read together with others of the same data.
+        final byte[] old = kind.needed() > 1 ? data : randomData(kind);
+        contract.writeSegment(disks, extent, chunks.getFirst(), old.clone());
+        table.save(extent);
+        keeper.markStale(ID, chunks.getFirst().id());
+        stowage.cluster().drive.failAfter(8);
+        stowage.await("a copy succeeds", () -> {
+            final byte[] found = Rule.ATOMIC_REPLACE.require(
+                    "read the existing segment", () -> contract.readSegments(disks, extent, chunks));
+            if (!Arrays.equals(found, data)) {
+                Rule.ATOMIC_REPLACE.checkBytes(old, found, () -> ClusterContract.describe(extent, chunks));
+            }
+            return copied.isDone();
+        });
+        verifyCopy(data);
+    }
+
     void copyUnwritten(final ExtentKind kind) throws Exception {
         disk(allocate(kind), 0).lose();
         awaitCopy();
@@ -164,6 +190,20 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
         verifyData(Rule.COPY_CONTENT, result.after(), data);
         verifyData(Rule.COPY_CONTENT, result.before(), data);
         verifyGeneration(result);
+        verifyShardIndexes(result.after());
+    }
+
+    private void verifyShardIndexes(final Extent extent) {
+        final Tier tier = disks instanceof TieredDisks ? extent.kind().tier() : Tier.CAPACITY;
+        for (final int chunk : extent.kind().dataShards() > 0 ? extent.currentChunks() : List.<Integer>of()) {
+            final TestDisk disk = stowage.disk(chunk);
+            final Integer found = Rule.SHARD_INDEX
+                    .require("list " + disk, () -> stowage.await(disks.listShardIndexes(disk.asHealthyChunk(), tier)))
+                    .get(extent.id());
+            Rule.SHARD_INDEX.check(
+                    found == null || found == extent.indexOf(chunk),
+                    () -> "The listing of " + disk + " has index " + found + " instead of " + extent.indexOf(chunk));
+        }
     }
 
     private ObservedDisks.Result awaitCopy() {

@@ -64,6 +64,11 @@ public abstract class ExtentTableContract<T extends ExtentTable> {
         runInterrupted(Drive::failAfter);
     }
 
+    @Test
+    final void keepsItsIdentityIfItHasOne() {
+        run(TableTrial::saveIdentities);
+    }
+
     private void runInterrupted(final BiConsumer<Drive, Integer> fault) {
         final AtomicBoolean wasInterrupted = new AtomicBoolean();
         run(trial -> wasInterrupted.set(trial.interruptEachOperation(fault)));

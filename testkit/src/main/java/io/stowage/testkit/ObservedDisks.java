@@ -14,6 +14,7 @@ import io.stowage.codecs.Tier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,7 @@ class ObservedDisks implements Disks {
     private final Set<Long> copying = new ConcurrentSkipListSet<>();
     private volatile Function<Result, CompletableFuture<?>> check = CompletableFuture::completedFuture;
     private volatile Set<Integer> unlisted = Set.of();
+    private volatile boolean hasChangedDisks;
 
     /** A copy or conversion that the application has completed, and whose result the keeper does not have yet. */
     record Result(Extent before, Extent after, List<Chunk> sources, List<Chunk> destinations, long generation) {
@@ -102,6 +104,15 @@ class ObservedDisks implements Disks {
                 : track(call.get());
     }
 
+    final boolean hasChangedDisks() {
+        return hasChangedDisks;
+    }
+
+    final <T> CompletableFuture<T> trackChange(final CompletableFuture<T> call) {
+        hasChangedDisks = true;
+        return track(call);
+    }
+
     final boolean isBusy() {
         return running.get() > 0;
     }
@@ -119,7 +130,7 @@ class ObservedDisks implements Disks {
     final CompletableFuture<Long> trackCopy(
             final long extent, final CompletableFuture<Long> call, final LongFunction<Result> result) {
         copying.add(extent);
-        return track(call.thenCompose(
+        return trackChange(call.thenCompose(
                         generation -> check.apply(result.apply(generation)).thenApply(_ -> generation))
                 .whenComplete((_, _) -> copying.remove(extent)));
     }
@@ -147,7 +158,17 @@ class ObservedDisks implements Disks {
 
     @Override
     public CompletableFuture<?> delete(final Chunk chunk, final long extent) {
-        return track(disks.delete(chunk, extent));
+        return trackChange(disks.delete(chunk, extent));
+    }
+
+    @Override
+    public boolean replacesAtomically() {
+        return disks.replacesAtomically();
+    }
+
+    @Override
+    public CompletableFuture<Map<Long, Integer>> listShardIndexes(final Chunk chunk, final Tier tier) {
+        return trackListing(chunk, () -> disks.listShardIndexes(chunk, tier));
     }
 
     private static final class Tiered extends ObservedDisks implements TieredDisks {
@@ -185,7 +206,7 @@ class ObservedDisks implements Disks {
 
         @Override
         public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
-            return track(tiered.delete(chunk, tier, extent));
+            return trackChange(tiered.delete(chunk, tier, extent));
         }
     }
 }

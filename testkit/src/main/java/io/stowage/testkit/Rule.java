@@ -12,6 +12,10 @@ enum Rule {
     ATOMIC_SAVE(
             "an interrupted save or removal takes effect completely or not at all, and not at all if it throws an IOException"),
     DELETION_RECORD("wasDeleted is true for deleted extents only, also after a restart"),
+    TABLE_IDENTITY("the table returns the identity that was last saved, also after a power cut"),
+    WRONG_TABLE("an outdated, empty or foreign table is refused, and changes no disk"),
+    RIGHT_TABLE("once the right table is back, every acknowledged write can be read"),
+    SINGLE_MANAGER("a refused, frozen or replaced extent manager does no harm"),
     UNIQUE_ID("an extent ID is never used again, not even after a deletion or a restart"),
     MARK_STALE("a segment that missed a write is marked stale before the write is acknowledged"),
     WRITE_STORED("a write fails unless enough segments have stored it"),
@@ -23,6 +27,8 @@ enum Rule {
     WRITE_DURING_COPY("a write that is acknowledged during a copy is in the new segments"),
     COPY_CONTENT("a copy or conversion durably writes the extent's data or fails, and leaves its sources unchanged"),
     COPY_GENERATION("a copy or conversion stores and returns the generation of the data that it wrote"),
+    ATOMIC_REPLACE("if replacesAtomically is true, a failed or unfinished copy leaves the existing segment intact"),
+    SHARD_INDEX("a listed shard index is that of the stored shard"),
     LIST_SEGMENTS("a listing has exactly the segments of that chunk and tier with their generations, or fails"),
     DELETE_SEGMENT("a deletion removes that segment only, and succeeds if it is absent"),
     PROGRESS("without faults, calls succeed and repairs end");

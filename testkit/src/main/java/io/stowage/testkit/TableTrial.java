@@ -4,6 +4,7 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Segment;
+import io.stowage.client.keeper.TableIdentity;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.engine.Limits;
 import java.io.IOException;
@@ -172,6 +173,41 @@ final class TableTrial<T extends ExtentTable> implements AutoCloseable {
                         .limit(width)
                         .mapToObj(chunk -> new Segment(chunk, chunk % 4 == 0))
                         .toList());
+    }
+
+    /** Saves identities between other changes. The power is cut one operation later each time, or after the save. */
+    void saveIdentities() throws Exception {
+        if (table.loadTableIdentity() == null) {
+            return;
+        }
+        TableIdentity stored = verifyIdentity(TableIdentity.UNASSIGNED);
+        for (int at = 0; at < 12; at++) {
+            final TableIdentity next = new TableIdentity(
+                    random.nextInt(1, Integer.MAX_VALUE), random.nextLong(), random.nextLong(1, Long.MAX_VALUE));
+            drive.cutPowerAfter(at < 10 ? at : Integer.MAX_VALUE);
+            try {
+                table.saveTableIdentity(next);
+            } catch (final IOException | RuntimeException failure) {
+                if (drive.hasPower()) {
+                    throw failure;
+                }
+            }
+            if (drive.cancelFault()) {
+                stored = verifyIdentity(next);
+            }
+            cutPower(Rule.TABLE_IDENTITY);
+            stored = next.equals(table.loadTableIdentity()) ? next : verifyIdentity(stored);
+            verify(Rule.DURABLE_SAVE);
+            change();
+            restart();
+            verifyIdentity(stored);
+        }
+    }
+
+    private TableIdentity verifyIdentity(final TableIdentity identity) {
+        final TableIdentity found = table.loadTableIdentity();
+        Rule.TABLE_IDENTITY.check(identity.equals(found), () -> "Expected " + identity + "\nbut found " + found);
+        return identity;
     }
 
     void restart() throws Exception {

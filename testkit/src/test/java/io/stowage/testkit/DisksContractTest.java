@@ -22,7 +22,10 @@ class DisksContractTest extends TieredDisksContract<SampleDisks> {
 
     @Override
     protected SampleDisks open() {
-        return new SampleDisks(stowage(), threads == null ? stowage().executor() : threads, mistake);
+        final SampleDisks disks =
+                new SampleDisks(stowage(), threads == null ? stowage().executor() : threads, mistake);
+        disks.isAtomic = mistake == Mistake.NONE;
+        return disks;
     }
 
     @Override
@@ -50,6 +53,8 @@ class DisksContractTest extends TieredDisksContract<SampleDisks> {
         "SOURCE_GENERATION_IGNORED,    outdated, COPY_GENERATION",
         "SOURCE_GENERATION_IGNORED,    missing,  COPY_GENERATION",
         "COPY_NOT_FLUSHED,             stale,    COPY_CONTENT",
+        "REPLACEMENT_NOT_ATOMIC,       atomic,   ATOMIC_REPLACE",
+        "SHARD_INDEX_WRONG,            sinks,    SHARD_INDEX",
         "BOTH_TIERS_DELETED,           keeps,    DELETE_SEGMENT",
         "CONVERSION_DELETES_SOURCE,    sinks,    COPY_CONTENT"
     })

@@ -24,6 +24,7 @@ class ExtentTableContractTest extends ExtentTableContract<SampleTable> {
         "RENAME_NOT_FLUSHED, DURABLE_SAVE",
         "STALE_MARK_NOT_STORED, TABLE_CONTENT",
         "UNCERTAIN_SAVE_REPORTED_AS_FAILED, ATOMIC_SAVE",
+        "IDENTITY_NOT_FLUSHED, TABLE_IDENTITY",
         "ABSENT_MEANS_DELETED, DELETION_RECORD",
         "DELETION_FORGOTTEN, DELETION_RECORD"
     })
@@ -35,6 +36,7 @@ class ExtentTableContractTest extends ExtentTableContract<SampleTable> {
                     returnsWhatWasSaved();
                     survivesPowerCuts();
                     survivesIoErrors();
+                    keepsItsIdentityIfItHasOne();
                 })
                 .hasMessageStartingWith("Rule " + rule)
                 .hasMessageEndingWith("-Dtests.stowage.seed=" + Seeds.first());

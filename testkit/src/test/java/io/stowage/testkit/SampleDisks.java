@@ -21,14 +21,17 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Tiered disks for replicas and a 2+1 parity code. A segment's file has its generation, and then its data. */
+/** Tiered disks for replicas and a 2+1 parity code. A segment's file has its generation, its index, and then its data. */
 final class SampleDisks implements TieredDisks {
     static final int SIZE = 32 << 10;
     static final ExtentKind FAST =
@@ -37,10 +40,14 @@ final class SampleDisks implements TieredDisks {
             ExtentKind.erasureCode(SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL), SIZE / 2, 2, 1);
 
     private static final int BLOCK = 4 << 10;
+    private static final int HEADER = Long.BYTES + 1;
 
     private final TestStowage stowage;
     private final Executor executor;
     private final Mistake mistake;
+
+    /** Whether a copy is written under the negated extent ID, and then renamed. */
+    boolean isAtomic;
 
     SampleDisks(final TestStowage stowage, final Executor executor, final Mistake mistake) {
         this.stowage = stowage;
@@ -49,7 +56,7 @@ final class SampleDisks implements TieredDisks {
     }
 
     private Path file(final int chunk, final Tier tier, final long extent) {
-        return stowage.disk(chunk).directory().resolve(tier + "-" + extent);
+        return stowage.disk(chunk).directory().resolve((extent < 0 ? "next-" : "") + tier + "-" + extent);
     }
 
     private Path file(final int chunk, final Extent extent) {
@@ -88,24 +95,26 @@ final class SampleDisks implements TieredDisks {
         for (int i = 0; needed > 1 && i < shard.length; i++) {
             shard[i] = index < 2 ? data[2 * i + index] : (byte) (data[2 * i] ^ data[2 * i + 1]);
         }
-        put(file(chunk, extent), (long) Long.BYTES + offset / needed, shard, false);
+        put(file(chunk, extent), (long) HEADER + offset / needed, shard, false);
         put(
                 file(chunk, extent),
                 0,
-                ByteBuffer.allocate(Long.BYTES).putLong(extent.generation()).array(),
+                ByteBuffer.allocate(HEADER)
+                        .putLong(extent.generation())
+                        .put((byte) (mistake == Mistake.SHARD_INDEX_WRONG ? 0 : index))
+                        .array(),
                 flushes);
     }
 
     byte[] read(final List<Chunk> chunks, final Extent extent, final int offset, final int length) throws IOException {
         if (extent.kind().needed() == 1) {
-            return get(file(chunks.getFirst().id(), extent), (long) Long.BYTES + offset, length)
+            return get(file(chunks.getFirst().id(), extent), (long) HEADER + offset, length)
                     .array();
         }
         final byte[][] shards = new byte[3][length / 2];
         int missing = 3;
         for (final Chunk chunk : chunks) {
-            shards[extent.indexOf(chunk.id())] = get(
-                            file(chunk.id(), extent), (long) Long.BYTES + offset / 2, length / 2)
+            shards[extent.indexOf(chunk.id())] = get(file(chunk.id(), extent), (long) HEADER + offset / 2, length / 2)
                     .array();
             missing -= extent.indexOf(chunk.id());
         }
@@ -130,7 +139,7 @@ final class SampleDisks implements TieredDisks {
                         copier(
                                 from,
                                 copy.sources(),
-                                new Extent(from.id(), from.kind(), 0, segments),
+                                new Extent(isAtomic ? -from.id() : from.id(), from.kind(), 0, segments),
                                 List.of(copy.destination())))
                 .thenApply(generation -> mistake == Mistake.GENERATION_TOO_HIGH ? generation + 1 : generation);
     }
@@ -193,6 +202,10 @@ final class SampleDisks implements TieredDisks {
             private long store(final long generation, final int offset, final byte[] data) throws IOException {
                 for (final Chunk chunk : destinations) {
                     write(chunk.id(), to.withGeneration(generation), offset, data, mistake != Mistake.COPY_NOT_FLUSHED);
+                    if (to.id() < 0 && data.length == 0) {
+                        Files.move(file(chunk.id(), to), file(chunk.id(), from), StandardCopyOption.ATOMIC_MOVE);
+                        SampleTable.flush(stowage.disk(chunk.id()).directory());
+                    }
                 }
                 return generation;
             }
@@ -208,7 +221,7 @@ final class SampleDisks implements TieredDisks {
                 try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, tier + "-*")) {
                     for (final Path file : files) {
                         segments.add(new StoredSegment(
-                                Long.parseLong(file.toString().replaceAll(".*-", "")),
+                                extentOf(file),
                                 chunk.id(),
                                 get(file, 0, Long.BYTES).getLong(0)));
                     }
@@ -228,6 +241,29 @@ final class SampleDisks implements TieredDisks {
             SampleTable.flush(stowage.disk(chunk.id()).directory());
             return extent;
         });
+    }
+
+    @Override
+    public boolean replacesAtomically() {
+        return isAtomic || mistake == Mistake.REPLACEMENT_NOT_ATOMIC;
+    }
+
+    @Override
+    public CompletableFuture<Map<Long, Integer>> listShardIndexes(final Chunk chunk, final Tier tier) {
+        return later(() -> {
+            final Map<Long, Integer> indexes = new HashMap<>();
+            try (DirectoryStream<Path> files =
+                    Files.newDirectoryStream(stowage.disk(chunk.id()).directory(), tier + "-*")) {
+                for (final Path file : files) {
+                    indexes.put(extentOf(file), (int) get(file, Long.BYTES, 1).get(0));
+                }
+            }
+            return tier == CODED.tier() ? indexes : Map.of();
+        });
+    }
+
+    private static long extentOf(final Path file) {
+        return Long.parseLong(file.toString().substring(file.toString().lastIndexOf('-') + 1));
     }
 
     private <T> CompletableFuture<T> later(final Drive.Operation<T> operation) {

@@ -5,6 +5,7 @@ import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Segment;
+import io.stowage.client.keeper.TableIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -33,8 +35,22 @@ final class SampleTable implements ExtentTable {
     private final Path directory;
     private final Mistake mistake;
     private final ExtentPolicy policy;
+    private final @Nullable Path identityDirectory;
+    private @Nullable TableIdentity identity;
 
     SampleTable(final Path directory, final Mistake mistake, final ExtentPolicy policy) throws IOException {
+        this(directory, directory, mistake, policy);
+    }
+
+    /** Opens a table, which has no identity if {@code identityDirectory} is null. */
+    SampleTable(
+            final Path directory,
+            final @Nullable Path identityDirectory,
+            final Mistake mistake,
+            final ExtentPolicy policy)
+            throws IOException {
+        this.identityDirectory = identityDirectory;
+        identity = identityDirectory == null ? null : readIdentity(identityDirectory.resolve("identity"));
         this.directory = directory;
         this.mistake = mistake;
         this.policy = policy;
@@ -64,6 +80,32 @@ final class SampleTable implements ExtentTable {
                         (int) words[0], words[1], segments.size(), (int) words[2], (int) words[3], (int) words[4]),
                 words[5],
                 segments);
+    }
+
+    private static TableIdentity readIdentity(final Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return TableIdentity.UNASSIGNED;
+        }
+        final String[] words = Files.readString(file).split(" ", -1);
+        return new TableIdentity(Integer.parseInt(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
+    }
+
+    @Override
+    public @Nullable TableIdentity loadTableIdentity() {
+        return identity;
+    }
+
+    @Override
+    public void saveTableIdentity(final TableIdentity next) throws IOException {
+        final Path file = Objects.requireNonNull(identityDirectory).resolve("identity");
+        final Path written =
+                Files.writeString(file.resolveSibling("next"), next.sender() + " " + next.id() + " " + next.version());
+        flush(written);
+        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+        if (mistake != Mistake.IDENTITY_NOT_FLUSHED) {
+            flush(identityDirectory);
+        }
+        identity = next;
     }
 
     long highestId() {
