@@ -56,11 +56,11 @@ final class Segments {
     }
 
     /**
-     * Writes to every segment that is not stale the data given for its chunk. Returns false if fewer than two writes
-     * succeed; otherwise marks the segments that missed the write as stale.
+     * Writes to every segment that is not stale the data given for its chunk, and marks those stale that missed it.
+     * Returns false if fewer than two writes succeed, or if the extent cannot spare one of the others.
      */
     boolean write(final Extent extent, final int offset, final Function<Chunk, byte[]> data) throws IOException {
-        // Based on the clock, so that generations keep increasing after a restart.
+        // Based on the clock, so that a daemon can refuse the late request of a failed write or an earlier process.
         final long generation = Math.max(extent.generation() + 1, System.currentTimeMillis() * 1_000);
         final Map<Chunk, CompletableFuture<?>> writes = new HashMap<>();
         for (final Chunk chunk : chunks(extent)) {
@@ -75,14 +75,12 @@ final class Segments {
         if (extent.currentChunks().size() - missed.size() < WRITE_QUORUM) {
             return false;
         }
-        table.raiseGeneration(extent.id(), generation);
-        if (table.policy(extent).performance() != null && table.policy(extent).capacity() != null) {
-            // A change of tier leaves old segments behind, and the keeper deletes none that are newer than the table.
-            table.save(Objects.requireNonNull(table.extent(extent.id())));
-        }
         for (final int chunk : missed) {
-            keeper.markStale(extent.id(), chunk);
+            if (!keeper.markStale(extent.id(), chunk)) {
+                return false;
+            }
         }
+        table.raiseGeneration(extent.id(), generation);
         return true;
     }
 

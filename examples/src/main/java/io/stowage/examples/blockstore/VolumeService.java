@@ -3,6 +3,7 @@ package io.stowage.examples.blockstore;
 import com.sun.net.httpserver.HttpExchange;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
+import io.stowage.sqlite.SqliteExtentTable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -36,7 +37,7 @@ public final class VolumeService {
         try {
             final SessionContext session =
                     Sessions.to(args[0], args[1]).embeddedDriver(true).senderId(Integer.parseInt(args[2]));
-            final Volumes volumes = new Volumes(session, TableUpgrade.open(Path.of(args[3])));
+            final Volumes volumes = open(session, Path.of(args[3]));
             NbdServer.start(Integer.parseInt(args[4]), volumes);
             Http.serve("127.0.0.1", Integer.parseInt(args[5]), request -> handle(volumes, request));
             System.out.println("serves nbd://127.0.0.1:" + args[4]);
@@ -45,6 +46,18 @@ public final class VolumeService {
             System.err.println(failure.getMessage());
         }
         System.exit(1);
+    }
+
+    /** Closes a table that is refused, so that it leaves no write-ahead log for the right one to pick up. */
+    private static Volumes open(final SessionContext session, final Path directory) throws IOException {
+        final SqliteExtentTable table = TableUpgrade.open(directory);
+        try {
+            return new Volumes(session, table);
+        } catch (final RuntimeException failure) {
+            try (table) {
+                throw failure;
+            }
+        }
     }
 
     private static byte[] handle(final Volumes volumes, final HttpExchange request)

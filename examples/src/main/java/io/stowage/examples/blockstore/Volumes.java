@@ -91,7 +91,7 @@ final class Volumes implements AutoCloseable {
         return catalog.volumes();
     }
 
-    /** Returns one line for each volume, followed by the keeper's pending work. */
+    /** Returns one line for each volume, followed by the keeper's pending work and any extents with a problem. */
     synchronized String describe() {
         final StringBuilder page = new StringBuilder();
         for (final Volume volume : catalog.volumes().values()) {
@@ -100,7 +100,14 @@ final class Volumes implements AutoCloseable {
                     .append(node == 0 ? "\n" : " on node " + node + "\n");
         }
         return page.append(keeper.status() + "\n" + keeper.policyStatus() + "\n" + keeper.prefetchStatus() + "\n")
+                .append(extentsLine("lost", keeper.lostExtents()))
+                .append(extentsLine("stale", keeper.staleExtents()))
+                .append(extentsLine("unknown", keeper.unknownExtents()))
                 .toString();
+    }
+
+    private static String extentsLine(final String state, final List<Long> ids) {
+        return ids.isEmpty() ? "" : state + " extents: " + ids + "\n";
     }
 
     /**

@@ -40,6 +40,10 @@ class ShardsTest {
                 assertThat(volumes.read(volume, 0, BYTES)).isEqualTo(expected);
                 writeAndRead(volumes, volume);
                 while (!volumes.describe().contains(KeeperStatus.SETTLED.toString())) {
+                    final String page = volumes.describe();
+                    assertThat(page.contains("stale extents: [" + volume.extentAt(0) + "]"))
+                            .as(page)
+                            .isEqualTo(page.contains("stale=1"));
                     assertThat(volumes.read(volume, 0, BYTES)).isEqualTo(expected);
                 }
                 assertThat(shard(store, disk)).hasSize(1);

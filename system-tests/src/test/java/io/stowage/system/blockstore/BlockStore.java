@@ -219,14 +219,23 @@ public final class BlockStore implements AutoCloseable {
     }
 
     private ServerProcess startVolumeService() {
-        return start(
-                "VolumeService",
-                channel,
-                secrets("extent-manager"),
-                "1",
-                root.resolve("table").toString(),
-                String.valueOf(nbdPort()),
-                String.valueOf(port + 2));
+        return start("VolumeService", volumeServiceArguments());
+    }
+
+    /** Starts a volume service once, without waiting for it. The caller closes it. */
+    ServerProcess launchVolumeService() {
+        return launch("VolumeService", volumeServiceArguments());
+    }
+
+    private String[] volumeServiceArguments() {
+        return new String[] {
+            channel,
+            secrets("extent-manager"),
+            "1",
+            root.resolve("table").toString(),
+            String.valueOf(nbdPort()),
+            String.valueOf(port + 2)
+        };
     }
 
     /**
@@ -235,18 +244,7 @@ public final class BlockStore implements AutoCloseable {
      */
     private ServerProcess start(final String main, final String... args) {
         for (int tries = 1; ; tries++) {
-            final ServerProcess process = ServerProcess.start(
-                    List.of(),
-                    Stream.concat(
-                                    Stream.of(
-                                            "-XX:-AutoCreateSharedArchive",
-                                            "-DcopyMs=" + copyMs,
-                                            "-Dorg.sqlite.tmpdir=" + root),
-                                    javaOptions.stream())
-                            .toList(),
-                    Program.current(),
-                    PACKAGE + main,
-                    args);
+            final ServerProcess process = launch(main, args);
             try {
                 process.await(main.equals("VolumeService") ? "serves nbd" : " serves /");
                 return process;
@@ -257,6 +255,21 @@ public final class BlockStore implements AutoCloseable {
                 }
             }
         }
+    }
+
+    private ServerProcess launch(final String main, final String... args) {
+        return ServerProcess.start(
+                List.of(),
+                Stream.concat(
+                                Stream.of(
+                                        "-XX:-AutoCreateSharedArchive",
+                                        "-DcopyMs=" + copyMs,
+                                        "-Dorg.sqlite.tmpdir=" + root),
+                                javaOptions.stream())
+                        .toList(),
+                Program.current(),
+                PACKAGE + main,
+                args);
     }
 
     private String secrets(final String role) {
