@@ -135,6 +135,24 @@ class TableIdentityTest {
     void shouldAcceptAnotherLineageOnceAfterARestore() {
         connect(EM, 1, CURRENT);
         accept(EM, OLD.version());
+        restore();
+
+        assertRefused(EM, OLD, Reason.TABLE_OUTDATED, CURRENT.version());
+        assertRefused(EM, FOREIGN, Reason.TABLE_FOREIGN, CURRENT.version());
+        assertThat(previousOnConnect(OTHER)).as("no lineage to continue").isZero();
+        assertRefused(EM, NEXT, Reason.TABLE_DIFFERENT, OTHER.version());
+    }
+
+    @Test
+    void shouldNotVouchForATableAfterARestore() {
+        connect(EM, 1, CURRENT);
+        restore();
+
+        assertThat(previousOnConnect(CURRENT)).isZero();
+        assertThat(previousOnConnect(CURRENT)).isEqualTo(CURRENT.version());
+    }
+
+    private void restore() {
         fixture.apply(
                 0,
                 buffer -> new RaiseChunkIdsEncoder()
@@ -142,11 +160,6 @@ class TableIdentityTest {
                         .firstNewChunk(100)
                         .encodedLength());
         fixture.restartFromSnapshot();
-
-        assertRefused(EM, OLD, Reason.TABLE_OUTDATED, CURRENT.version());
-        assertRefused(EM, FOREIGN, Reason.TABLE_FOREIGN, CURRENT.version());
-        assertThat(previousOnConnect(OTHER)).as("no lineage to continue").isZero();
-        assertRefused(EM, NEXT, Reason.TABLE_DIFFERENT, OTHER.version());
     }
 
     @Test

@@ -131,7 +131,7 @@ public final class ExtentManagerCommands {
         senders.markSeen(command, em);
         readiness.onConnect(command.timestampMs());
         if (checksTables()) {
-            tableCommands.dropReplacedRecord(em);
+            tableCommands.dropRestoredRecord(em);
         }
         replyConnected(command, em);
         if (checksTables()) {

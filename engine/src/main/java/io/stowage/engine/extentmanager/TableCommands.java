@@ -9,6 +9,7 @@ import io.stowage.codecs.TableCheck;
 import io.stowage.codecs.TableState;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.TableVersions;
+import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.ExtentManagers;
 import io.stowage.engine.command.Replies;
@@ -16,6 +17,7 @@ import io.stowage.engine.state.AcceptanceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Metadata;
+import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
@@ -31,6 +33,7 @@ public final class TableCommands {
     private final AcceptanceTable acceptances;
     private final ChunkTable chunks;
     private final SpaceRowTable spaceRows;
+    private final ReservationTable reservations;
     private final Troubles faults;
     private final ExtentManagers senders;
     private final Replies replies;
@@ -50,6 +53,7 @@ public final class TableCommands {
         acceptances = tables.acceptances;
         chunks = tables.chunks;
         spaceRows = tables.spaceRows;
+        reservations = tables.reservations;
         faults = tables.faults;
         this.senders = senders;
         this.replies = replies;
@@ -67,11 +71,11 @@ public final class TableCommands {
                 && (isAccepted() || passes(command, verdict(ems.findById(emId))));
     }
 
-    /** Drops a restored record if the admitted table has replaced it, so that the client does not continue its lineage. */
-    void dropReplacedRecord(final int em) {
+    /** Drops a restored record that the admitted table replaces. The client must not take it as proof of being the newest. */
+    void dropRestoredRecord(final int em) {
         if (state == TableState.IDENTIFIED
                 && verdict(em) == Reason.NONE
-                && tableId != ems.metadata(em, Metadata.TABLE_ID)) {
+                && ems.metadata(em, Metadata.IS_RESTORED) != 0) {
             ems.metadata(em, Metadata.TABLE_ID, 0);
             ems.metadata(em, Metadata.TABLE_VERSION, 0);
         }
@@ -212,7 +216,7 @@ public final class TableCommands {
                 : Reason.TABLE_OUTDATED;
     }
 
-    /** Returns whether the extent manager has reported segments, and possibly none of their chunks was listed. */
+    /** Returns whether the extent manager has segments, and possibly none of their chunks was listed. */
     private boolean isUnverified(final int em) {
         final long total = check.silentChunks();
         if (em == RowTable.NONE || total == 0) {
@@ -237,7 +241,21 @@ public final class TableCommands {
                 hasSegments = true;
             }
         }
-        return hasSegments;
+        return hasSegments || hasOnlyUnlistedReservations(em, isTruncated);
+    }
+
+    /** Covers an extent manager that wrote its first extents after its last report. */
+    private boolean hasOnlyUnlistedReservations(final int em, final boolean isTruncated) {
+        boolean hasReservations = false;
+        for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
+            for (int row = ems.firstReservation(em, slot); row != RowTable.NONE; row = reservations.next(row)) {
+                if (!isTruncated && !unlisted.get(reservations.chunk(row))) {
+                    return false;
+                }
+                hasReservations = true;
+            }
+        }
+        return hasReservations;
     }
 
     /** Returns true if there is no reason for a refusal. Otherwise sends the refusal, and lists it for operators. */
