@@ -114,6 +114,9 @@ final class ExtentTableDrill {
         assertStopNeedsOverride(cause);
 
         assertThat(run("chunk drain 1 --yes --force --no-wait").out()).containsIgnoringWhitespaces(cause);
+        assertThat(run("health").out())
+                .containsIgnoringWhitespaces("only unexplained segments are left")
+                .doesNotContain("CHUNK_EMPTIED");
         assertThat(run("chunk replace 1 --yes --force --no-wait").out()).containsIgnoringWhitespaces(cause);
         assertThat(run("chunk complete-removal 1 --yes").err()).contains(cause, "--ignore-unexplained");
         run("chunk drain 1 --yes --ignore-unexplained").text();

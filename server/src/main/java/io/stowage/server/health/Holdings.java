@@ -18,10 +18,11 @@ import java.util.stream.Collectors;
  *
  * @param ems the totals of each extent manager; empty if the server is too old to report them.
  * @param chunks the contents of those chunks that are not empty, by ID.
+ * @param unexplained the chunks with segments that no table accounts for.
  */
-public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks) {
+public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks, Set<Integer> unexplained) {
     /** The value when no lost or draining chunk holds anything. */
-    public static final Holdings NONE = new Holdings(List.of(), Map.of());
+    public static final Holdings NONE = new Holdings(List.of(), Map.of(), Set.of());
 
     /** The segments and reserved space on a chunk, summed over both tiers. */
     public record Contents(long segments, long reservedBytes) {
@@ -46,7 +47,10 @@ public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks) {
                 chunks.merge(row.chunk(), contents, Contents::and);
             }
         }
-        return new Holdings(state.holdings(), chunks);
+        return new Holdings(
+                state.holdings(),
+                chunks,
+                leaving.isEmpty() ? Set.of() : state.safety().unexplained().keySet());
     }
 
     Contents on(final ChunkRow chunk) {

@@ -9,7 +9,9 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.TroubleKind;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * it, and the next step.
  */
 final class LeavingFindings {
+    private static final String UNEXPLAINED_HINT =
+            "keep the disks, and start the extent manager with its newest table; to give the segments up, remove the chunks with --ignore-unexplained";
+
     /**
      * The time without progress after which a drain is stalled. Extent managers report once a minute, and a large
      * segment takes minutes to copy.
@@ -75,6 +80,9 @@ final class LeavingFindings {
                             head + ": the contents are not known until all extent managers have reported",
                             lost)
                     .withHint("bring the chunks back if possible, and fix the missing reports first");
+        } else if (lost.stream().anyMatch(this::isUnexplained)) {
+            finding = of(HealthCode.CHUNK_LOST, head + ": unexplained segments were there", lost)
+                    .withHint(UNEXPLAINED_HINT);
         } else if (left.reservedBytes() > 0) {
             finding = of(
                             HealthCode.CHUNK_LOST,
@@ -205,8 +213,18 @@ final class LeavingFindings {
     }
 
     private void addEmptied(final List<Finding> findings) {
-        final List<ChunkRow> chunks =
-                seen.fleet().chunks(chunk -> chunk.adminState() == AdminState.REMOVING && isEmpty(chunk));
+        final Map<Boolean, List<ChunkRow>> drained =
+                seen.fleet().chunks(chunk -> chunk.adminState() == AdminState.REMOVING && isEmpty(chunk)).stream()
+                        .collect(Collectors.partitioningBy(this::isUnexplained));
+        final List<ChunkRow> held = drained.getOrDefault(true, List.of());
+        if (!held.isEmpty()) {
+            findings.add(of(
+                            HealthCode.REMOVAL_STUCK,
+                            Figures.count(held.size(), "chunk") + " being removed: only unexplained segments are left",
+                            held)
+                    .withHint(UNEXPLAINED_HINT));
+        }
+        final List<ChunkRow> chunks = drained.getOrDefault(false, List.of());
         if (!chunks.isEmpty()) {
             findings.add(of(
                     HealthCode.CHUNK_EMPTIED,
@@ -214,6 +232,10 @@ final class LeavingFindings {
                             + " being removed: empty, waiting for you to complete the removal",
                     chunks));
         }
+    }
+
+    private boolean isUnexplained(final ChunkRow chunk) {
+        return holdings.unexplained().contains(chunk.chunk());
     }
 
     private boolean isEmpty(final ChunkRow chunk) {

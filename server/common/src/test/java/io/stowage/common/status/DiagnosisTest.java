@@ -254,7 +254,7 @@ class DiagnosisTest {
     @Test
     void shouldCountSegmentsOnLostChunksWithoutKnowingTheirOwners() {
         inputs.fleet = new Fleet(List.of(chunk(2, Health.LOST, Isolation.NONE)), List.of(), List.of());
-        inputs.holdings = new Holdings(List.of(), Map.of(2, new Holdings.Contents(5, 0)));
+        inputs.holdings = new Holdings(List.of(), Map.of(2, new Holdings.Contents(5, 0)), Set.of());
 
         assertThat(inputs.diagnosis().findings())
                 .extracting(Finding::text)
