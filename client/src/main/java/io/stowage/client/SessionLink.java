@@ -311,8 +311,7 @@ final class SessionLink implements AutoCloseable {
                         + " opened a session, but did not answer in it " + end.text() + "; check that it is running")
                 : new StowageException(
                         "the server refused this " + context.role() + ": "
-                                + ResultText.of(
-                                        refused.result(), refused.reason(), refused.expected(), refused.found()),
+                                + refused.text(identity().sender()),
                         refused.result(),
                         refused.reason());
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.TableIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ class ReleasedTablesTest {
     void shouldOpenAReleasedTableAndAcceptChanges(final Path recorded) throws IOException {
         copy(recorded);
         final List<Extent> saved = List.of(extent(1, 50), extent(LAST_ID + 1, 1));
+        final TableIdentity identity = new TableIdentity(-7, 8, 9);
         final List<String> changed;
         try (SqliteExtentTable table = SqliteExtentTable.open(directory)) {
             assertThat(contents(table)).isEqualTo(Files.readAllLines(Path.of(recorded + ".txt")));
@@ -44,6 +46,8 @@ class ReleasedTablesTest {
                     .isThrownBy(() -> table.save(extent(LAST_ID, 1)))
                     .withMessageContaining("must not be reused");
 
+            assertThat(table.loadTableIdentity()).isEqualTo(TableIdentity.UNASSIGNED);
+            table.saveTableIdentity(identity);
             table.saveTogether(saved);
             table.remove(LAST_ID - 1);
             table.setProperty("next-id", "202");
@@ -51,6 +55,7 @@ class ReleasedTablesTest {
         }
 
         try (SqliteExtentTable table = SqliteExtentTable.open(directory)) {
+            assertThat(table.loadTableIdentity()).isEqualTo(identity);
             assertThat(table.extents()).containsAll(saved);
             assertThat(contents(table))
                     .isEqualTo(changed)

@@ -302,7 +302,7 @@ final class Conversions {
             request.localNode(policy.attachedNode());
         }
         if (!plan.isInPlace()) {
-            components.hungChunks(job.extent).forEach(request::exclude);
+            components.unusableChunks(job.extent).forEach(request::exclude);
         }
         final long correlationId = protocol.reserve(request, nowNs);
         if (correlationId > 0) {
@@ -418,7 +418,7 @@ final class Conversions {
         if (verdict == Verdict.WAIT || components.orphans().isDeleting(job.extent, job.destinations)) {
             // The slot may be gone after an outage, and a hung chunk would keep it for good.
             final boolean mayWait = chunks.isCurrent(protocol)
-                    && Collections.disjoint(components.hungChunks(job.extent), job.destinations);
+                    && Collections.disjoint(components.unusableChunks(job.extent), job.destinations);
             return !mayWait && retryLater(protocol, job);
         }
         if (!job.plan.isInPlace()) {

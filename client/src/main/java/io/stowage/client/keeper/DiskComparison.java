@@ -187,9 +187,20 @@ final class DiskComparison {
         if (hasOwnId && extent != null && segment.isCurrentIn(extent)) {
             return before == null ? 1 : checkCurrent(segment, before, extent, nowNs);
         }
+        final boolean isNew = listings.straysAt(segment).isEmpty();
         final Stray stray = listings.onStray(chunk.id(), segment, began);
-        if (hasOwnId && extent != null && segment.belongsTo(extent)) {
+        if (isNew) {
+            stray.foundAt = guard.lease().isStarted() ? listings.sequence() : 0;
+            stray.foundAtNs = nowNs;
+        }
+        if (extent != null && stray.isInPlaceOf(extent)) {
             stray.index = extent.indexOf(chunk.id());
+            listings.setUnexplained(
+                    stray,
+                    guard.lease().isStarted()
+                            && !components.writes().isWriting(extent.id())
+                            && !repairs.isCopying(extent.id())
+                            && guard.isNewer(stray, extent));
             return 1;
         }
         guard.doubts().onUnreferenced(stray, extent);
@@ -264,7 +275,7 @@ final class DiskComparison {
         listings.onMissing(extent.id(), chunk.id(), began);
         guard.doubts().onMissing(extent.id(), chunk.id());
         // If the extent cannot spare the segment, it stays current: the disk may only be unmounted.
-        if (guard.mayMarkStale(extent, chunk.id()) && markStale(extent, nowNs)) {
+        if (guard.mayMarkStale(extent, chunk.id(), false) && markStale(extent, nowNs)) {
             unconfirmed--;
         }
     }

@@ -23,6 +23,9 @@ final class DiskComparisons {
     /** After this time, copies do not wait for an outstanding listing. */
     private static final long UNRESPONSIVE_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** After this time, an outstanding listing is requested again. */
+    private static final long GIVE_UP_NS = TimeUnit.MINUTES.toNanos(15);
+
     /** The work limit of one poll, in table lookups. */
     private static final int WORK_PER_POLL = 1_024;
 
@@ -129,7 +132,7 @@ final class DiskComparisons {
             if (comparison.hasFailed() || comparison.waitedNs(nowNs) >= UNRESPONSIVE_NS) {
                 listings.setUnresponsive(chunk, true);
             }
-            if (comparison.hasFailed() || comparison.waitedNs(nowNs) >= CallFailures.HUNG_NS) {
+            if (comparison.hasFailed() || comparison.waitedNs(nowNs) >= GIVE_UP_NS) {
                 running.remove(chunk);
                 schedule(chunk, nowNs + AFTER_FAILURE_NS);
             } else if (comparison.isDone()) {

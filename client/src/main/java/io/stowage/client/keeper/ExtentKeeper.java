@@ -2,7 +2,6 @@ package io.stowage.client.keeper;
 
 import io.stowage.client.ExtentManagerClient;
 import io.stowage.client.InProcessServer;
-import io.stowage.client.ResultText;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.Refusal;
@@ -82,9 +81,7 @@ public final class ExtentKeeper implements AutoCloseable {
                 final Refusal refusal = keeper.client.protocol().refusal();
                 if (refusal != null && refusal.isFinal()) {
                     throw new StowageException(
-                            ResultText.of(refusal.result(), refusal.reason(), refusal.expected(), refusal.found()),
-                            refusal.result(),
-                            refusal.reason());
+                            refusal.text(context.session.senderId()), refusal.result(), refusal.reason());
                 }
                 if (!keeper.keeper.knowsChunks()
                         && keeper.clock.nanoTime() - startNs > context.session.connectTimeoutNs()) {
@@ -318,13 +315,26 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Lists the extents that cannot be read or rebuilt, because too many of their segments are missing from their disks
-     * or are on lost chunks. Reads the table for each extent that awaits a repair.
+     * Lists the extents that cannot be read or rebuilt, because too many of their segments are missing from their disks,
+     * are on lost chunks, or differ. Reads the table for each extent that awaits a repair.
      *
      * @return the extent ids in ascending order.
      */
     public List<Long> lostExtents() {
         return keeper.lostExtents();
+    }
+
+    /**
+     * Makes a {@link #lostExtents lost} extent readable again from its stale segments, <b>which may lack acknowledged
+     * writes</b>. The segments with the highest listed generation that enough of them share become current, and the
+     * others stale. Call it only if the lost disks will not return.
+     *
+     * @param id the extent id.
+     * @return false if nothing changed: the extent is not lost, is being written or copied, or has too few such segments.
+     * @throws IOException if the table fails; call this method again.
+     */
+    public boolean salvage(final long id) throws IOException {
+        return keeper.salvage(id, clock.nanoTime());
     }
 
     /** {@return the ids of the extents that have a stale segment, in ascending order} */

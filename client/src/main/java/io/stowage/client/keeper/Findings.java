@@ -100,7 +100,11 @@ final class Findings {
     }
 
     List<Long> lostExtents() {
-        return Stream.concat(listings.missingExtents(), repairs.extents().stream())
+        return Stream.of(
+                        listings.missingExtents(),
+                        repairs.extents().stream(),
+                        components.guard().siblings().conflicts().stream())
+                .flatMap(ids -> ids)
                 .distinct()
                 .filter(this::isLost)
                 .sorted()

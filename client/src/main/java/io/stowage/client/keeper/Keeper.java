@@ -1,7 +1,7 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.ResultText;
 import io.stowage.client.StowageException;
+import io.stowage.client.frame.Refusal;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentProtocol;
@@ -253,12 +253,25 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
             return true;
         }
         comparisons.onSuspect(chunk, nowNs);
-        if (!guard.mayMarkStale(extent, chunk)) {
+        if (!guard.mayMarkStale(extent, chunk, components.writes().isWriting(id))) {
             return false;
         }
         accounting.markStale(extent, chunk);
         repairs.review(id, nowNs);
         return true;
+    }
+
+    public boolean salvage(final long id, final long nowNs) throws IOException {
+        final Extent extent = accounting.table().extentToChange(id);
+        if (extent == null
+                || !isReady()
+                || !guard.isLost(extent)
+                || isCopying(id)
+                || components.writes().isWriting(id)) {
+            return false;
+        }
+        repairs.review(id, nowNs);
+        return guard.siblings().salvage(extent);
     }
 
     public @Nullable ExtentWrite tryWrite(final long id, final long offset, final long length) {
@@ -355,8 +368,8 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     @Override
-    public void onTableAccepted(final int sender, final long recordedId, final long recordedVersion) {
-        guard.proof().onAccepted(sender, recordedId, recordedVersion);
+    public void onTableAccepted(final long recordedId, final long recordedVersion) {
+        guard.proof().onAccepted(channel().sender(), recordedId, recordedVersion);
     }
 
     @Override
@@ -499,7 +512,11 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     @Override
     public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
         final StowageException cause = new StowageException(
-                "stopped permanently: " + ResultText.of(result, reason, expected, found), result, reason);
+                "stopped permanently: "
+                        + new Refusal(result, reason, expected, found, true)
+                                .text(channel().sender()),
+                result,
+                reason);
         allocations.stop(cause);
         components.writes().stop(cause);
         accounting.table().makeReadOnly(cause);

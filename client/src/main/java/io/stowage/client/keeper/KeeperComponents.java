@@ -18,6 +18,8 @@ record KeeperComponents(
         WriteGate writes,
         SegmentGuard guard,
         HungDisks hung) {
+    /** Stays below the server's limit for the excluded chunks of a request. */
+    private static final int MAX_UNUSABLE = 64;
 
     static KeeperComponents of(
             final ExtentTable table, final Disks daemons, final KeeperSettings settings, final ErrorHandler errors) {
@@ -62,10 +64,15 @@ record KeeperComponents(
         return guard.listings();
     }
 
-    /** Returns the chunks on which copies, or a deletion of the extent's segment, hang. */
-    List<Integer> hungChunks(final long extent) {
-        return Stream.concat(hung.chunks().stream(), orphans.stalledChunks(extent).stream())
+    /** Returns the chunks that cannot be listed, or on which copies or a deletion of the extent's segment hang. */
+    List<Integer> unusableChunks(final long extent) {
+        return Stream.of(
+                        orphans.stalledChunks(extent).stream(),
+                        hung.chunks().stream(),
+                        listings().unlistable())
+                .flatMap(ids -> ids)
                 .distinct()
+                .limit(MAX_UNUSABLE)
                 .toList();
     }
 

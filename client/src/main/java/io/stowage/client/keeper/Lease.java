@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether this keeper may act as the extent manager now. A standby can take over from a frozen process before
- * the lease expires, so after a gap between polls the keeper first waits for the server, for a bounded time.
+ * the lease expires, so after a gap between polls the keeper first waits for the server. Only writes go on without its answer.
  */
 final class Lease {
     private static final long GAP_NS = TimeUnit.SECONDS.toNanos(2);
@@ -20,6 +20,10 @@ final class Lease {
     private long polledAtNs;
     private long resumedAtNs;
     private boolean isResuming;
+
+    /** When the wait for the server began, moved on by further gaps, so that only running time counts. */
+    private long waitingSinceNs;
+
     private boolean isStarted;
 
     Lease(final KeeperSettings settings) {
@@ -50,12 +54,20 @@ final class Lease {
         return !isPaused(nowNs) && (isStarted || nowNs - createdAtNs >= settings.startupWaitNs);
     }
 
+    /** Returns whether running copies must end, which also releases the writes that wait for them. */
     boolean isExpired() {
-        return channel == null || !channel.hasLease(nowNs());
+        final long nowNs = nowNs();
+        return (!isPaused(nowNs) && isResuming)
+                || !Objects.requireNonNull(channel).hasLease(nowNs);
+    }
+
+    /** Returns whether the server has confirmed after this time that no other keeper has taken over. */
+    boolean isConfirmedSince(final long timeNs) {
+        return Objects.requireNonNull(channel).isAnsweredSince(timeNs);
     }
 
     boolean isHeld() {
-        return isStarted && !isPaused(nowNs()) && !isExpired();
+        return isStarted && !isExpired() && !isResuming;
     }
 
     /** Reads the clock if there is one, because a call to the table may have blocked since the poll began. */
@@ -70,12 +82,13 @@ final class Lease {
             createdAtNs = nowNs;
             polledAtNs = nowNs;
         } else if (nowNs - polledAtNs >= GAP_NS) {
+            waitingSinceNs = isResuming ? waitingSinceNs + (nowNs - polledAtNs - GAP_NS / 2) : nowNs;
             isResuming = true;
             resumedAtNs = nowNs;
             polledAtNs = nowNs;
             server.requestHeartbeat();
         }
-        isResuming = isResuming && nowNs - resumedAtNs < MAX_WAIT_NS && !server.isAnsweredSince(resumedAtNs);
-        return isResuming;
+        isResuming = isResuming && !server.isAnsweredSince(resumedAtNs);
+        return isResuming && nowNs - waitingSinceNs < MAX_WAIT_NS;
     }
 }

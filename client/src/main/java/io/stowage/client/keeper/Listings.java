@@ -34,7 +34,6 @@ final class Listings {
         long listedAt;
 
         boolean isVerified;
-        boolean isUnresponsive;
     }
 
     private final ChunkMap chunks;
@@ -42,6 +41,7 @@ final class Listings {
     private final Map<Integer, Disk> disks = new TreeMap<>();
     private final Long2ObjectHashMap<List<Stray>> straysByExtent = new Long2ObjectHashMap<>();
     private final Set<Integer> neverListed = new TreeSet<>();
+    private final Set<Integer> unresponsive = new TreeSet<>();
     private final Set<Integer> requests = new LinkedHashSet<>();
     private long sequence;
 
@@ -94,7 +94,7 @@ final class Listings {
     void invalidate(final int chunk) {
         final Disk disk = disk(chunk);
         disk.listedAt = 0;
-        disk.isUnresponsive = false;
+        unresponsive.remove(chunk);
         if (chunks.isRemoved(chunk)) {
             forgetIf(disk.strays, stray -> true);
             neverListed.remove(chunk);
@@ -124,11 +124,20 @@ final class Listings {
 
     /** Returns whether the chunk is down, or its last listing has failed or hangs. */
     boolean isUnresponsive(final int chunk) {
-        return !chunks.isAlive(chunk) || disk(chunk).isUnresponsive;
+        return !chunks.isAlive(chunk) || unresponsive.contains(chunk);
     }
 
     void setUnresponsive(final int chunk, final boolean isUnresponsive) {
-        disk(chunk).isUnresponsive = isUnresponsive;
+        if (isUnresponsive) {
+            unresponsive.add(chunk);
+        } else {
+            unresponsive.remove(chunk);
+        }
+    }
+
+    /** Returns the live chunks that cannot be listed, and whose contents are therefore not known. */
+    Stream<Integer> unlistable() {
+        return unresponsive.stream().filter(chunk -> disk(chunk).listedAt == 0);
     }
 
     void onMissing(final long extent, final int chunk, final long began) {
@@ -221,8 +230,11 @@ final class Listings {
         if (after != null) {
             after.currentChunks().stream()
                     .map(chunk -> access.segment(after.id(), after.kind(), chunk, 0))
-                    .filter(segment -> !segment.isCurrentIn(before))
-                    .forEach(this::onReplaced);
+                    .filter(segment -> !segment.isCurrentIn(before) || after.generation() < before.generation())
+                    .forEach(segment -> {
+                        disk(segment.chunk()).missing.remove(segment.extent());
+                        onReplaced(segment);
+                    });
         }
     }
 

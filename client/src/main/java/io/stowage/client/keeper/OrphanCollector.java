@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Schedules the deletion of orphans: segments on the disks that the extent table does not refer to. {@link SegmentGuard}
@@ -101,7 +100,8 @@ final class OrphanCollector {
 
     /** Returns the chunk, if any, on which the deletion of a segment of this extent hangs. */
     List<Integer> stalledChunks(final long extent) {
-        return Stream.ofNullable(stalled.get(extent)).toList();
+        final Integer chunk = stalled.get(extent);
+        return chunk == null ? List.of() : List.of(chunk);
     }
 
     int count() {

@@ -130,7 +130,7 @@ final class Repairs implements MovableSegments {
 
     private Avoided avoided(final Extent extent, final int failingChunk, final boolean isLastResort) {
         final List<Integer> excluded = new ArrayList<>(components.guard().keptChunks(extent, isLastResort));
-        excluded.addAll(components.hungChunks(extent.id()));
+        excluded.addAll(components.unusableChunks(extent.id()));
         return new Avoided(failingChunk, excluded);
     }
 
@@ -246,8 +246,9 @@ final class Repairs implements MovableSegments {
     private void reconsider(final RepairJob job) {
         final Extent extent = accounting.extent(job.extent);
         if (extent != null && job.equals(jobs.get(job.extent))) {
-            // If a destination is avoided, one exists, and the copies to it may have failed because of their source.
-            job.isLastResort |= job.avoidedChunk == 0
+            // If another chunk is avoided, a destination exists, and the copies to it may have failed because of their
+            // source.
+            job.isLastResort |= (job.avoidedChunk == 0 || extent.indexOf(job.avoidedChunk) >= 0)
                     && !components.guard().keptChunks(extent, false).isEmpty();
             if (!Objects.equals(planRepair(extent, job), job.plan)) {
                 review(job.extent, nowNs);
@@ -556,11 +557,15 @@ final class Repairs implements MovableSegments {
             final ExtentProtocol protocol, final RepairJob job, final Reposition reposition, final Copy copy) {
         endAsFailed(protocol, job, reposition);
         orphans.add(segment(copy, reposition.destination()), nowNs);
+        if (copy.extent().indexOf(reposition.destination()) >= 0) {
+            markSuspect(reposition.destination());
+        }
         copy.sources().forEach(source -> markSuspect(source.id()));
     }
 
     private void endAsFailed(final ExtentProtocol protocol, final RepairJob job, final Reposition reposition) {
         job.release(protocol);
+        Objects.requireNonNullElse(job.overtaken, job).isLastResort = false;
         if (job.overtaken != null) {
             job.overtaken.siblingFailures++;
         } else if (!isOptionalMove(reposition)) {

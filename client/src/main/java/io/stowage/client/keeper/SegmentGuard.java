@@ -93,12 +93,16 @@ record SegmentGuard(
         return !overwrite.sources().isEmpty() && sources(overwrite.extent()).containsAll(overwrite.sources());
     }
 
-    /** Returns the chunks that must still be listed. Any listing of a destination shows that it has nothing to lose. */
+    /** Returns the chunks that must still be listed. For a new destination that had nothing to lose, any listing will do. */
     private List<Integer> awaitListings(final Overwrite overwrite, final boolean replaces) {
         return Stream.concat(
                         overwrite.destinations().stream().map(DiskSegment::chunk),
                         replaces ? overwrite.sources().stream() : Stream.empty())
-                .filter(chunk -> !listings.awaitListing(chunk, replaces ? overwrite.since() : 0))
+                .filter(chunk -> !listings.awaitListing(
+                        chunk,
+                        replaces || overwrite.extent().segments().contains(new Segment(chunk, true))
+                                ? overwrite.since()
+                                : 0))
                 .toList();
     }
 
@@ -133,8 +137,18 @@ record SegmentGuard(
     }
 
     private boolean mustKeep(final Stray stray, final Extent extent, final boolean isLastResort) {
+        final boolean isDoubtful =
+                stray.isInPlaceOf(extent) ? doubts.contradicted().contains(extent.id()) : doubts.isSuspect();
         return hasData(stray)
-                && (doubts.isSuspect() || isNewer(stray, extent) || !(isLastResort || survivesFailedCopy(extent)));
+                && (isDoubtful
+                        || isNewer(stray, extent)
+                        || !(survivesFailedCopy(extent) || (isLastResort && !hasEmptySegment(extent))));
+    }
+
+    /** Returns whether a stale segment has nothing left to lose, so that no second one is risked for the same sources. */
+    private boolean hasEmptySegment(final Extent extent) {
+        return listings.strays(extent.id()).stream()
+                .anyMatch(stray -> stray.isInPlaceOf(extent) && !hasData(stray) && chunks.isAlive(stray.disk));
     }
 
     private boolean survivesFailedCopy(final Extent extent) {
@@ -142,7 +156,7 @@ record SegmentGuard(
     }
 
     /** A shard of an interrupted write does not count as newer if too few such shards can exist to decode it. */
-    private boolean isNewer(final Stray stray, final Extent extent) {
+    boolean isNewer(final Stray stray, final Extent extent) {
         final long newest = newest(extent);
         final long possiblyNewer = listings.strays(extent.id()).stream()
                         .filter(each -> each.segment.generation() > newest)
@@ -166,7 +180,11 @@ record SegmentGuard(
             return Verdict.REFUSED;
         }
         final boolean isReady = proof.isRecorded(segment.extent())
-                && (extent == null || (listings.awaitListing(segment.chunk(), 0) && isIntact(extent, lostBeforeMove)));
+                // What looks like a leftover may be a successor's new copy.
+                && listings.straysAt(segment).stream()
+                        .allMatch(stray -> stray.foundAtNs == null || lease.isConfirmedSince(stray.foundAtNs))
+                && (extent == null
+                        || (listings.awaitListing(segment.chunk(), 0) && isIntact(extent, segment, lostBeforeMove)));
         return isReady && lease.isHeld() ? Verdict.ALLOWED : Verdict.WAIT;
     }
 
@@ -181,12 +199,19 @@ record SegmentGuard(
                 : hasData(stray) && (isNewer(stray, extent) || isLost(extent));
     }
 
-    private boolean isIntact(final Extent extent, final Set<Integer> ignoredChunks) {
+    /** Returns whether listings that began after the leftover was found show all of the extent's segments. */
+    private boolean isIntact(final Extent extent, final DiskSegment leftover, final Set<Integer> ignoredChunks) {
+        final long since = listings.straysAt(leftover).stream()
+                .mapToLong(stray -> stray.foundAt)
+                .max()
+                .orElse(0);
         return siblings.isSettled(extent)
                 && extent.segments().stream()
                         .filter(each -> !ignoredChunks.contains(each.chunk()))
-                        .allMatch(each ->
-                                !each.isStale() && chunks.isAlive(each.chunk()) && listings.isVerified(each.chunk()));
+                        .allMatch(each -> !each.isStale()
+                                && chunks.isAlive(each.chunk())
+                                && listings.isVerified(each.chunk())
+                                && listings.awaitListing(each.chunk(), since));
     }
 
     // Changes of the table that lead to overwrites
@@ -195,21 +220,25 @@ record SegmentGuard(
         return listings.strays(id).isEmpty();
     }
 
-    /** Returns whether enough other segments remain that are at least as available as the one on this chunk. */
-    boolean mayMarkStale(final Extent extent, final int chunk) {
+    /** Returns whether enough other segments remain that are at least as available as this one and, unless it is missing a write, as new. */
+    boolean mayMarkStale(final Extent extent, final int chunk, final boolean isWriting) {
         final List<Integer> others = new ArrayList<>(listings.present(extent));
         final boolean isPresent = others.remove(Integer.valueOf(chunk));
         others.removeIf(
                 other -> chunks.isKnownLost(other) || (isPresent && chunks.isAlive(chunk) && !chunks.isAlive(other)));
+        if (isPresent && !isWriting) {
+            others.removeIf(other -> siblings.generation(extent, other) < siblings.generation(extent, chunk));
+        }
         return others.size() >= extent.kind().needed();
     }
 
-    /** Returns whether too few of the extent's current segments exist to read it, counting unresponsive chunks. */
+    /** Returns whether too few of the extent's current segments exist and agree to read it, counting unresponsive chunks. */
     boolean isLost(final Extent extent) {
-        return listings.present(extent).stream()
-                        .filter(chunk -> !chunks.isLost(chunk))
-                        .count()
-                < extent.kind().needed();
+        return siblings.conflicts().contains(extent.id())
+                || listings.present(extent).stream()
+                                .filter(chunk -> !chunks.isLost(chunk))
+                                .count()
+                        < extent.kind().needed();
     }
 
     private List<Integer> readable(final Extent extent) {

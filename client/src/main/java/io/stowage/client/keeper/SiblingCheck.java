@@ -1,10 +1,13 @@
 package io.stowage.client.keeper;
 
+import io.stowage.codecs.AdminState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -156,16 +159,28 @@ final class SiblingCheck {
         for (final int chunk : extent.currentChunks()) {
             isConfirmed &= listings.isUnresponsive(chunk) || listings.awaitListing(chunk, difference.since);
         }
-        return isConfirmed;
+        // Agreement needs no confirmation, which a busy extent might never get.
+        return isConfirmed
+                || extent.currentChunks().stream()
+                                .filter(chunk -> !listings.isUnresponsive(chunk))
+                                .map(difference::generation)
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    /** Returns false for a lost chunk that an operator has given up. */
+    private boolean mayReturn(final int id) {
+        final Chunk chunk = chunks.get(id);
+        return chunk != null && (!chunk.isLost() || chunk.adminState() == AdminState.IN_USE);
     }
 
     /** Saves the outcome, or adds it to {@code raised} if it can share a commit. Returns the cost. */
     private int settle(
             final Extent extent, final Difference difference, final TableDoubts doubts, final List<Extent> raised)
             throws IOException {
-        final List<Integer> present = listings.present(extent).stream()
-                .filter(id -> !chunks.isLost(id))
-                .toList();
+        final List<Integer> present =
+                listings.present(extent).stream().filter(this::mayReturn).toList();
         final List<Integer> listed =
                 present.stream().filter(id -> !listings.isUnresponsive(id)).toList();
         final List<Long> generations =
@@ -199,6 +214,27 @@ final class SiblingCheck {
         accounting.change(extent, after, ignored -> {});
         forget(extent.id());
         return SAVE_WORK;
+    }
+
+    /** Makes the newest of an extent's segments on live disks current, stale or not. Returns false if too few agree. */
+    boolean salvage(final Extent extent) throws IOException {
+        final Map<Integer, Long> generations = new HashMap<>();
+        listings.present(extent).forEach(chunk -> generations.put(chunk, generation(extent, chunk)));
+        listings.strays(extent.id()).stream()
+                .filter(stray -> stray.isInPlaceOf(extent) && !stray.segment.isOtherShard(extent))
+                .forEach(stray -> generations.put(stray.disk, stray.segment.generation()));
+        generations.keySet().removeIf(listings::isUnresponsive);
+        final long agreed =
+                highestShared(List.copyOf(generations.values()), extent.kind().needed());
+        if (agreed <= 0 || !generations.keySet().stream().allMatch(chunk -> listings.awaitListing(chunk, 0))) {
+            return false;
+        }
+        final List<Segment> segments = extent.segments().stream()
+                .map(each -> new Segment(each.chunk(), generations.getOrDefault(each.chunk(), NONE) != agreed))
+                .toList();
+        accounting.change(extent, new Extent(extent.id(), extent.kind(), agreed, segments), ignored -> {});
+        forget(extent.id());
+        return true;
     }
 
     private static long highestShared(final List<Long> generations, final int needed) {

@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import org.jspecify.annotations.Nullable;
+
 /** A segment that exists on a disk, but that the table does not have as current: a stale, leftover or unknown one. */
 final class Stray {
     /** The chunk that holds it now; that of {@link #segment} is the id under which it was written. */
@@ -16,8 +18,20 @@ final class Stray {
     /** Whether it was in the disk's first listing, unreferenced and at least as new as the table. */
     boolean isUnrecordedCopy;
 
+    /** The sequence at which a listing first showed it; 0 at startup, or if the keeper left it behind itself. */
+    long foundAt;
+
+    /** The time of {@link #foundAt}, also at startup; null if the keeper left it behind itself. */
+    @Nullable
+    Long foundAtNs;
+
     Stray(final int disk, final DiskSegment segment) {
         this.disk = disk;
         this.segment = segment;
+    }
+
+    /** Returns whether the table has a segment of the extent here, which is then stale or outdated. */
+    boolean isInPlaceOf(final Extent extent) {
+        return segment.chunk() == disk && segment.belongsTo(extent);
     }
 }

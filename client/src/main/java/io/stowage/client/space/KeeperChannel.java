@@ -29,7 +29,7 @@ public final class KeeperChannel {
         Claim claim(long nowNs);
 
         /** Called for each accepted connection, with the server's previous record; zeros if it had none. */
-        void onTableAccepted(int sender, long recordedId, long recordedVersion);
+        void onTableAccepted(long recordedId, long recordedVersion);
     }
 
     /**
@@ -83,6 +83,10 @@ public final class KeeperChannel {
         if (owner != null) {
             owner.bind(this);
         }
+    }
+
+    public int sender() {
+        return identity.sender();
     }
 
     public ChunkListing chunkListing() {
@@ -155,8 +159,7 @@ public final class KeeperChannel {
         if (owner != null && reply.header().result() == ResultCode.OK) {
             checksTables = reply.checksTables() == BooleanType.TRUE;
             onDisconnected();
-            owner.onTableAccepted(
-                    identity.sender(), checksTables ? reply.tableId() : 0, checksTables ? reply.tableVersion() : 0);
+            owner.onTableAccepted(checksTables ? reply.tableId() : 0, checksTables ? reply.tableVersion() : 0);
         }
     }
 

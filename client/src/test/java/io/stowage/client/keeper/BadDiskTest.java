@@ -82,4 +82,19 @@ class BadDiskTest extends StoreFixture {
         }
         assertThat(tried).hasSize(28).allMatch(each -> each.size() == 6);
     }
+
+    @Test
+    void shouldRebuildAroundEmptyDisksThatCannotBeListed() {
+        addDisks(1);
+        store.fill(120, THREE);
+        for (int chunk = 5; chunk <= 7; chunk++) {
+            disks.unlisted.add(chunk);
+            store.addDisk(chunk, 2_000 * Store.MIB);
+        }
+
+        lose(disks.of(1));
+        store.runFor(Store.COMPARE_MS);
+
+        assertThat(store.table.extentsOn(1)).isEmpty();
+    }
 }

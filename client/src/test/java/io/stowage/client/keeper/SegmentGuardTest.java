@@ -86,6 +86,7 @@ class SegmentGuardTest extends StoreFixture {
         newer.put(1, 5);
         markStale(newer);
         store.runFor(Store.COMPARE_MS);
+        assertThat(store.keeper.unknownExtents()).containsExactly(1L);
         addDisks(1);
         store.runFor(Store.COMPARE_MS);
 
@@ -252,8 +253,7 @@ class SegmentGuardTest extends StoreFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldHoldWritesAndCopiesAfterAPauseUntilTheServerAnswersOrForFiveSeconds(final boolean isServerUp)
-            throws IOException {
+    void shouldWaitForTheServerAfterAPauseButHoldWritesOnlyForFiveSeconds(final boolean isServerUp) throws IOException {
         final Disk stale = writeOne(THREE).getFirst();
         store.settings.clock = store::nowNs;
         markStale(stale);
@@ -271,6 +271,85 @@ class SegmentGuardTest extends StoreFixture {
         store.runFor(500);
         assertThat(store.keeper.tryWrite(2, 0, 1)).isNotNull();
         store.runFor(Store.COMPARE_MS);
-        assertThat(store.keeper.tryWrite(2, 0, 1)).isNotNull();
+        assertThat(store.keeper.tryWrite(1, 0, 1)).isNotNull();
+        assertThat(disks.steps > 0).isEqualTo(isServerUp);
+    }
+
+    @Test
+    void shouldAdmitWritesDuringAnOutageDespiteRepeatedPauses() {
+        store.settings.clock = store::nowNs;
+        store.disconnect();
+        for (int pause = 0; pause < 2; pause++) {
+            store.isFrozen = true;
+            store.runFor(2_000);
+            store.isFrozen = false;
+            store.runFor(4_000);
+        }
+        assertThat(store.keeper.tryWrite(1, 0, 1)).isNotNull();
+    }
+
+    @Test
+    void shouldListTheCurrentReplicasAgainBeforeDeletingOneThatReturns() {
+        final Disk returning = writeOne(TWO).getFirst();
+        lose(returning);
+        store.await("it is rebuilt", store::isFullyRedundant);
+        store.extent(1).currentChunks().forEach(chunk -> disks.of(chunk).files.clear());
+
+        returning.isUp = true;
+        store.runFor(2 * Store.COMPARE_MS);
+
+        assertThat(generation(returning)).isOne();
+        assertThat(store.keeper.unknownExtents()).containsExactly(1L);
+    }
+
+    @Test
+    void shouldNotEmptyAReplicaThatReappearsBetweenAttempts() {
+        final List<Disk> replicas = writeOne(TWO);
+        final Disk unmounted = replicas.getFirst();
+        unmounted.files.clear();
+        unmounted.refusesWrites = true;
+        replicas.getLast().refusesReads = true;
+        store.await("it is stale", () -> !store.keeper.staleExtents().isEmpty());
+        store.runFor(10_000);
+
+        unmounted.put(1, 1);
+        unmounted.refusesWrites = false;
+        store.runFor(2 * Store.COMPARE_MS);
+
+        assertThat(generation(unmounted)).isOne();
+    }
+
+    @Test
+    void shouldLookForAnotherDestinationAgainAfterALastResortFails() throws IOException {
+        final List<Disk> replicas = writeOne(TWO);
+        disks.all.values().forEach(disk -> disk.isUp = replicas.contains(disk));
+        store.runFor(20_000);
+        replicas.getFirst().refusesWrites = true;
+        replicas.getLast().refusesReads = true;
+        markStale(replicas.getFirst());
+        store.runFor(10_000);
+
+        disks.all.values().forEach(disk -> disk.isUp = true);
+        store.runFor(30_000);
+        replicas.getFirst().refusesWrites = false;
+        store.runFor(2 * Store.COMPARE_MS);
+
+        assertThat(generation(replicas.getFirst())).isOne();
+    }
+
+    @Test
+    void shouldNotDeleteWhatMayBeASuccessorsCopyUntilTheServerAnswers() throws IOException {
+        writeOne(THREE);
+        addDisks(1);
+        store.fill(1, ExtentKind.replicas(Store.THICK, Store.MIB, 4));
+        store.delayedUntilNs = store.nowNs() + TimeUnit.SECONDS.toNanos(25);
+        disks.of(4).put(1, 1);
+        // This has the disk listed.
+        store.keeper.markStale(2, 4, store.nowNs());
+
+        store.runFor(20_000);
+        assertThat(store.keeper.status().leftovers()).isOne();
+        assertThat(disks.deletions).isZero();
+        store.awaitConsistent();
     }
 }

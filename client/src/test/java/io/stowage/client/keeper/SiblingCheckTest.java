@@ -6,12 +6,15 @@ import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.MemoryDisks.Name;
 import io.stowage.sim.store.Store;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the comparison of an extent's segments with each other. */
 class SiblingCheckTest extends StoreFixture {
@@ -61,17 +64,19 @@ class SiblingCheckTest extends StoreFixture {
 
         assertThat(files()).isEqualTo(before);
         assertThat(store.keeper.staleExtents()).isEmpty();
+        assertThat(store.keeper.lostExtents()).containsExactly(1L);
         assertThat(findings()).contains(TroubleKind.SHARDS_DIFFER);
     }
 
-    @Test
-    void shouldWaitForAShardThatMayCompleteAHigherGeneration() {
+    @ParameterizedTest
+    @ValueSource(longs = {20_000, 2 * Store.LOST_AFTER_MS})
+    void shouldWaitForAShardThatMayCompleteAHigherGeneration(final long downMs) {
         addDisks(1);
         final Disk absent = diverge(ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2), 2, 2, 1, 1)
                 .getFirst();
         absent.isUp = false;
         start(store.table.asOnDisk());
-        store.runFor(20_000);
+        store.runFor(downMs);
         assertThat(store.keeper.staleExtents()).isEmpty();
 
         absent.isUp = true;
@@ -80,14 +85,15 @@ class SiblingCheckTest extends StoreFixture {
     }
 
     @Test
-    void shouldIgnoreAnOpenWriteAndRepairAFailedOne() {
-        diverge(THREE, 2);
+    void shouldIgnoreAnOpenWriteAndRepairAFailedOne() throws IOException {
+        final List<Disk> replicas = diverge(THREE, 2);
         final ExtentWrite write = Objects.requireNonNull(store.keeper.tryWrite(1, 0, 1));
         store.runFor(3 * Store.COMPARE_MS);
         assertThat(store.extent(1).generation()).isOne();
         assertThat(disks.copies).isEmpty();
 
         write.close();
+        assertThat(markStale(replicas.getFirst())).as("the only newest one").isFalse();
         store.runFor(30_000);
         assertThat(files().values()).containsExactly(2L, 2L, 2L);
     }
@@ -126,5 +132,40 @@ class SiblingCheckTest extends StoreFixture {
 
         assertThat(store.extent(1).segments()).extracting(Segment::isStale).containsExactly(false, true, false);
         store.awaitConsistent();
+    }
+
+    @Test
+    void shouldKeepAnOlderReplicaForSalvageIfTheNewestCannotBeRead() throws IOException {
+        final Disk newest = diverge(THREE, 2).getFirst();
+        newest.refusesReads = true;
+        start(store.table.asOnDisk());
+        store.runFor(3 * Store.COMPARE_MS);
+        assertThat(files().values()).containsExactlyInAnyOrder(2L, 1L, 0L);
+        assertThat(store.keeper.salvage(1, store.nowNs())).isFalse();
+
+        lose(newest);
+        addDisks(1);
+        assertThat(store.keeper.lostExtents()).containsExactly(1L);
+        assertThat(store.keeper.salvage(1, store.nowNs())).isTrue();
+
+        assertThat(store.extent(1).currentChunks()).singleElement().matches(chunk -> generation(disks.of(chunk)) == 1);
+        store.awaitConsistent();
+    }
+
+    @Test
+    void shouldRebuildABusyExtentWhoseShardsAreAllAheadOfTheTable() {
+        addDisks(1);
+        final List<Disk> shards = writeOne(CODED);
+        store.write(1);
+        shards.forEach(disk -> disk.isUp = false);
+        store.runFor(20_000);
+        start(store.table.asOnDisk());
+        shards.stream().skip(1).forEach(disk -> disk.isUp = true);
+
+        store.await("it is rebuilt", () -> {
+            Optional.ofNullable(store.keeper.tryWrite(1, 0, 1)).ifPresent(ExtentWrite::close);
+            return store.isFullyRedundant();
+        });
+        assertThat(store.extent(1).generation()).isEqualTo(2);
     }
 }

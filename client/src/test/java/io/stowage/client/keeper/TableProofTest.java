@@ -16,6 +16,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which tables a keeper starts on. */
 class TableProofTest extends StoreFixture {
@@ -122,10 +123,13 @@ class TableProofTest extends StoreFixture {
         assertThat(store.errors).anyMatch(error -> error.contains("without the listings"));
     }
 
-    @Test
-    void shouldRefuseAnEmptyTableWhileAllDisksWithDataAreSilent() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseAnEmptyTableWhileAllDisksWithDataAreSilent(final boolean isReported) {
         writeOne(TWO).forEach(disk -> disks.unlisted.add(disk.chunk));
-        store.awaitCounted();
+        if (isReported) {
+            store.awaitCounted();
+        }
         assertThat(start(new MemoryTable())).isEqualTo(Reason.TABLE_UNVERIFIED);
     }
 

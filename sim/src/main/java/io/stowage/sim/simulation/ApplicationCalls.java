@@ -7,6 +7,7 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.StoredSegment;
+import io.stowage.client.keeper.TableIdentity;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
 import io.stowage.sim.store.SimulatedKeeper;
@@ -169,6 +170,18 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
     public boolean wasDeleted(final long id) {
         mayThrow(Call.WAS_DELETED);
         return keeper.table().wasDeleted(id);
+    }
+
+    @Override
+    public @Nullable TableIdentity loadTableIdentity() {
+        return keeper.table().loadTableIdentity();
+    }
+
+    @Override
+    public void saveTableIdentity(final TableIdentity identity) throws IOException {
+        mayFail(Call.SAVE);
+        keeper.table().saveTableIdentity(identity);
+        mayThrow(Call.SAVE);
     }
 
     @Override

@@ -293,15 +293,6 @@ final class ExtentApplication {
         }
     }
 
-    /**
-     * Writes to every extent, to raise its generation (data version). This lets orphans be deleted: a crash loses
-     * generations that were raised only in memory, and the {@code ExtentKeeper} deletes no segment that is newer than
-     * its table.
-     */
-    void writeAll() {
-        List.copyOf(table.keySet()).forEach(extent -> write(extent, 0));
-    }
-
     private void write(final long extent, final int missedChunk) {
         try {
             if (table.containsKey(extent)) {

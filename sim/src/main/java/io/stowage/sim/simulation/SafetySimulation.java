@@ -307,9 +307,6 @@ public final class SafetySimulation implements AutoCloseable {
         InvariantBroken lastViolation = notHealed("S3", "");
         for (int healing = 0; healing < HEAL_STEPS; healing++) {
             world.advanceMs(STEP_MAX_MS);
-            if (healing % 100 == 0) {
-                ems.forEach(ExtentApplication::writeAll);
-            }
             final FleetOracle oracle = pollAndCheck(false);
             final InvariantBroken unhealed = unhealed(oracle, world.nowNs() - lastViolationNs > STAYS_HEALED_NS);
             if (unhealed != null) {
