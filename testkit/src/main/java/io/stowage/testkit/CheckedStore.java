@@ -82,6 +82,12 @@ final class CheckedStore<S> {
                 cluster.keepers.size() == 1 && cluster.pollers.size() > pollers,
                 () ->
                         "open() must connect one keeper with stowage().session(), and poll it with stowage().onTick(...)");
+        adopt(store());
+    }
+
+    /** Makes all further calls on this instance, whose keeper connected last. */
+    void adopt(final S instance) {
+        store = instance;
         final ObservedDisks observed = observed();
         // Only the test's thread may read the table.
         observed.checkResults(result -> CompletableFuture.supplyAsync(
@@ -128,7 +134,7 @@ final class CheckedStore<S> {
         return result;
     }
 
-    private S store() {
+    S store() {
         return Objects.requireNonNull(store);
     }
 

@@ -34,6 +34,9 @@ final class Cluster implements AutoCloseable {
     final LocalServer server;
     final VirtualExecutor executor;
 
+    /** Changes when a standby takes over. */
+    volatile String managerDirectory = "extent-manager";
+
     private final Map<String, Integer> nodes = new HashMap<>();
     private final AtomicLong nowMs = new AtomicLong();
     private long lastIncarnation;

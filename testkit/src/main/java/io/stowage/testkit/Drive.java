@@ -262,6 +262,12 @@ final class Drive implements AutoCloseable {
         }
     }
 
+    /** Makes every change durable, as the operating system does in time. */
+    synchronized void flushAll() {
+        beforeWrite.clear();
+        beforeRename.clear();
+    }
+
     /** Treats all writes to a file as durable, because its flushes cannot be observed. */
     synchronized void untrack(final Path file) {
         untracked.add(file);

@@ -46,6 +46,7 @@ final class FaultRun<S> {
 
     private record Timer(long dueMs, Runnable action) {}
 
+    private final StoreContract<S> contract;
     private final TestStowage stowage;
     private final Cluster cluster;
     private final SplittableRandom random;
@@ -64,12 +65,14 @@ final class FaultRun<S> {
         stowage = contract.stowage();
         cluster = stowage.cluster();
         store = new CheckedStore<>(contract, random);
+        this.contract = contract;
     }
 
     void run() {
         try {
             stowage.onTick(this::onTick);
             store.open(Rule.PROGRESS);
+            final OperatorMistakes<S> operator = new OperatorMistakes<>(this, contract, store, random);
             for (int i = 0; i < EXTENTS; i++) {
                 store.write(store.create());
             }
@@ -83,7 +86,11 @@ final class FaultRun<S> {
                         .forEach(complication -> incidents.add(new Incident(fault, complication)));
             }
             Collections.shuffle(incidents, random);
-            incidents.forEach(this::run);
+            for (final Incident incident : incidents) {
+                after(random.nextInt(3_000), operator::backUp);
+                run(incident);
+            }
+            operator.makeAll();
             dataPath.rollBackDisks();
             restartAfterDeletion();
         } catch (final Rule.Violation violation) {

@@ -44,6 +44,7 @@ final class LocalServer implements InProcessServer, KeeperInterceptor, LocalEngi
     private final Limits limits;
     private LocalEngine engine;
     private volatile boolean isUp = true;
+    private volatile boolean holdsReplies;
 
     /** Starts a server that has table space for the disks, and for a thousand more. */
     LocalServer(final int disks, final long seed, final Consumer<ObservedDisks> keeperListener) {
@@ -82,6 +83,11 @@ final class LocalServer implements InProcessServer, KeeperInterceptor, LocalEngi
             engine.closeSession(0);
             isUp = true;
         }
+    }
+
+    /** Delays all replies and events, as a network partition does. */
+    void holdReplies(final boolean holds) {
+        holdsReplies = holds;
     }
 
     void tick(final long ms) {
@@ -189,7 +195,7 @@ final class LocalServer implements InProcessServer, KeeperInterceptor, LocalEngi
         engine.close();
     }
 
-    private static final class LocalSession implements InProcessServer.Session {
+    private final class LocalSession implements InProcessServer.Session {
         private final Queue<DirectBuffer> requests = new ConcurrentLinkedQueue<>();
         private final Queue<DirectBuffer> replies = new ConcurrentLinkedQueue<>();
         private final long id;
@@ -222,6 +228,9 @@ final class LocalServer implements InProcessServer, KeeperInterceptor, LocalEngi
 
         @Override
         public int poll(final FrameHandler frames) {
+            if (holdsReplies) {
+                return 0;
+            }
             int count = 0;
             for (DirectBuffer frame;
                     isOpen && (frame = replies.peek()) != null && frames.onFrame(frame, 0, frame.capacity());

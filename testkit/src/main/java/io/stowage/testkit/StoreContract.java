@@ -13,6 +13,10 @@ import org.junit.jupiter.api.TestFactory;
  * PERFORMANCE tier, server outages and power cuts. The run writes to the extents that are being copied, and checks every
  * byte of every current segment. It never destroys more than the extents can survive.
  *
+ * <p>It also makes operators' mistakes. It freezes the store, and rolls a disk back if each write raises the generation.
+ * If the table has an identity and is in {@link TestStowage#directory}, it opens the store on an empty, an earlier and a
+ * foreign table, and opens a second instance in another directory.
+ *
  * <p>The methods are called one at a time, and may fail during a fault. They wait with {@link TestStowage#await} or the
  * session's idle strategy. Keep the extents small, such as 64 KiB, and copy them in a dozen blocks or more.
  *
@@ -27,7 +31,7 @@ public abstract class StoreContract<S> extends ClusterContract {
 
     /**
      * Opens the store with one keeper on {@link TestStowage#session}, and registers its polling with
-     * {@link TestStowage#onTick}. Called again after each power cut.
+     * {@link TestStowage#onTick}. Called again after each power cut. Let a refusal of the table propagate.
      */
     protected abstract S open() throws Exception;
 

@@ -77,7 +77,7 @@ public final class TestStowage implements AfterEachCallback, AutoCloseable {
 
     /** Returns a directory for the extent manager's files, such as its table. It is deleted after the test. */
     public Path directory() {
-        return cluster().drive.directory("extent-manager");
+        return cluster().drive.directory(cluster().managerDirectory);
     }
 
     /**

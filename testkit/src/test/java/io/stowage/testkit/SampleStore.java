@@ -7,11 +7,13 @@ import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentWrite;
 import io.stowage.client.keeper.Segment;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A tiered store, with at most one mistake. */
 final class SampleStore implements AutoCloseable {
@@ -26,9 +28,18 @@ final class SampleStore implements AutoCloseable {
     private long lastId;
 
     SampleStore(final TestStowage stowage, final Mistake mistake) throws IOException {
+        this(stowage, stowage.directory(), stowage.directory(), mistake);
+    }
+
+    SampleStore(
+            final TestStowage stowage,
+            final Path directory,
+            final @Nullable Path identityDirectory,
+            final Mistake mistake)
+            throws IOException {
         this.stowage = stowage;
         this.mistake = mistake;
-        table = new SampleTable(stowage.directory(), mistake, POLICY);
+        table = new SampleTable(directory, identityDirectory, mistake, POLICY);
         disks = new SampleDisks(stowage, stowage.executor(), mistake);
         keeper = ExtentKeeper.connect(new ExtentKeeper.Context(stowage.session(), table, disks)
                 .elevationWindowNs(TimeUnit.SECONDS.toNanos(10)));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -19,10 +20,15 @@ class StoreContractTest extends StoreContract<SampleStore> {
     private final List<SampleStore> opened = new ArrayList<>();
     private final List<Extent> history = new ArrayList<>();
     private Mistake mistake = Mistake.NONE;
+    private boolean hasIdentity = true;
+    private boolean isTableElsewhere;
 
     @Override
     protected SampleStore open() throws IOException {
-        opened.add(new SampleStore(stowage(), mistake));
+        final Path elsewhere = stowage().cluster().drive.directory("elsewhere");
+        final Path table = isTableElsewhere ? elsewhere : stowage().directory();
+        final Path identity = mistake == Mistake.IDENTITY_APART_FROM_TABLE ? elsewhere : table;
+        opened.add(new SampleStore(stowage(), table, hasIdentity ? identity : null, mistake));
         return opened.getLast();
     }
 
@@ -66,6 +72,7 @@ class StoreContractTest extends StoreContract<SampleStore> {
         "WRITE_NOT_FLUSHED,      DURABLE_DATA",
         "STALE_SEGMENT_READ,     READ_LATEST",
         "ZEROS_NOT_COPIED,       COPY_CONTENT",
+        "IDENTITY_APART_FROM_TABLE,   WRONG_TABLE",
         "UNSTORED_WRITE_ACKNOWLEDGED, WRITE_STORED",
         "FAILED_WRITE_NOT_CLOSED,     CLOSE_WRITE",
         "READ_IGNORES_GENERATION,     CHECK_GENERATION",
@@ -78,6 +85,20 @@ class StoreContractTest extends StoreContract<SampleStore> {
                 .forEach(seed -> assertThatThrownBy(() -> run(seed), "seed " + seed)
                         .hasMessageStartingWith("Rule " + rule)
                         .hasMessageEndingWith("-Dtests.stowage.seed=" + seed));
+    }
+
+    @Test
+    void shouldAcceptATableWithoutIdentity() {
+        hasIdentity = false;
+
+        run(1);
+    }
+
+    @Test
+    void shouldAcceptATableOutsideItsDirectory() {
+        isTableElsewhere = true;
+
+        run(1);
     }
 
     @Test
