@@ -75,6 +75,19 @@ class SimCommandTest {
     }
 
     @Test
+    void shouldRunTableSimulations() {
+        // when
+        final JsonNode json = Cli.parse(Cli.run("sim", "--tables", "--without", "identity", "--seeds", "3", "--json")
+                .out());
+
+        // then
+        assertThat(json.get("faults").propertyNames()).contains("earlier table");
+        assertThat(json.get("violations").isEmpty()).isTrue();
+        assertThat(Cli.run("sim", "--tables", "--safety").errorLine(ExitCode.USAGE))
+                .contains("does not apply to --tables");
+    }
+
+    @Test
     void shouldPrintAGeneratedSeed() {
         // when
         final String text = Cli.run("sim", "--steps", "20").text();

@@ -52,10 +52,10 @@ final class DisabledChecks {
         if (invariant != Invariant.S3) {
             edits.add(edit(SIMULATION + "GroundTruth", "checkHealed", Edit.returns(0)));
         }
-        if (invariant.needsSafetySimulation() && invariant != Invariant.S13) {
+        if (invariant.needsKeeper() && invariant != Invariant.S13) {
             edits.add(edit(SIMULATION + "SurvivalInvariant", "check", Edit.returns(0)));
         }
-        if (invariant.needsSafetySimulation() && invariant != Invariant.S14) {
+        if (invariant.needsKeeper() && invariant != Invariant.S14) {
             edits.add(edit(SIMULATION + "StopInvariant", "onResult", Edit.returns(0)));
             edits.add(edit(SIMULATION + "StopInvariant", "check", Edit.returns(0)));
         }

@@ -36,7 +36,7 @@ record EngineFault(String name, Invariant invariant, String description, ClassEd
 
     @Override
     public FaultyShrink openShrinker() {
-        return invariant.needsSafetySimulation()
+        return invariant.needsKeeper()
                 ? (_, _, _) -> Optional.empty()
                 : FaultyEngineLoader.openShrinker(name, List.of(edit));
     }

@@ -37,9 +37,9 @@ final class FaultyEngineLoader extends ClassLoader {
      * @param invariant selects the kind of simulation that checks it.
      */
     static FaultyRun open(final String fault, final Invariant invariant, final List<ClassEdit> edits) {
-        @SuppressWarnings("unchecked") // the object is the new loader's LoadedRun or LoadedSafetyRun
-        final BiFunction<Long, Integer, String> run = (BiFunction<Long, Integer, String>) load(
-                fault, edits, (invariant.needsSafetySimulation() ? LoadedSafetyRun.class : LoadedRun.class).getName());
+        @SuppressWarnings("unchecked") // the object is the new loader's copy of the runner
+        final BiFunction<Long, Integer, String> run = (BiFunction<Long, Integer, String>)
+                load(fault, edits, invariant.runner().getClass().getName());
         return run::apply;
     }
 

@@ -1,5 +1,7 @@
 package io.stowage.sim.mutation;
 
+import java.util.function.BiFunction;
+
 /** The invariants that the simulator checks. Each injected fault names the one that it violates. */
 public enum Invariant {
     /** Never under-count: the engine counts at least the space that is really in use. */
@@ -83,10 +85,23 @@ public enum Invariant {
      * Restores: after the server's state is restored from a backup, no space is granted based on usage totals that are
      * known to be outdated.
      */
-    S26;
+    S26,
+    /** Wrong tables: they are refused without effect, and the right table can read every write that the disks held. */
+    S27,
+    /** Tables without an identity: on an earlier or empty one, the keeper's own calls destroy no write. */
+    S28;
 
-    /** Returns whether this invariant is checked by {@code SafetySimulation} instead of {@code Simulation}. */
-    boolean needsSafetySimulation() {
+    /** Returns a runner of the kind of simulation that checks this invariant. */
+    BiFunction<Long, Integer, String> runner() {
+        return switch (this) {
+            case S27 -> new LoadedTableRun();
+            case S28 -> new LoadedTableRun.WithoutIdentity();
+            default -> needsKeeper() ? new LoadedSafetyRun() : new LoadedRun();
+        };
+    }
+
+    /** Returns whether this invariant is checked with the real keeper, instead of by {@code Simulation}. */
+    boolean needsKeeper() {
         return compareTo(S13) >= 0 && this != S15;
     }
 }

@@ -1,8 +1,10 @@
 package io.stowage.sim.mutation;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -16,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class MutationCheck {
     private final int seeds;
     private final int steps;
-    private final Set<Long> cleanSeeds = new HashSet<>();
-    private final Set<Long> cleanSafetySeeds = new HashSet<>();
+    private final Map<Class<?>, Set<Long>> cleanSeeds = new HashMap<>();
 
     /**
      * Creates a check.
@@ -92,9 +93,10 @@ public final class MutationCheck {
     }
 
     private void requireClean(final Invariant invariant, final long seed) {
-        if ((invariant.needsSafetySimulation() ? cleanSafetySeeds : cleanSeeds).add(seed)) {
-            final String violation =
-                    (invariant.needsSafetySimulation() ? new LoadedSafetyRun() : new LoadedRun()).apply(seed, steps);
+        if (cleanSeeds
+                .computeIfAbsent(invariant.runner().getClass(), _ -> new HashSet<>())
+                .add(seed)) {
+            final String violation = invariant.runner().apply(seed, steps);
             if (!violation.isEmpty()) {
                 throw new IllegalStateException("the engine breaks a law without any fault, so that nothing can be told"
                         + " of the faults: seed " + seed + ", " + violation);

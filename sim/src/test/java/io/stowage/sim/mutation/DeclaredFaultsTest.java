@@ -83,7 +83,7 @@ class DeclaredFaultsTest {
     void shouldDetectEveryFaultOfTheDefaultMode() {
         // given
         final List<Fault> faults = MutationCheck.faults().stream()
-                .filter(fault -> !fault.invariant().needsSafetySimulation())
+                .filter(fault -> !fault.invariant().needsKeeper())
                 .toList();
 
         // when
@@ -96,7 +96,7 @@ class DeclaredFaultsTest {
     @ParameterizedTest
     @MethodSource("safetyFaults")
     @Tag("sized")
-    void shouldDetectEveryFaultOfTheSafetyMode(final String name) {
+    void shouldDetectEveryFaultOfTheKeeperModes(final String name) {
         // given
         final Fault fault = MutationCheck.fault(name);
 
@@ -108,10 +108,10 @@ class DeclaredFaultsTest {
         assertThat(alone(results.getFirst())).isEqualTo(fault.invariant().name());
     }
 
-    /** Returns all faults of the safety simulation in the long tests, and a small sample in the ordinary build. */
+    /** Returns all faults of the keeper simulations in the long tests, and a small sample in the ordinary build. */
     static Stream<String> safetyFaults() {
         return Boolean.getBoolean("tests.long")
-                ? names().filter(name -> MutationCheck.fault(name).invariant().needsSafetySimulation())
+                ? names().filter(name -> MutationCheck.fault(name).invariant().needsKeeper())
                 : Stream.of(
                         "survival-outlives-chunk",
                         "one-shard-suffices",

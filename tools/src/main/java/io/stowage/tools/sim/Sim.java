@@ -7,6 +7,8 @@ import io.stowage.sim.simulation.Mistake;
 import io.stowage.sim.simulation.SafetySimulation;
 import io.stowage.sim.simulation.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
+import io.stowage.sim.simulation.SimulationResult;
+import io.stowage.sim.tables.TableSimulation;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
@@ -70,7 +72,8 @@ public final class Sim implements Callable<Integer> {
     @Option(
             names = "--steps",
             paramLabel = "N",
-            description = "Steps of work and faults of each seed. Default: 20000, with --disks 400, with --safety 800.")
+            description =
+                    "Steps of work and faults of each seed. Default: 20000, with --disks 400, with --safety 800, with --tables 80.")
     private int steps = STEPS;
 
     @Option(
@@ -86,6 +89,11 @@ public final class Sim implements Callable<Integer> {
                     "Simulate data safety instead: extent managers report their spread and answer stop checks. Checks that"
                             + " fault tolerance is never overstated and no unsafe stop is approved.")
     private boolean safety;
+
+    @Option(
+            names = "--tables",
+            description = "Simulate wrong extent tables instead. Checks that no acknowledged write is lost.")
+    private boolean tables;
 
     @Option(
             names = "--chunks",
@@ -141,7 +149,10 @@ public final class Sim implements Callable<Integer> {
     @Override
     public Integer call() {
         check();
-        if (disks) {
+        if (tables) {
+            steps = isGiven("--steps") ? steps : TableSimulation.STEPS;
+            checkTables();
+        } else if (disks) {
             steps = isGiven("--steps") ? steps : DiskSimulation.STEPS;
             checkDisks();
         } else if (safety) {
@@ -155,12 +166,8 @@ public final class Sim implements Callable<Integer> {
             final int most = seeds == null ? MUTATION_SEEDS : (int) seeds.to();
             return new MutationReport(terminal, json, most, steps).run(faults(), workers, shrinks && fault != null);
         }
-        final SimReport report = new SimReport(
-                terminal,
-                json,
-                shrinks && !disks && !safety,
-                this::options,
-                disks ? DiskSimulation::run : safety ? SafetySimulation::run : Simulation::run);
+        final SimReport report =
+                new SimReport(terminal, json, shrinks && !disks && !safety && !tables, this::options, this::simulate);
         if (seeds == null && swarmMinutes == null) {
             return report.runOne(firstSeed(), seed == null);
         }
@@ -168,6 +175,13 @@ public final class Sim implements Callable<Integer> {
                 Running.until(swarmMinutes == null ? null : swarmMinutes * SECONDS_PER_MINUTE, spec.commandLine())) {
             return seeds == null ? swarm(report, running, workers) : range(report, running, seeds, workers);
         }
+    }
+
+    private SimulationResult simulate(final SimulationOptions options) {
+        if (tables) {
+            return TableSimulation.run(options);
+        }
+        return disks ? DiskSimulation.run(options) : safety ? SafetySimulation.run(options) : Simulation.run(options);
     }
 
     private Integer range(final SimReport report, final Running running, final SeedRange range, final int workers) {
@@ -226,6 +240,18 @@ public final class Sim implements Callable<Integer> {
         }
         if (threads != null && (threads < 1 || threads > THREADS_MAX)) {
             throw usageError("--threads must be between 1 and " + THREADS_MAX + ", not " + threads);
+        }
+    }
+
+    private void checkTables() {
+        for (final String option :
+                List.of("--disks", "--safety", "--mutations", "--fault", "--mistake", "--chunks", "--ems")) {
+            if (isGiven(option)) {
+                throw usageError(option + " does not apply to --tables; leave one out");
+            }
+        }
+        if (steps > TableSimulation.STEPS_MAX) {
+            throw usageError("--tables takes at most " + TableSimulation.STEPS_MAX + " steps; run more seeds instead");
         }
     }
 

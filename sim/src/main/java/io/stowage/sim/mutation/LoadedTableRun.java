@@ -1,0 +1,31 @@
+package io.stowage.sim.mutation;
+
+import io.stowage.sim.simulation.SimulationOptions;
+import io.stowage.sim.tables.TableSimulation;
+import java.util.function.BiFunction;
+
+/** Like {@link LoadedSafetyRun}, for a {@link TableSimulation}. */
+public sealed class LoadedTableRun implements BiFunction<Long, Integer, String> {
+    /** Runs it with tables that store no identity. */
+    public static final class WithoutIdentity extends LoadedTableRun {
+        public WithoutIdentity() {}
+
+        @Override
+        SimulationOptions options(final long seed, final int steps) {
+            return super.options(seed, steps).without(TableSimulation.IDENTITY);
+        }
+    }
+
+    public LoadedTableRun() {}
+
+    SimulationOptions options(final long seed, final int steps) {
+        return SimulationOptions.of(seed, Math.min(steps, TableSimulation.STEPS));
+    }
+
+    @Override
+    public String apply(final Long seed, final Integer steps) {
+        return TableSimulation.run(options(seed, steps)).violations().stream()
+                .findFirst()
+                .orElse(FaultyRun.NO_VIOLATION);
+    }
+}

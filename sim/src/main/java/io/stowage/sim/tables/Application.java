@@ -1,0 +1,173 @@
+package io.stowage.sim.tables;
+
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.ExtentPolicy;
+import io.stowage.client.keeper.ExtentWrite;
+import io.stowage.client.keeper.TableIdentity;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Tier;
+import io.stowage.sim.store.MemoryTable;
+import io.stowage.sim.store.Store;
+import io.stowage.sim.tables.Disk.Content;
+import io.stowage.sim.tables.Disk.Name;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+/** A block store's allocations, reads, writes and deletions, following the manual's rules. */
+final class Application {
+    private static final int EXTENTS = 10;
+    private static final ExtentKind FAST =
+            ExtentKind.replicas(SpaceClass.of(Tier.PERFORMANCE, Provision.THICK, Priority.NORMAL), Store.MIB, 2);
+    private static final List<ExtentKind> KINDS = List.of(
+            ExtentKind.replicas(Store.THICK, Store.MIB, 2),
+            ExtentKind.replicas(Store.THICK, Store.MIB, 3),
+            ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 1),
+            ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2));
+
+    long allocations;
+
+    private final History history;
+    private final Cluster cluster;
+    private final DataOracle oracle;
+    private final boolean savesGenerations;
+    private long lastId;
+    private long lastWrite;
+
+    Application(final History history, final Cluster cluster, final DataOracle oracle) {
+        this.history = history;
+        this.cluster = cluster;
+        this.oracle = oracle;
+        savesGenerations = !(history.oneIn(2) && history.injects("generations in memory"));
+    }
+
+    MemoryTable newTable() {
+        return new MemoryTable() {
+            @Override
+            public MemoryTable emptyLikeThis() {
+                return newTable();
+            }
+
+            @Override
+            public ExtentPolicy policy(final Extent extent) {
+                return policyOf(extent.id());
+            }
+
+            @Override
+            public void saveTableIdentity(final TableIdentity next) throws IOException {
+                super.saveTableIdentity(next);
+                oracle.versions.put(next.version(), asOnDisk());
+            }
+        };
+    }
+
+    /** Every fifth extent changes its tier every 30 steps. */
+    private ExtentPolicy policyOf(final long id) {
+        return ExtentPolicy.of(id % 5 == 0 && history.step / 30 % 2 == 0 ? FAST : KINDS.get((int) (id % KINDS.size())));
+    }
+
+    /** Makes one random request. Returns false if the process must crash, in the middle of a write. */
+    boolean work(final Manager manager) throws IOException {
+        final List<Extent> extents = List.copyOf(manager.table.extents());
+        if (extents.size() < EXTENTS && manager.keeper.isReady()) {
+            lastId++;
+            final var _ = manager.keeper
+                    .allocate(lastId, policyOf(lastId), history.nowNs())
+                    .thenRun(() -> allocations++);
+        }
+        if (extents.isEmpty() || !manager.keeper.knowsChunks()) {
+            return true;
+        }
+        final Extent extent = history.pick(extents);
+        if (history.oneIn(20)) {
+            history.count("extent deleted");
+            oracle.onDeleted(extent.id());
+            manager.table.deleted.add(extent.id());
+            manager.keeper.delete(manager.protocol, extent.id(), history.nowNs());
+        } else if (history.oneIn(15) && history.injects("read errors")) {
+            for (final int chunk : extent.currentChunks()) {
+                if (history.oneIn(2)) {
+                    markStale(manager, extent.id(), chunk);
+                }
+            }
+        } else {
+            try (ExtentWrite permit = manager.keeper.tryWrite(extent.id(), 0, 1)) {
+                return permit == null || write(manager, extent);
+            }
+        }
+        return true;
+    }
+
+    private void markStale(final Manager manager, final long id, final int chunk) throws IOException {
+        final boolean hasHiddenFault = oracle.hasHiddenFault(Objects.requireNonNull(manager.table.extent(id)));
+        if (manager.keeper.markStale(id, chunk, history.nowNs()) && hasHiddenFault) {
+            oracle.except(id, "read error during an unnoticed fault");
+        }
+    }
+
+    private boolean write(final Manager manager, final Extent extent) throws IOException {
+        final long id = extent.id();
+        final Name name = Name.of(extent);
+        final List<Disk> reached = new ArrayList<>(
+                extent.currentChunks().stream().map(cluster::disk).toList());
+        reached.removeIf(disk -> !disk.isUp(history.nowMs)
+                || disk.read(name).generation() < extent.generation()
+                || (history.oneIn(25) && history.injects("missed write")));
+        if (reached.size() < extent.kind().needed()) {
+            return true;
+        }
+        Collections.shuffle(reached, history.random);
+        final long generation = 1
+                + reached.stream()
+                        .mapToLong(disk -> disk.read(name).generation())
+                        .max()
+                        .orElseThrow();
+        lastWrite++;
+        for (final Disk disk : reached) {
+            disk.files.put(name, Content.of(generation, lastWrite, extent.kind(), extent.indexOf(disk.chunk)));
+            final boolean isTorn = oracle.forgetIfDestroyed(id);
+            if (history.oneIn(100) && history.injects("interrupted write")) {
+                if (isTorn) {
+                    history.count("write destroyed by a torn stripe");
+                }
+                return false;
+            }
+            if (history.oneIn(2)) {
+                cluster.tick();
+            }
+        }
+        for (final int chunk : extent.currentChunks()) {
+            if (!reached.contains(cluster.disk(chunk)) && !manager.keeper.markStale(id, chunk, history.nowNs())) {
+                return true;
+            }
+        }
+        final Extent written = Objects.requireNonNull(manager.table.extent(id)).withGeneration(generation);
+        if (savesGenerations || extent.generation() == 0) {
+            manager.table.save(written);
+        } else {
+            manager.table.raise(written);
+        }
+        oracle.onAcknowledged(id, lastWrite);
+        return true;
+    }
+
+    /** Asks a keeper on a wrong table for the IDs that it takes to be free, although these disks hold them. */
+    void reuseIds(final Manager manager, final List<Disk> disks) {
+        for (final long id : disks.stream()
+                .flatMap(disk -> disk.files.keySet().stream())
+                .map(Name::extent)
+                .distinct()
+                .toList()) {
+            if (manager.table.extent(id) == null && !manager.table.wasDeleted(id) && history.injects("reused ID")) {
+                final var _ = manager.keeper
+                        .allocate(id, policyOf(id), history.nowNs())
+                        .thenRun(() -> oracle.require(false, () -> "extent " + id + " was allocated again"));
+            }
+        }
+    }
+}
