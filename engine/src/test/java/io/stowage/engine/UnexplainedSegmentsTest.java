@@ -8,6 +8,7 @@ import io.stowage.codecs.CheckStopEncoder;
 import io.stowage.codecs.CheckStopReplyDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CompleteRemovalEncoder;
+import io.stowage.codecs.RaiseChunkIdsEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemoveChunkEncoder;
 import io.stowage.codecs.ReportFindingsEncoder;
@@ -93,6 +94,20 @@ class UnexplainedSegmentsTest {
         report(EM, BooleanType.FALSE, 1, LAST, Map.of());
         fixture.heartbeat(EM, beat -> beat.unknownSegments(1).unknownChunk(5));
         assertThat(marked()).isEmpty();
+    }
+
+    @Test
+    void shouldNotCompleteARemovalByTheTotalsOfABackup() {
+        drainChunk6();
+        fixture.apply(
+                0,
+                buffer -> new RaiseChunkIdsEncoder()
+                        .wrapAndApplyHeader(buffer, 0, fixture.headerEncoder)
+                        .firstNewChunk(100)
+                        .encodedLength());
+
+        assertThat(completeRemoval(BooleanType.FALSE)).isEqualTo(Reason.REPORTS_MISSING);
+        assertThat(completeRemoval(BooleanType.TRUE)).isEqualTo(Reason.NONE);
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SafetyVersion;
@@ -186,7 +187,7 @@ public final class ChunkCommands {
         replies.send(command, ResultCode.OK);
     }
 
-    /** Sends a refusal and returns false if the chunk holds unexplained segments, or a running listing may find some. */
+    /** Sends a refusal and returns false if the chunk holds unexplained segments, or a running listing or an awaited report may show some. */
     private boolean isKnownEmpty(final CommandContext command, final int chunk) {
         final int owner = unexplained.firstEm(chunk);
         if (owner != RowTable.NONE) {
@@ -198,7 +199,9 @@ public final class ChunkCommands {
                     chunks.id(chunk));
             return false;
         }
+        int unreported = 0;
         for (int em = 0; em < ems.highWater(); em++) {
+            unreported += ems.isUsed(em) && ems.lacksSpaceReport(em) ? 1 : 0;
             if (liveness.isListingDisks(em, command.timestampMs())) {
                 if (command.version() < CompleteRemovalDecoder.ignoreUnexplainedSinceVersion()) {
                     // Older commands wait only for reasons that they know.
@@ -213,6 +216,10 @@ public final class ChunkCommands {
                 }
                 return false;
             }
+        }
+        if (unreported > 0 && cluster.level() >= FeatureLevel.TABLE_IDENTITY) {
+            replies.send(command, ResultCode.CONFLICT, Reason.REPORTS_MISSING, ems.count(), unreported);
+            return false;
         }
         return true;
     }

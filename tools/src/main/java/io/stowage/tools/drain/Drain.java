@@ -358,8 +358,12 @@ public final class Drain {
                 remaining.remove(chunk);
             } else {
                 refusal = switch (outcome.reason()) {
-                    case SEGMENTS_LEFT, RESERVATIONS_LEFT, REPOSITIONS_LEFT, UNEXPLAINED_SEGMENTS, LISTING_DISKS ->
-                        outcome.text();
+                    case SEGMENTS_LEFT,
+                            RESERVATIONS_LEFT,
+                            REPOSITIONS_LEFT,
+                            UNEXPLAINED_SEGMENTS,
+                            LISTING_DISKS,
+                            REPORTS_MISSING -> outcome.text();
                     case NOT_REMOVING -> throw cancelled(chunk);
                     default -> throw new ToolException(outcome.text());
                 };
