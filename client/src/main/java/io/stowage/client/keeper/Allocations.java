@@ -185,7 +185,7 @@ final class Allocations {
     /** Returns whether the id is known to be neither in the table nor on a disk. */
     private boolean isNew(final long id) {
         try {
-            return guard.lease().isStarted() && accounting.extent(id) == null && guard.mayAllocate(id);
+            return guard.knowsUsedIds() && accounting.extent(id) == null && guard.mayAllocate(id);
         } catch (final TableUnavailableException ignored) {
             return false;
         }
@@ -245,7 +245,7 @@ final class Allocations {
                 pending.remove(allocation.id, allocation);
             } else if (extent != null) {
                 complete(allocation, extent);
-            } else if (!guard.lease().isStarted()) {
+            } else if (!guard.knowsUsedIds()) {
                 due.add(allocation, nowNs + SEND_RETRY_NS);
                 break;
             } else if (!guard.mayAllocate(allocation.id)) {
@@ -364,6 +364,7 @@ final class Allocations {
         if (allocation == null
                 || stopCause != null
                 || allocation.result.isDone()
+                || !guard.knowsUsedIds()
                 || !guard.mayAllocate(allocation.id)
                 || (allocation.isOverdue && !isNew(allocation.id))) {
             scheduleRetry(allocation, 0);
@@ -397,6 +398,13 @@ final class Allocations {
                 .map(chunk -> new Segment(chunk, false))
                 .toList();
         final Extent extent = new Extent(allocation.id, allocation.kind(), 0, segments);
+        if (guard.doubts().isFirstAllocation()
+                && !extent.currentChunks().stream()
+                        .allMatch(id -> chunks.containsOrRefresh(id) && !chunks.isChanged(id))) {
+            // The keeper has not yet seen that this disk is up, so it has not asked for its ids.
+            scheduleRetry(allocation, RETRY_DELAY_NS / 10);
+            return ReserveAction.ABANDON;
+        }
         if (savesTogether) {
             accounting.addUnsaved(extent, version);
             unsaved.add(new Grant(allocation, extent));

@@ -150,6 +150,10 @@ final class CopyProgress {
         }
     }
 
+    boolean hasFailedToCreate() {
+        return phase == Phase.CREATING && failure != null && !isCancelled;
+    }
+
     long idleNs() {
         return progressedAtNs == null ? 0 : polledAtNs - progressedAtNs;
     }

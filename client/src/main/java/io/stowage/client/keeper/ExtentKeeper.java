@@ -330,7 +330,8 @@ public final class ExtentKeeper implements AutoCloseable {
      * others stale. Call it only if the lost disks will not return.
      *
      * @param id the extent id.
-     * @return false if nothing changed: the extent is not lost, is being written or copied, or has too few such segments.
+     * @return false if nothing changed: the extent is not lost, is being written or copied, has too few such segments,
+     *     or has a chunk that is neither lost nor listed. Leftovers that the table does not refer to are not used.
      * @throws IOException if the table fails; call this method again.
      */
     public boolean salvage(final long id) throws IOException {

@@ -28,6 +28,7 @@ final class Findings {
     private final Tiering tiering;
     private @Nullable Long reportedAtNs;
     private boolean isSuspicionReported;
+    private boolean isSpaceReported;
 
     /** The live chunks that were not listed during startup, nor since. */
     private final Set<Integer> late = new TreeSet<>();
@@ -38,6 +39,10 @@ final class Findings {
         listings = components.listings();
         this.repairs = repairs;
         this.tiering = tiering;
+    }
+
+    void onSpaceReported() {
+        isSpaceReported = true;
     }
 
     void onStarted() {
@@ -75,6 +80,10 @@ final class Findings {
                 late.stream().filter(components.chunks()::isAlive).toList();
         final NavigableMap<Integer, Long> unexplained = listings.unexplainedByChunk();
         listings.neverListed().forEach(chunk -> unexplained.putIfAbsent(chunk, 0L));
+        if (!isSpaceReported) {
+            // The server may still have another table's totals, by which any chunk can look empty.
+            components.chunks().all().forEach(chunk -> unexplained.putIfAbsent(chunk.id(), 0L));
+        }
         channel.report(
                 unexplained,
                 List.of(

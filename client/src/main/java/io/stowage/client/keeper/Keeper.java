@@ -146,6 +146,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         if ((isListed && work == 0 && guard.proof().isStartRecorded())
                 || nowNs - Objects.requireNonNull(firstListingAtNs) >= components.settings().startupWaitNs) {
             guard.lease().onStarted();
+            guard.doubts().onStarted();
             findings.onStarted();
         }
         return work;
@@ -502,6 +503,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         accounting.onReported(version);
         prefetcher.onReported(version);
         orphans.setReported(true);
+        findings.onSpaceReported();
     }
 
     @Override

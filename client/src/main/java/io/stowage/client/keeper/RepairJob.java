@@ -81,7 +81,7 @@ final class RepairJob {
     /** Whether the server has found no destination that leaves the extent's stale and leftover segments intact. */
     boolean isLastResort;
 
-    /** The {@link Listings#sequence} at which this job was created, or its last copy ended. */
+    /** The {@link Listings#sequence} at which this job was created, its sources changed, or its last copy ended. */
     long since;
 
     long grantedAtNs;

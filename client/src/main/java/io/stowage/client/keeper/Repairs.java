@@ -131,6 +131,11 @@ final class Repairs implements MovableSegments {
     private Avoided avoided(final Extent extent, final int failingChunk, final boolean isLastResort) {
         final List<Integer> excluded = new ArrayList<>(components.guard().keptChunks(extent, isLastResort));
         excluded.addAll(components.unusableChunks(extent.id()));
+        if (components.listings().strays(extent.id()).stream()
+                .anyMatch(stray -> stray.disk == failingChunk && stray.isUnwritable)) {
+            // Otherwise it remains the last choice, and no other stale segment gets its turn.
+            excluded.add(failingChunk);
+        }
         return new Avoided(failingChunk, excluded);
     }
 
@@ -394,6 +399,11 @@ final class Repairs implements MovableSegments {
             failing.remove(job.extent);
             return;
         }
+        if (job.plan != null
+                && (job.plan.chunk() != plan.chunk() || !job.plan.sources().equals(plan.sources()))) {
+            // Earlier listings may predate the fault that changed the plan.
+            job.since = components.listings().sequence();
+        }
         job.plan = plan;
         final Reposition request = job.request(components.policyOrNone(extent), components.sources(extent))
                 .failsRepeatedly(job.failsRepeatedly() || job.isOvertaken);
@@ -559,6 +569,10 @@ final class Repairs implements MovableSegments {
         orphans.add(segment(copy, reposition.destination()), nowNs);
         if (copy.extent().indexOf(reposition.destination()) >= 0) {
             markSuspect(reposition.destination());
+            components
+                    .listings()
+                    .straysAt(segment(copy, reposition.destination()))
+                    .forEach(stray -> stray.isUnwritable = copy.progress().hasFailedToCreate());
         }
         copy.sources().forEach(source -> markSuspect(source.id()));
     }

@@ -148,7 +148,10 @@ record SegmentGuard(
     /** Returns whether a stale segment has nothing left to lose, so that no second one is risked for the same sources. */
     private boolean hasEmptySegment(final Extent extent) {
         return listings.strays(extent.id()).stream()
-                .anyMatch(stray -> stray.isInPlaceOf(extent) && !hasData(stray) && chunks.isAlive(stray.disk));
+                .anyMatch(stray -> stray.isInPlaceOf(extent)
+                        && !hasData(stray)
+                        && !stray.isUnwritable
+                        && chunks.isAlive(stray.disk));
     }
 
     private boolean survivesFailedCopy(final Extent extent) {
@@ -215,6 +218,10 @@ record SegmentGuard(
     }
 
     // Changes of the table that lead to overwrites
+
+    boolean knowsUsedIds() {
+        return lease.isStarted() && !doubts.awaitsListings();
+    }
 
     boolean mayAllocate(final long id) {
         return listings.strays(id).isEmpty();

@@ -169,10 +169,10 @@ final class SiblingCheck {
                         == 1;
     }
 
-    /** Returns false for a lost chunk that an operator has given up. */
+    /** Returns false for a lost chunk that an operator has given up. An unknown one may yet register again. */
     private boolean mayReturn(final int id) {
         final Chunk chunk = chunks.get(id);
-        return chunk != null && (!chunk.isLost() || chunk.adminState() == AdminState.IN_USE);
+        return chunk == null || !chunk.isLost() || chunk.adminState() == AdminState.IN_USE;
     }
 
     /** Saves the outcome, or adds it to {@code raised} if it can share a commit. Returns the cost. */
@@ -226,7 +226,10 @@ final class SiblingCheck {
         generations.keySet().removeIf(listings::isUnresponsive);
         final long agreed =
                 highestShared(List.copyOf(generations.values()), extent.kind().needed());
-        if (agreed <= 0 || !generations.keySet().stream().allMatch(chunk -> listings.awaitListing(chunk, 0))) {
+        if (agreed <= 0
+                || !extent.segments().stream()
+                        .map(Segment::chunk)
+                        .allMatch(chunk -> chunks.isLost(chunk) || listings.awaitListing(chunk, 0))) {
             return false;
         }
         final List<Segment> segments = extent.segments().stream()

@@ -25,6 +25,9 @@ final class Stray {
     @Nullable
     Long foundAtNs;
 
+    /** Whether the last copy over it failed before it read a source. */
+    boolean isUnwritable;
+
     Stray(final int disk, final DiskSegment segment) {
         this.disk = disk;
         this.segment = segment;

@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +20,36 @@ final class TableDoubts {
     /** The extents that were allocated while a disk that might already hold their ids had not been listed. */
     private final IdSet unchecked = new IdSet();
 
+    /** The chunks that have already used up the wait at startup. */
+    private Set<Integer> late = Set.of();
+
+    private boolean hasAllocated;
+
     TableDoubts(final TableProof proof, final Listings listings) {
         this.proof = proof;
         this.listings = listings;
     }
 
+    void onStarted() {
+        late = listings.neverListed().stream()
+                .filter(chunk -> !listings.isUnresponsive(chunk))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether an unproven table has not allocated anything yet. */
+    boolean isFirstAllocation() {
+        return !hasAllocated && !proof.isProven();
+    }
+
+    /** Returns whether the first allocation must wait for disks that came up after the keeper, as after a power cut. */
+    boolean awaitsListings() {
+        return isFirstAllocation()
+                && listings.neverListed().stream()
+                        .anyMatch(chunk -> !late.contains(chunk) && !listings.isUnresponsive(chunk));
+    }
+
     void onAllocated(final Extent extent) {
+        hasAllocated = true;
         final Set<Integer> unlisted = listings.neverListed();
         if (!proof.isProven() && !unlisted.isEmpty() && Collections.disjoint(unlisted, extent.currentChunks())) {
             unchecked.add(extent.id());

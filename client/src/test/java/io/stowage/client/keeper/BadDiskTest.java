@@ -97,4 +97,17 @@ class BadDiskTest extends StoreFixture {
 
         assertThat(store.table.extentsOn(1)).isEmpty();
     }
+
+    @Test
+    void shouldRefreshAStaleReplicaWhileAnotherCannotBeWritten() throws IOException {
+        final List<Disk> replicas = writeOne(THREE);
+        replicas.getFirst().put(1, 0);
+        replicas.getFirst().refusesWrites = true;
+        markStale(replicas.get(0));
+        markStale(replicas.get(1));
+
+        store.runFor(Store.COMPARE_MS);
+
+        assertThat(store.extent(1).currentChunks()).hasSize(2);
+    }
 }

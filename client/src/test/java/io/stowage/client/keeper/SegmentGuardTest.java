@@ -352,4 +352,33 @@ class SegmentGuardTest extends StoreFixture {
         assertThat(disks.deletions).isZero();
         store.awaitConsistent();
     }
+
+    @Test
+    void shouldHoldRemovalsUntilTheRightTableHasReplacedTheTotals() throws IOException {
+        writeOne(THREE);
+        final MemoryTable right = backup();
+        // The server refuses a report that names an unknown chunk.
+        right.save(new Extent(2, TWO, 0, List.of(new Segment(98, false), new Segment(99, false))));
+        start(new MemoryTable().withoutIdentity());
+        store.runFor(10_000);
+
+        start(right);
+
+        assertThat(findings()).contains(TroubleKind.REPORT_REFUSED);
+        assertThat(store.queries().safety().unexplained()).containsOnlyKeys(1, 2, 3);
+    }
+
+    @Test
+    void shouldListDisksThatComeUpLateBeforeTheFirstAllocation() {
+        writeOne(THREE);
+        store.loseState();
+        start(new MemoryTable().withoutIdentity());
+        final CompletableFuture<Extent> reused = store.keeper.allocate(1, ExtentPolicy.of(THREE), store.nowNs());
+
+        disks.maxDelayMs = 8_000;
+        disks.all.keySet().forEach(store::register);
+        store.await("it is decided", reused::isDone);
+
+        assertThatThrownBy(reused::join).hasMessageContaining("a disk has a segment with that id");
+    }
 }

@@ -168,4 +168,58 @@ class SiblingCheckTest extends StoreFixture {
         });
         assertThat(store.extent(1).generation()).isEqualTo(2);
     }
+
+    @Test
+    void shouldWaitForAShardThatHasNotRegisteredAgain() {
+        addDisks(1);
+        writeOne(ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2));
+        List.of(3, 4).forEach(chunk -> disks.of(chunk).put(1, 2));
+        store.loseState();
+        List.of(1, 2, 3).forEach(store::register);
+        start(store.table.asOnDisk());
+        store.runFor(Store.COMPARE_MS);
+
+        store.register(4);
+        store.runFor(Store.COMPARE_MS);
+
+        assertThat(files().values()).containsExactly(2L, 2L, 2L, 2L);
+    }
+
+    /** Leaves stale replicas of the generations 1 and 2, and loses the current one. Returns their disks in that order. */
+    private List<Disk> loseTheNewestOfThreeGenerations() throws IOException {
+        final List<Disk> replicas = writeOne(THREE);
+        for (final Disk disk : replicas.subList(0, 2)) {
+            disk.refusesWrites = true;
+            markStale(disk);
+            store.writeTo(1, store.extent(1).currentChunks());
+        }
+        lose(replicas.getLast());
+        replicas.forEach(disk -> disk.refusesWrites = false);
+        store.runFor(3_000);
+        return replicas;
+    }
+
+    @Test
+    void shouldNotSalvageWhileABetterReplicaMayReturn() throws IOException {
+        final Disk better = loseTheNewestOfThreeGenerations().get(1);
+        better.isUp = false;
+        store.runFor(20_000);
+        assertThat(store.keeper.salvage(1, store.nowNs())).isFalse();
+
+        better.isUp = true;
+        store.runFor(20_000);
+        assertThat(store.keeper.salvage(1, store.nowNs())).isTrue();
+        assertThat(store.extent(1).currentChunks()).containsExactly(better.chunk);
+    }
+
+    @Test
+    void shouldListASalvagedReplicaBeforeItOverwritesAnother() throws IOException {
+        final List<Disk> replicas = loseTheNewestOfThreeGenerations();
+        replicas.get(1).files.clear();
+
+        assertThat(store.keeper.salvage(1, store.nowNs())).isTrue();
+        store.runFor(Store.COMPARE_MS);
+
+        assertThat(generation(replicas.getFirst())).isOne();
+    }
 }
