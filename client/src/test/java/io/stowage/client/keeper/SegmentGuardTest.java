@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.CompleteRemovalEncoder;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
@@ -238,6 +239,7 @@ class SegmentGuardTest extends StoreFixture {
 
     @Test
     void shouldStartNoStepOrDeletionIfTheLeaseExpiresWithinAPoll() throws IOException {
+        store.configure(ConfigKey.EM_SESSION_TIMEOUT_MS, 1_500);
         final Disk stale = writeOne(THREE).getFirst();
         writeOne(THREE);
         store.settings.clock = () -> store.nowNs() + frozenNs;
@@ -245,7 +247,8 @@ class SegmentGuardTest extends StoreFixture {
         store.await("a copy begins", () -> store.keeper.isCopying(1));
         store.delete(2);
 
-        frozenNs = TimeUnit.MINUTES.toNanos(1);
+        // Too short to count as a gap between polls.
+        frozenNs = TimeUnit.MILLISECONDS.toNanos(1_800);
         store.runFor(20_000);
 
         assertThat(disks.steps + disks.deletions).isZero();
