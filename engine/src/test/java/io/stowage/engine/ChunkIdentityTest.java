@@ -205,6 +205,7 @@ class ChunkIdentityTest {
         assertThat(register("10.0.9.4", 0)).isEqualTo(4);
         remove(4);
         simulateRestore(1_000);
+        fixture.report(1, 2);
         remove(3);
 
         for (final int removed : new int[] {3, 4}) {

@@ -187,7 +187,7 @@ public final class ChunkCommands {
         replies.send(command, ResultCode.OK);
     }
 
-    /** Sends a refusal and returns false if the chunk holds unexplained segments, or a running listing or an awaited report may show some. */
+    /** Sends a refusal and returns false if the chunk holds unexplained segments, or a running listing or a report after a restore may show some. */
     private boolean isKnownEmpty(final CommandContext command, final int chunk) {
         final int owner = unexplained.firstEm(chunk);
         if (owner != RowTable.NONE) {
@@ -201,7 +201,7 @@ public final class ChunkCommands {
         }
         int unreported = 0;
         for (int em = 0; em < ems.highWater(); em++) {
-            unreported += ems.isUsed(em) && ems.lacksSpaceReport(em) ? 1 : 0;
+            unreported += ems.isUsed(em) && ems.isOutdated(em) ? 1 : 0;
             if (liveness.isListingDisks(em, command.timestampMs())) {
                 if (command.version() < CompleteRemovalDecoder.ignoreUnexplainedSinceVersion()) {
                     // Older commands wait only for reasons that they know.
