@@ -102,6 +102,7 @@ class TlsParityTest {
             em list
             em show 1000
             em slots
+            em accept-table 1000 9-00beef --force --yes
             recover status
             rebalance pause
             rebalance resume

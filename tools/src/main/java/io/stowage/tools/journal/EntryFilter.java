@@ -18,8 +18,8 @@ final class EntryFilter {
     /** The names of the fields that hold a chunk ID, at any depth of a message. */
     static final Set<String> CHUNK_FIELDS = Set.of("chunk", "prefer", "replace", "source", "destination");
 
-    /** The name of the field that holds an extent manager ID. */
-    static final String EM_FIELD = "em";
+    /** The names of the fields that hold an extent manager ID. */
+    static final Set<String> EM_FIELDS = Set.of("em", "tableSender");
 
     private final CommandSchema schema;
     private final String command;
@@ -72,7 +72,7 @@ final class EntryFilter {
                 final Token field, final DirectBuffer buffer, final int index, final Token type, final int version) {
             if (field.name().equals("sender")) {
                 sender = Types.getLong(buffer, index, type.encoding());
-            } else if (field.name().equals(EM_FIELD)) {
+            } else if (EM_FIELDS.contains(field.name())) {
                 hasEm |= em == Types.getLong(buffer, index, type.encoding());
             } else if (CHUNK_FIELDS.contains(field.name())) {
                 hasChunk |= chunk == Types.getLong(buffer, index, type.encoding());

@@ -39,6 +39,6 @@ class EntryFilterTest {
     @Test
     void shouldCoverEveryExtentManagerIdField() {
         assertThat(fieldsThatAreDescribedAs(Pattern.compile("Extent manager id.*")))
-                .containsExactly(EntryFilter.EM_FIELD);
+                .hasSameElementsAs(EntryFilter.EM_FIELDS);
     }
 }
