@@ -35,6 +35,7 @@
     <module>testkit</module>
     <module>engine/scenario</module>
     <module>client/sqlite</module>
+    <module>client/postgres</module>
     <module>server</module>
     <module>server/common</module>
     <module>server/api</module>
@@ -92,6 +93,8 @@
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <sbe.version>1.38.1</sbe.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <postgresql.version>42.7.13</postgresql.version>
+    <hikaricp.version>5.1.0</hikaricp.version>
     <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <vectorgraphics2d.version>0.13</vectorgraphics2d.version>
@@ -203,6 +206,11 @@
       <dependency>
         <groupId>io.stowage</groupId>
         <artifactId>stowage-sqlite</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

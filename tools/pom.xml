@@ -89,6 +89,11 @@
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
+      <artifactId>stowage-postgres</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
       <artifactId>stowage-testkit</artifactId>
       <scope>test</scope>
     </dependency>

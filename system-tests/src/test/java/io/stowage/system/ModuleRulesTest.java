@@ -51,6 +51,8 @@ class ModuleRulesTest {
         "model,    codecs",
         "engine,   codecs",
         "client,   codecs",
+        "sqlite,   codecs client",
+        "postgres, client",
         "testkit,  codecs engine client",
         "scenario, codecs engine client",
         "server,   codecs probe engine client",

@@ -1,6 +1,7 @@
 package io.stowage.tools.released;
 
 import io.stowage.client.StowageClient;
+import io.stowage.postgres.PostgresExtentTable;
 import io.stowage.sqlite.SqliteExtentTable;
 import io.stowage.testkit.TestStowage;
 import java.io.ByteArrayOutputStream;
@@ -44,7 +45,7 @@ import java.util.zip.ZipEntry;
 
 /**
  * Builds a jar of the SDK's API: class files with only public and protected members, and no method bodies. It contains
- * the public classes of the client, the SQLite table and the test kit, and the codec classes that their signatures refer to.
+ * the public classes of the client, the SQL tables and the test kit, and the codec classes that their signatures refer to.
  */
 final class SdkJar {
     /** Classes that are public only for Stowage's own modules, and are not part of the API. */
@@ -53,14 +54,20 @@ final class SdkJar {
             "io/stowage/client/keeper/KeeperSettings",
             "io/stowage/client/keeper/KeeperInterceptor",
             "io/stowage/client/space/KeeperChannel",
+            "io/stowage/client/sql/SqlDatabase",
+            "io/stowage/client/sql/Statements",
             "io/stowage/client/InProcessServer",
             "io/stowage/codecs/wire/DurableFiles");
+
+    /** Only Stowage's own modules extend {@code SqlExtentTable}. */
+    private static final String SQL_TABLE_CONSTRUCTOR = "<init>(Lio/stowage/client/sql/SqlDatabase;I)V";
 
     private static final Pattern STOWAGE_TYPE = Pattern.compile("L(io/stowage/[\\w/$]+)");
     private static final ClassFile CLASS_FILE = ClassFile.of(ClassFile.DebugElementsOption.DROP_DEBUG);
 
     private static final ClassTransform SIGNATURES_ONLY = ClassTransform.dropping(element -> switch (element) {
-                case MethodModel method -> !isVisible(method.flags().flags());
+                case MethodModel method ->
+                    !isVisible(method.flags().flags()) || signature(method).equals(SQL_TABLE_CONSTRUCTOR);
                 case FieldModel field -> !isVisible(field.flags().flags());
                 case SourceFileAttribute _, RuntimeVisibleAnnotationsAttribute _ -> true;
                 default -> false;
@@ -80,7 +87,8 @@ final class SdkJar {
 
     static byte[] ofCurrentCode() throws IOException {
         final SdkJar jar = new SdkJar();
-        for (final Class<?> module : List.of(StowageClient.class, SqliteExtentTable.class, TestStowage.class)) {
+        for (final Class<?> module :
+                List.of(StowageClient.class, SqliteExtentTable.class, PostgresExtentTable.class, TestStowage.class)) {
             final Path code = Path.of(URI.create(
                     module.getProtectionDomain().getCodeSource().getLocation().toString()));
             if (Files.isDirectory(code)) {

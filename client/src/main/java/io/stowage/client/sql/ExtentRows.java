@@ -1,9 +1,10 @@
-package io.stowage.sqlite;
+package io.stowage.client.sql;
 
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.Segment;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,13 @@ final class ExtentRows {
                 generation INTEGER NOT NULL,
                 segments TEXT NOT NULL)""";
 
+    private static final List<String> COLUMNS =
+            List.of("id", "space_class", "segment_bytes", "data_shards", "pool", "priority", "generation", "segments");
     private static final String STALE = ":stale";
 
     private ExtentRows() {}
 
-    static List<Extent> readAll(final Database database) throws SQLException {
+    static List<Extent> readAll(final SqlDatabase database) throws SQLException {
         final Map<ExtentKind, ExtentKind> sharedKinds = new HashMap<>();
         return database.query("SELECT * FROM extents", row -> {
             final List<Segment> segments = Stream.of(row.getString("segments").split(" ", -1))
@@ -48,13 +51,16 @@ final class ExtentRows {
         });
     }
 
-    static void write(final Database database, final Extent extent) throws SQLException {
+    static void write(final SqlDatabase database, final Collection<Extent> extents) throws SQLException {
+        database.executeEach(database.upsert("extents", COLUMNS), extents, ExtentRows::values);
+    }
+
+    private static List<?> values(final Extent extent) {
         final ExtentKind kind = extent.kind();
         final String segments = extent.segments().stream()
                 .map(segment -> segment.chunk() + (segment.isStale() ? STALE : ""))
                 .collect(Collectors.joining(" "));
-        database.execute(
-                "REPLACE INTO extents VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+        return List.of(
                 extent.id(),
                 kind.spaceClass(),
                 kind.segmentBytes(),
@@ -65,7 +71,7 @@ final class ExtentRows {
                 segments);
     }
 
-    static void delete(final Database database, final long id) throws SQLException {
+    static void delete(final SqlDatabase database, final long id) throws SQLException {
         database.execute("DELETE FROM extents WHERE id = ?", id);
     }
 }

@@ -1,18 +1,17 @@
-package io.stowage.sqlite;
+package io.stowage.client.sql;
 
 import io.stowage.client.keeper.TableIdentity;
 import io.stowage.codecs.wire.TableVersions;
 import java.sql.SQLException;
 
-/** The table's identity. Its SQL table is created by the first save, so that version 0.5 has the same format. */
+/** The table's identity. */
 final class IdentityRow {
+    static final String SCHEMA =
+            "CREATE TABLE identity (sender INTEGER NOT NULL, id INTEGER NOT NULL, version INTEGER NOT NULL, name TEXT NOT NULL)";
+
     private IdentityRow() {}
 
-    static TableIdentity read(final Database database) throws SQLException {
-        if (database.query("SELECT 1 FROM sqlite_master WHERE name = 'identity'", row -> true)
-                .isEmpty()) {
-            return TableIdentity.UNASSIGNED;
-        }
+    static TableIdentity read(final SqlDatabase database) throws SQLException {
         return database
                 .query(
                         "SELECT sender, id, version FROM identity",
@@ -23,9 +22,7 @@ final class IdentityRow {
     }
 
     /** Stores the identity, and for operators the name under which the server reports it. */
-    static void write(final Database database, final TableIdentity identity) throws SQLException {
-        database.execute(
-                "CREATE TABLE IF NOT EXISTS identity (sender INTEGER NOT NULL, id INTEGER NOT NULL, version INTEGER NOT NULL, name TEXT NOT NULL)");
+    static void write(final SqlDatabase database, final TableIdentity identity) throws SQLException {
         database.execute("DELETE FROM identity");
         database.execute(
                 "INSERT INTO identity VALUES (?, ?, ?, ?)",

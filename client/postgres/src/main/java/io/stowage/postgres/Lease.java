@@ -1,0 +1,167 @@
+package io.stowage.postgres;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ownership of the table. The row {@code lease} says when a standby may take over, and a thread renews it. Safety rests
+ * only on the row {@code writer}, which every write transaction and every takeover updates.
+ */
+final class Lease implements AutoCloseable {
+    static final int TIMEOUT_MS = 2_000;
+    static final String SET_EXPIRY = "expires = clock_timestamp() + make_interval(secs => ? / 1e9)";
+    private static final String OWNED = "token = ?";
+    private static final int RENEWALS_PER_LEASE = 12;
+    private static final int STARTUP_STALL_TIMEOUTS = 6;
+
+    final CompletableFuture<OwnershipLostException> lost = new CompletableFuture<>();
+
+    /** When the current database call began, or the first of those that have failed in a row. */
+    volatile @Nullable Long waitingSinceNs;
+
+    /** Null if the last renewal succeeded. */
+    volatile @Nullable Exception renewalFailure;
+
+    private final PostgresExtentTable.Context context;
+    private final String token = UUID.randomUUID().toString();
+    private final Session session;
+    private final Session writer;
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("stowage-postgres-lease").unstarted(this::run);
+    private long sequence;
+    private volatile long committedSequence;
+    private volatile long healthyUntilNs;
+    private volatile boolean hasHeartbeats;
+    private volatile boolean isClosed;
+
+    Lease(final PostgresExtentTable.Context context, final Session writer) {
+        this.context = context;
+        this.writer = writer;
+        session = new Session(context, TIMEOUT_MS);
+    }
+
+    void acquire(final boolean waitsForever) throws SQLException, IOException, InterruptedException {
+        sequence = new Standby(context, token, session, writer).await(waitsForever);
+        onCommitted();
+        thread.start();
+    }
+
+    /** Begins a write transaction. The row lock orders it after an uncertain commit, and before a takeover. */
+    void fence(final boolean isRetry) throws SQLException, IOException {
+        if (isRetry) {
+            writer.terminateWriters("writer", OWNED, token);
+        }
+        sequence++;
+        if (writer.execute(
+                        "UPDATE writer SET sequence = ? WHERE token = ? AND sequence >= ?",
+                        sequence,
+                        token,
+                        committedSequence)
+                != 1) {
+            throw lose(writer);
+        }
+    }
+
+    void onCommitted() {
+        committedSequence = sequence;
+    }
+
+    void requireOwnership() throws IOException {
+        if (lost.isDone()) {
+            throw new OwnershipLostException(String.valueOf(lost.join().getMessage()));
+        }
+        if (isClosed) {
+            throw new IOException(context + " is closed");
+        }
+    }
+
+    void heartbeat(final boolean isHealthy) throws IOException {
+        requireOwnership();
+        if (isHealthy || !hasHeartbeats) {
+            healthyUntilNs = System.nanoTime() + context.stallTimeoutNs * (isHealthy ? 1 : STARTUP_STALL_TIMEOUTS);
+            hasHeartbeats = true;
+        }
+    }
+
+    private void run() {
+        final long intervalNs = context.leaseNs / RENEWALS_PER_LEASE;
+        while (!isClosed && !lost.isDone()) {
+            final long nowNs = System.nanoTime();
+            final Long sinceNs = waitingSinceNs;
+            // A keeper that waits for the database is not stuck.
+            if (sinceNs != null
+                    && nowNs - sinceNs > intervalNs
+                    && nowNs - sinceNs < context.retryTimeoutNs
+                    && healthyUntilNs - nowNs < context.stallTimeoutNs) {
+                healthyUntilNs = nowNs + context.stallTimeoutNs;
+            }
+            try {
+                session.transaction(this::renew);
+                renewalFailure = null;
+            } catch (final SQLException | IOException | RuntimeException failure) {
+                renewalFailure = failure;
+            }
+            LockSupport.parkNanos(intervalNs);
+        }
+        if (lost.isDone()) {
+            writer.abort();
+        }
+    }
+
+    private boolean renew() throws SQLException, IOException {
+        // A slow disk must not delay a renewal, and standbys wait after a crash anyway.
+        session.execute("SET LOCAL synchronous_commit = off");
+        if (renewalFailure != null) {
+            session.terminateWriters("lease", OWNED, token);
+        }
+        final long durationNs = hasHeartbeats
+                ? Math.clamp(healthyUntilNs - System.nanoTime(), -context.leaseNs, context.leaseNs)
+                : context.leaseNs;
+        if (session.execute(
+                        "UPDATE lease SET " + SET_EXPIRY + " WHERE token = ? AND (SELECT sequence FROM writer) >= ?",
+                        durationNs,
+                        token,
+                        committedSequence)
+                != 1) {
+            throw lose(session);
+        }
+        return true;
+    }
+
+    private OwnershipLostException lose(final Session current) throws SQLException {
+        final List<String> successor = current.query(
+                "SELECT name FROM lease, writer WHERE sequence > ?", row -> row.getString(1), committedSequence);
+        final OwnershipLostException cause = new OwnershipLostException(context
+                + (successor.isEmpty()
+                        ? " has lost committed changes: the database was restored, or failed over to a replica that was behind"
+                        : " was taken over by " + successor.getFirst())
+                + "; this manager must stop");
+        lost.complete(cause);
+        return cause;
+    }
+
+    /** Releases the lease. If the database is unreachable, it expires instead. */
+    @Override
+    public void close() {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        LockSupport.unpark(thread);
+        try (session) {
+            thread.join();
+            if (sequence > 0 && !lost.isDone()) {
+                CloseHelper.quietClose(() -> session.transaction(
+                        () -> session.execute("UPDATE lease SET expires = NULL WHERE token = ?", token)));
+            }
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

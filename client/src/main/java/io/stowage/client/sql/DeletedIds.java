@@ -1,0 +1,72 @@
+package io.stowage.client.sql;
+
+import java.sql.SQLException;
+import java.util.List;
+
+/** The IDs of deleted extents, as a bounded number of ranges. The range that changed longest ago is forgotten first. */
+final class DeletedIds {
+    static final String SCHEMA =
+            "CREATE TABLE deleted (sequence INTEGER PRIMARY KEY, low INTEGER NOT NULL UNIQUE, high INTEGER NOT NULL)";
+
+    private static final String INSERT = "INSERT INTO deleted SELECT coalesce(max(sequence), 0) + 1, ?, ? FROM deleted";
+
+    private record Range(long low, long high) {}
+
+    private final SqlDatabase database;
+    private final int maxRanges;
+
+    DeletedIds(final SqlDatabase database, final int maxRanges) {
+        this.database = database;
+        this.maxRanges = maxRanges;
+    }
+
+    boolean contains(final long id) throws SQLException {
+        return !rangeOf(id).isEmpty();
+    }
+
+    void requireAbsent(final List<Long> ids) throws SQLException {
+        for (int from = 0; from < ids.size(); from += Statements.BATCH_ROWS) {
+            final List<Long> part = ids.subList(from, Math.min(ids.size(), from + Statements.BATCH_ROWS));
+            final List<Long> found = database.query(
+                    "SELECT column1 FROM (VALUES " + Statements.repeat("(?)", part.size()) + ") AS ids"
+                            + " WHERE column1 <= (SELECT high FROM deleted WHERE low <= column1 ORDER BY low DESC LIMIT 1)",
+                    row -> row.getLong(1),
+                    part.toArray());
+            if (!found.isEmpty()) {
+                throw new SQLException("extent " + found.getFirst() + " was deleted, and its ID must not be reused");
+            }
+        }
+    }
+
+    /** Adds an ID, within the caller's transaction. Adding it again changes nothing. */
+    void add(final long id) throws SQLException {
+        final List<Range> below = id == Long.MIN_VALUE ? List.of() : rangeOf(id - 1);
+        final List<Range> above = id == Long.MAX_VALUE ? List.of() : rangeOf(id + 1);
+        final long low = below.isEmpty() ? id : below.getFirst().low;
+        final long high = above.isEmpty() ? id : above.getFirst().high;
+        database.execute("DELETE FROM deleted WHERE low BETWEEN ? AND ?", low, high);
+        database.execute(INSERT, low, high);
+        database.execute("DELETE FROM deleted WHERE sequence <= (SELECT max(sequence) FROM deleted) - ?", maxRanges);
+    }
+
+    void remove(final long id) throws SQLException {
+        for (final Range range : rangeOf(id)) {
+            database.execute("DELETE FROM deleted WHERE low = ?", range.low);
+            if (range.low < id) {
+                database.execute(INSERT, range.low, id - 1);
+            }
+            if (id < range.high) {
+                database.execute(INSERT, id + 1, range.high);
+            }
+        }
+    }
+
+    /** Returns the range that contains an ID, if any. */
+    private List<Range> rangeOf(final long id) throws SQLException {
+        return database.query(
+                "SELECT * FROM (SELECT low, high FROM deleted WHERE low <= ? ORDER BY low DESC LIMIT 1) AS nearest WHERE high >= ?",
+                row -> new Range(row.getLong(1), row.getLong(2)),
+                id,
+                id);
+    }
+}

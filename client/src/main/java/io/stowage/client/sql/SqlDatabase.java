@@ -1,0 +1,58 @@
+package io.stowage.client.sql;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The transactions and dialect of a database. {@code toString} names the table in messages. Public only for Stowage's
+ * own modules; not part of the SDK.
+ */
+@SuppressWarnings("doclint:missing") // Not part of the SDK.
+public interface SqlDatabase extends Statements, Closeable {
+    /** Statements that may be repeated, even after they were committed. */
+    interface Transaction {
+        /** Runs the statements. */
+        void run() throws SQLException, IOException;
+    }
+
+    /** Statements that have a result, and may be repeated. */
+    interface Query<T> {
+        /** Runs the statements. */
+        T run() throws SQLException, IOException;
+    }
+
+    /**
+     * Runs a transaction and flushes it, unless another process has taken over the table.
+     *
+     * @throws IOException if nothing was stored.
+     * @throws UncheckedIOException if it may have been stored. It cannot take effect after a later transaction.
+     */
+    void commit(Transaction transaction) throws IOException;
+
+    /** Commits a change. If it is stored although the call fails, the next commit reverts it, with {@code undo} if necessary. */
+    default void commit(final Transaction change, final Transaction undo) throws IOException {
+        commit(change);
+    }
+
+    /** Runs statements that change nothing. */
+    <T> T read(Query<T> query) throws IOException;
+
+    /** Returns the statement that inserts or replaces a row. The first column is the primary key. */
+    String upsert(String table, List<String> columns);
+
+    /** Returns the statements that create an extent table, given the name of the 64-bit integer type. */
+    static List<String> schema(final String integer) {
+        return Stream.of(
+                        ExtentRows.SCHEMA,
+                        DeletedIds.SCHEMA,
+                        IdentityRow.SCHEMA,
+                        "CREATE TABLE properties (key TEXT PRIMARY KEY, value TEXT NOT NULL)",
+                        "CREATE TABLE moved (destination TEXT NOT NULL)")
+                .map(statement -> statement.replace("INTEGER", integer))
+                .toList();
+    }
+}
