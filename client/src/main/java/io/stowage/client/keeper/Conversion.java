@@ -13,9 +13,15 @@ public final class Conversion {
     private final List<Chunk> sources;
     private final List<Chunk> destinations;
     private final CopyProgress progress;
+    private final FencingToken token;
 
     Conversion(
-            final Extent extent, final ExtentKind target, final List<Chunk> sources, final List<Chunk> destinations) {
+            final Extent extent,
+            final ExtentKind target,
+            final List<Chunk> sources,
+            final List<Chunk> destinations,
+            final FencingToken token) {
+        this.token = token;
         this.extent = extent;
         this.target = target;
         this.sources = sources;
@@ -82,6 +88,11 @@ public final class Conversion {
         return isInPlace()
                 ? CompletableFuture.completedFuture(extent.generation())
                 : progress.inBlocks(blockBytes, copier);
+    }
+
+    /** {@return the {@link Disks#usesFencing fencing} token for all requests of this conversion} */
+    public FencingToken token() {
+        return token;
     }
 
     CopyProgress progress() {

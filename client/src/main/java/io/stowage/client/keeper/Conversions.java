@@ -426,8 +426,12 @@ final class Conversions {
             accounting.table().saveAgain(extent);
         }
 
-        final Conversion conversion =
-                new Conversion(extent, job.plan.target(), lookUp(sources), lookUp(job.destinations));
+        final Conversion conversion = new Conversion(
+                extent,
+                job.plan.target(),
+                lookUp(sources),
+                lookUp(job.destinations),
+                components.guard().fencing().next());
         job.state = State.RUNNING;
         job.conversion = conversion;
         job.incarnations = job.currentIncarnations(chunks);

@@ -13,8 +13,15 @@ public final class Copy {
     private final List<Chunk> sources;
     private final Chunk destination;
     private final CopyProgress progress;
+    private final FencingToken token;
 
-    Copy(final Extent extent, final int index, final List<Chunk> sources, final Chunk destination) {
+    Copy(
+            final Extent extent,
+            final int index,
+            final List<Chunk> sources,
+            final Chunk destination,
+            final FencingToken token) {
+        this.token = token;
         this.extent = extent;
         this.index = index;
         this.sources = sources;
@@ -67,6 +74,11 @@ public final class Copy {
      */
     public CompletableFuture<Long> inBlocks(final int blockBytes, final BlockCopier copier) {
         return progress.inBlocks(blockBytes, copier);
+    }
+
+    /** {@return the {@link Disks#usesFencing fencing} token for all requests of this copy} */
+    public FencingToken token() {
+        return token;
     }
 
     CopyProgress progress() {

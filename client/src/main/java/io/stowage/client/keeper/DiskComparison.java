@@ -22,6 +22,8 @@ final class DiskComparison {
     private static final int SAVE_WORK = 16;
 
     private enum Phase {
+        FENCE,
+        AWAIT_FENCE,
         READ_TABLE,
         AWAIT_LISTING,
         CHECK_LISTING,
@@ -56,7 +58,7 @@ final class DiskComparison {
     /** The pages of expected extents, keyed by their first id. */
     private final NavigableMap<Long, Expected> expected = new TreeMap<>();
 
-    private Phase phase = Phase.READ_TABLE;
+    private Phase phase;
     private @Nullable Iterator<DiskSegment> listing;
     private int marked;
 
@@ -74,6 +76,7 @@ final class DiskComparison {
         guard = components.guard();
         listings = components.listings();
         began = listings.sequence();
+        phase = guard.fencing().isUsed() ? Phase.FENCE : Phase.READ_TABLE;
         walk = accounting.extentsOn(chunk.id());
     }
 
@@ -101,7 +104,7 @@ final class DiskComparison {
 
     /** Returns for how long the disk's listing has been outstanding; 0 if it is not. */
     long waitedNs(final long nowNs) {
-        return phase == Phase.AWAIT_LISTING ? nowNs - requestedAtNs : 0;
+        return phase == Phase.AWAIT_LISTING || phase == Phase.AWAIT_FENCE ? nowNs - requestedAtNs : 0;
     }
 
     /**
@@ -119,16 +122,37 @@ final class DiskComparison {
     int step(final long nowNs) {
         try {
             return switch (phase) {
+                case FENCE -> guard.fencing().isReady() ? fence(nowNs) : 0;
                 case READ_TABLE -> readTable(nowNs);
                 case CHECK_LISTING -> checkListing(nowNs);
                 case MARK_MISSING -> markMissing(nowNs);
-                case AWAIT_LISTING, DONE, FAILED -> 0;
+                case AWAIT_FENCE, AWAIT_LISTING, DONE, FAILED -> 0;
             };
         } catch (final TableUnavailableException ignored) {
             // Skip only this segment, so that one unreadable extent does not hide other missing segments.
             isComplete = false;
             return SAVE_WORK;
         }
+    }
+
+    /** Shuts out earlier keepers first, because their calls could otherwise outdate the listing. */
+    private int fence(final long nowNs) {
+        final long epoch = guard.fencing().epoch();
+        phase = Phase.AWAIT_FENCE;
+        requestedAtNs = nowNs;
+        components
+                .calls()
+                .start(
+                        ApplicationCall.LIST,
+                        chunk.id(),
+                        "fence chunk " + chunk.id(),
+                        () -> guard.disks().fence(chunk, epoch).thenApply(Fencing::requireValid),
+                        answer -> {
+                            guard.fencing().onAnswer(answer);
+                            phase = answer > epoch ? Phase.FENCE : Phase.READ_TABLE;
+                        },
+                        () -> phase = Phase.FAILED);
+        return 1;
     }
 
     private @Nullable Extent lookUpOrSkip(final long id) {

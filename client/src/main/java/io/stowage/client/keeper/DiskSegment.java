@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation, int shard) {
     static final int NO_SHARD = -1;
 
+    Tier tierOrDefault() {
+        return tier == null ? Tier.CAPACITY : tier;
+    }
+
     DiskSegment withoutGeneration() {
         return new DiskSegment(extent, chunk, tier, 0, NO_SHARD);
     }

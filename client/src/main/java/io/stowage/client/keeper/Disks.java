@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * requests a timeout. The keeper retries failed operations.
  *
  * <p>A write or deletion whose future has failed must not take effect after a later call for the same segment. A late
- * deletion could otherwise remove the only copy.
+ * deletion could otherwise remove the only copy. {@link #usesFencing Fencing} ensures that.
  */
 public interface Disks {
     /**
@@ -49,7 +49,7 @@ public interface Disks {
      *
      * @param chunk the chunk to query.
      * @param tier the tier to list; ignore it unless these are {@link TieredDisks}.
-     * @return the shard indexes by extent id, for any of the segments; none by default.
+     * @return the shard indexes by extent id, for any of the shards but no replica; none by default.
      */
     default CompletableFuture<Map<Long, Integer>> listShardIndexes(final Chunk chunk, final Tier tier) {
         return CompletableFuture.completedFuture(Map.of());
@@ -63,5 +63,40 @@ public interface Disks {
      */
     default boolean replacesAtomically() {
         return false;
+    }
+
+    /**
+     * Returns whether the daemons check {@link FencingToken}s. If so, implement {@link #fence} and {@link #deleteFenced},
+     * and send the token of each {@link Copy}, {@link Conversion} and {@link ExtentWrite}. The table needs an identity.
+     *
+     * @return false by default.
+     */
+    default boolean usesFencing() {
+        return false;
+    }
+
+    /**
+     * Makes a daemon reject all earlier keepers of this extent manager. With fencing, it precedes each listing.
+     *
+     * @param chunk the chunk to fence.
+     * @param epoch the argument for its {@link SegmentFence#raise}.
+     * @return that method's result.
+     */
+    default CompletableFuture<Long> fence(final Chunk chunk, final long epoch) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("implement Disks.fence"));
+    }
+
+    /**
+     * Deletes a segment like {@link #delete}, which the keeper does not call if the daemons use fencing.
+     *
+     * @param chunk the chunk that stores the segment.
+     * @param tier its tier; ignore it unless these are {@link TieredDisks}.
+     * @param extent the id of its extent.
+     * @param token the token to send.
+     * @return a future that completes when the segment is deleted.
+     */
+    default CompletableFuture<?> deleteFenced(
+            final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("implement Disks.deleteFenced"));
     }
 }

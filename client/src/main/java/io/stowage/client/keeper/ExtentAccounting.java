@@ -55,13 +55,15 @@ final class ExtentAccounting {
             // poorly spread.
             extentIndex.attach(extent.id(), 0, table.policyOrNone(extent).preferredZone(), false);
             for (final Segment segment : extent.segments()) {
-                ledger.preload(
-                        segment.chunk(),
-                        extent.kind().spaceClass(),
-                        1,
-                        extent.kind().segmentBytes(),
-                        0,
-                        0);
+                if (!segment.isVacant()) {
+                    ledger.preload(
+                            segment.chunk(),
+                            extent.kind().spaceClass(),
+                            1,
+                            extent.kind().segmentBytes(),
+                            0,
+                            0);
+                }
             }
         }
     }
@@ -281,7 +283,9 @@ final class ExtentAccounting {
 
     private void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
         final ExtentKind kind = extent.kind();
-        protocol.removeSegments(version(extent.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+        if (!segment.isVacant()) {
+            protocol.removeSegments(version(extent.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
+        }
     }
 
     private void recordVersion(final long id, final long version) {
@@ -308,6 +312,9 @@ final class ExtentAccounting {
         }
         listener.accept(extent.id());
         for (final Segment segment : extent.segments()) {
+            if (segment.isVacant()) {
+                continue;
+            }
             if (sign > 0) {
                 byChunk.add(segment.chunk(), extent.id());
             } else {

@@ -260,6 +260,11 @@ public final class ExtentKeeper implements AutoCloseable {
         return keeper.tryWrite(id, offset, length);
     }
 
+    /** {@return a new {@link Disks#usesFencing fencing} token, for a read or another request of the application's own} */
+    public FencingToken fencingToken() {
+        return keeper.fencingToken();
+    }
+
     /**
      * Returns whether an extent is being copied, or is changing its tier or space class, in which case writes that do
      * not use {@link #tryWrite} must wait.

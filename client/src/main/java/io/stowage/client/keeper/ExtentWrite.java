@@ -9,13 +9,24 @@ public final class ExtentWrite implements AutoCloseable {
     private final long extent;
     private final long offset;
     private final long length;
+    private final FencingToken token;
     private boolean isClosed;
 
-    ExtentWrite(final WriteGate gate, final long extent, final long offset, final long length) {
+    ExtentWrite(
+            final WriteGate gate, final long extent, final long offset, final long length, final FencingToken token) {
+        this.token = token;
         this.gate = gate;
         this.extent = extent;
         this.offset = offset;
         this.length = length;
+    }
+
+    /**
+     * {@return the {@link Disks#usesFencing fencing} token for this write's requests} A daemon rejects one that arrives after
+     * a later write to the same segment. Send those in order, or let concurrent writes share a token until one fails.
+     */
+    public FencingToken token() {
+        return token;
     }
 
     /**

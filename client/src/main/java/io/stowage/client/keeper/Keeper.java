@@ -123,6 +123,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
                 || accounting.table().isReadOnly()) {
             return work;
         }
+        guard.fencing().poll();
         work += processChunkChanges(nowNs) + comparisons.poll(nowNs);
         if (!guard.lease().isStarted()) {
             work += pollStartup(protocol, nowNs);
@@ -277,6 +278,10 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     public @Nullable ExtentWrite tryWrite(final long id, final long offset, final long length) {
         return components.writes().tryWrite(id, offset, length);
+    }
+
+    public FencingToken fencingToken() {
+        return guard.fencing().next();
     }
 
     public boolean isCopying(final long id) {

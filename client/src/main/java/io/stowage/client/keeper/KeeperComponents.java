@@ -36,7 +36,16 @@ record KeeperComponents(
         final DiskSurvey survey = new DiskSurvey(chunks, disks, access, settings.surveyTimeoutNs);
         final TableProof proof = new TableProof(access, table.loadTableIdentity(), extents, survey, settings.random);
         final TableDoubts doubts = new TableDoubts(proof, listings);
-        final SegmentGuard guard = new SegmentGuard(daemons, access, chunks, listings, siblings, proof, doubts, lease);
+        final SegmentGuard guard = new SegmentGuard(
+                daemons,
+                access,
+                chunks,
+                listings,
+                siblings,
+                proof,
+                doubts,
+                lease,
+                new Fencing(daemons.usesFencing(), proof, lease));
         accounting.setLayoutListeners(
                 extent -> {
                     proof.onInserted();

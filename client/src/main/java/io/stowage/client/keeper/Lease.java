@@ -61,6 +61,12 @@ final class Lease {
                 || !Objects.requireNonNull(channel).hasLease(nowNs);
     }
 
+    /** Sends a heartbeat soon, and returns the time to pass to {@link #isConfirmedSince}. */
+    long requestConfirmation() {
+        Objects.requireNonNull(channel).requestHeartbeat();
+        return nowNs();
+    }
+
     /** Returns whether the server has confirmed after this time that no other keeper has taken over. */
     boolean isConfirmedSince(final long timeNs) {
         return Objects.requireNonNull(channel).isAnsweredSince(timeNs);

@@ -61,7 +61,9 @@ final class OrphanCollector {
     }
 
     void add(final DiskSegment segment, final long nowNs) {
-        waiting.add(segment, nowNs);
+        if (segment.chunk() != Segment.VACANT.chunk()) {
+            waiting.add(segment, nowNs);
+        }
     }
 
     /**

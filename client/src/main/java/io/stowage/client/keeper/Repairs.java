@@ -459,8 +459,12 @@ final class Repairs implements MovableSegments {
         if (components.guard().isUnprotected(overwrite)) {
             running.onUnprotected(job.extent, nowNs);
         }
-        final Copy copy =
-                new Copy(extent, plan.index(), sources.stream().map(this::chunk).toList(), chunk(destination));
+        final Copy copy = new Copy(
+                extent,
+                plan.index(),
+                sources.stream().map(this::chunk).toList(),
+                chunk(destination),
+                components.guard().fencing().next());
         job.isAwaitingCall = true;
         job.copy = copy;
         job.refusedSinceNs = null;

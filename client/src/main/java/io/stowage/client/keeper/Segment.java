@@ -3,7 +3,13 @@ package io.stowage.client.keeper;
 /**
  * A replica or shard, as recorded in the {@link ExtentTable}.
  *
- * @param chunk the id of the chunk that stores it.
+ * @param chunk the id of the chunk that stores it; 0 for a stale segment that a {@link TableRebuild} did not find.
  * @param isStale whether it missed a write or is missing from its disk; if so, do not read or write it.
  */
-public record Segment(int chunk, boolean isStale) {}
+public record Segment(int chunk, boolean isStale) {
+    static final Segment VACANT = new Segment(0, true);
+
+    boolean isVacant() {
+        return chunk == 0;
+    }
+}

@@ -30,7 +30,8 @@ record SegmentGuard(
         SiblingCheck siblings,
         TableProof proof,
         TableDoubts doubts,
-        Lease lease) {
+        Lease lease,
+        Fencing fencing) {
 
     enum Verdict {
         ALLOWED,
@@ -59,6 +60,9 @@ record SegmentGuard(
 
     CompletableFuture<?> delete(final Verdict judged, final Chunk chunk, final DiskSegment segment) {
         require(lease.isHeld() ? judged : Verdict.WAIT);
+        if (fencing.isUsed()) {
+            return disks.deleteFenced(chunk, segment.tierOrDefault(), segment.extent(), fencing.next());
+        }
         return disks instanceof TieredDisks tiered
                 ? tiered.delete(chunk, Objects.requireNonNull(segment.tier()), segment.extent())
                 : disks.delete(chunk, segment.extent());

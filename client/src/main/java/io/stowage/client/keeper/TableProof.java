@@ -41,6 +41,10 @@ final class TableProof {
     private boolean isStartRecorded;
     private boolean isProven;
     private @Nullable Long savedAtNs;
+    /** The last version that this keeper has saved and the server, if it checks tables, has recorded. */
+    private long recordedVersion;
+
+    private long minChanges;
 
     /** Creates the proof for a table with these extents. The survey runs only if it has neither extents nor identity. */
     TableProof(
@@ -99,7 +103,17 @@ final class TableProof {
     }
 
     private TableIdentity successor(final int sender, final long id, final long changes) {
-        return new TableIdentity(sender, id, TableVersions.of(changes + 1, random.getAsLong()));
+        return new TableIdentity(sender, id, TableVersions.of(Math.max(minChanges, changes + 1), random.getAsLong()));
+    }
+
+    boolean hasIdentity() {
+        return saved != null;
+    }
+
+    /** Returns a recorded version above {@code floor}. Otherwise returns 0, and arranges for one. */
+    long recordedAbove(final long floor) {
+        minChanges = TableVersions.changes(floor) + 1;
+        return recordedVersion > floor ? recordedVersion : 0;
     }
 
     boolean isAccepted() {
@@ -152,12 +166,14 @@ final class TableProof {
         }
         if (unsaved == null) {
             isStartRecorded = true;
+            recordedVersion = saved.version();
             if (!recording.isEmpty()) {
                 recording = new LongHashSet();
             }
             if (!channel.checksTables()) {
                 changed.clear();
-            } else if (isChanged) {
+            }
+            if ((isChanged && channel.checksTables()) || TableVersions.changes(recordedVersion) < minChanges) {
                 unsaved = successor(saved.sender(), saved.id(), TableVersions.changes(saved.version()));
             }
         }

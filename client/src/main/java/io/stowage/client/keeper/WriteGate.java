@@ -65,13 +65,14 @@ final class WriteGate {
         }
         final CopyProgress copy = copyOf(extent);
         if (!guard.lease().admitsWrites()
+                || !guard.fencing().isReady()
                 || table.isInDoubt(extent)
                 || (copy != null && !copy.admitWrite(table, openWrites.containsKey(extent)))) {
             return null;
         }
         guard.siblings().onWrite(extent);
         openWrites.incrementAndGet(extent);
-        return new ExtentWrite(this, extent, offset, length);
+        return new ExtentWrite(this, extent, offset, length, guard.fencing().next());
     }
 
     void onClosed(final long extent, final long offset, final long length) {

@@ -12,6 +12,7 @@ import io.stowage.sim.store.MemoryDisks.Name;
 import io.stowage.sim.store.MemoryTable;
 import io.stowage.sim.store.Store;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +38,10 @@ abstract class StoreFixture {
         final Set<Integer> hung = new HashSet<>();
         final Set<Integer> unlisted = new HashSet<>();
         final Map<Integer, Map<Long, Integer>> indexes = new HashMap<>();
+        final Map<Integer, Long> epochs = new HashMap<>();
+        final List<FencingToken> deletionTokens = new ArrayList<>();
         boolean isAtomic;
+        boolean isFenced;
         int steps;
 
         StepDisks() {
@@ -95,6 +99,23 @@ abstract class StoreFixture {
         @Override
         public boolean replacesAtomically() {
             return isAtomic;
+        }
+
+        @Override
+        public boolean usesFencing() {
+            return isFenced;
+        }
+
+        @Override
+        public CompletableFuture<Long> fence(final Chunk chunk, final long epoch) {
+            return pause(100).thenApply(_ -> epochs.merge(chunk.id(), epoch, Math::max));
+        }
+
+        @Override
+        public CompletableFuture<?> deleteFenced(
+                final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
+            deletionTokens.add(token);
+            return delete(chunk, extent);
         }
     }
 

@@ -14,6 +14,8 @@ import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.Keeper;
 import io.stowage.client.keeper.KeeperSettings;
 import io.stowage.client.keeper.KeeperStatus;
+import io.stowage.client.keeper.RebuildPlan;
+import io.stowage.client.keeper.TableRebuild;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.SpaceClass;
@@ -433,6 +435,10 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
 
     public CompletableFuture<Extent> allocate(final ExtentKind kind) {
         return keeper.allocate(nextId(), ExtentPolicy.of(kind), nowNs());
+    }
+
+    public RebuildPlan plan(final TableRebuild rebuild) {
+        return rebuild.plan(VirtualSession.of(this::nowNs, () -> runFor(STEP_MS)), queries());
     }
 
     public long nextId() {

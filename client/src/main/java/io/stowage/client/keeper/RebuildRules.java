@@ -1,0 +1,206 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.keeper.RebuildPlan.Entry;
+import io.stowage.client.keeper.RebuildPlan.Outcome;
+import io.stowage.codecs.Tier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides an extent's table entry from its listed segments. It takes the highest generation that can be read, unless
+ * something suggests that a later write was acknowledged. Generation 0 marks an unfinished copy or an unwritten extent.
+ */
+final class RebuildRules {
+    private static final int DEFAULT_POOL = 1;
+
+    /** A segment, and the chunk that listed it. */
+    record Listed(int disk, DiskSegment segment) {
+        long generation() {
+            return segment.generation();
+        }
+
+        boolean hasOwnId() {
+            return disk == segment.chunk();
+        }
+    }
+
+    /** Of the two layouts of an interrupted conversion, the one that was written last or else is more complete. */
+    private static final Comparator<ListedLayout> BEST = Comparator.comparingLong(ListedLayout::generation)
+            .thenComparingLong(ListedLayout::newest)
+            .thenComparingLong(layout -> -layout.lacking());
+
+    private final TableRebuild.Kinds kinds;
+    private final Map<ExtentKind, ExtentKind> sharedKinds = new HashMap<>();
+    private final List<ChunkRow> chunks;
+    private final Set<Integer> existing;
+    private final List<Integer> unlisted;
+    private final boolean hasUniqueGenerations;
+    private final int writeQuorum;
+    private int nextChunk;
+
+    RebuildRules(
+            final TableRebuild.Kinds kinds,
+            final List<ChunkRow> chunks,
+            final List<Integer> unlisted,
+            final boolean hasUniqueGenerations,
+            final int writeQuorum) {
+        this.kinds = kinds;
+        this.chunks = chunks;
+        existing = chunks.stream().map(ChunkRow::chunk).collect(Collectors.toSet());
+        this.unlisted = unlisted;
+        this.hasUniqueGenerations = hasUniqueGenerations;
+        this.writeQuorum = writeQuorum;
+    }
+
+    Entry decide(final long id, final @Nullable Extent known, final List<Listed> listed) {
+        final List<Listed> written =
+                listed.stream().filter(each -> each.generation() > 0).toList();
+        if (written.isEmpty() && known != null) {
+            return known.generation() == 0
+                    ? unwritten(known, known)
+                    : unreadable(Outcome.MISSING, known, known, "no disk has its data");
+        }
+        final List<ListedLayout> layouts = new ArrayList<>();
+        for (final Tier tier : List.of(Tier.CAPACITY, Tier.PERFORMANCE)) {
+            final List<Listed> inTier = (written.isEmpty() ? listed : written)
+                    .stream()
+                            .filter(each -> each.segment.tierOrDefault() == tier)
+                            .toList();
+            final Extent before = known != null
+                            && !inTier.isEmpty()
+                            && inTier.getFirst().segment.isInTierOf(known)
+                    ? known
+                    : null;
+            final ExtentKind kind = inTier.isEmpty() ? null : kindOf(inTier.getFirst().segment, before);
+            if (kind != null) {
+                layouts.add(new ListedLayout(
+                        id,
+                        kind,
+                        before,
+                        inTier.stream()
+                                .filter(Listed::hasOwnId)
+                                .map(Listed::segment)
+                                .toList()));
+            }
+        }
+        if (layouts.isEmpty()) {
+            return known == null
+                    ? new Entry(id, Outcome.AMBIGUOUS, null, "its kind is unknown")
+                    : unreadable(
+                            Outcome.AMBIGUOUS,
+                            known,
+                            known,
+                            "its kind is unknown, or the application and the table disagree about it");
+        }
+        final ListedLayout best = Collections.max(layouts, BEST);
+        return written.isEmpty() ? unwritten(best.toExtent(), null) : judge(best, known, written);
+    }
+
+    /** Returns null if the kind is unknown, or if the application and the table would read the segments differently. */
+    private @Nullable ExtentKind kindOf(final DiskSegment segment, final @Nullable Extent known) {
+        final ExtentKind given = kinds.kindOf(segment.extent(), segment.tierOrDefault());
+        if (given == null || (segment.tier() != null && segment.tier() != given.tier())) {
+            return known == null ? null : known.kind();
+        }
+        final ExtentKind shared = sharedKinds.computeIfAbsent(given, first -> first);
+        final ExtentKind stored = known == null ? shared : known.kind();
+        return !stored.isEncodedLike(given) ? null : given.segments() > stored.segments() ? shared : stored;
+    }
+
+    private Entry judge(final ListedLayout layout, final @Nullable Extent known, final List<Listed> written) {
+        final Extent extent = layout.toExtent();
+        final List<Listed> newer = written.stream()
+                .filter(each -> each.generation() > extent.generation())
+                .toList();
+        if (layout.hasDoubtfulIndexes()) {
+            return unreadable(
+                    Outcome.AMBIGUOUS, extent, known, "its shard indexes are not listed, or do not fit its kind");
+        } else if (!newer.stream().allMatch(Listed::hasOwnId)) {
+            return unreadable(
+                    Outcome.AMBIGUOUS, extent, known, "its newest data is on a disk that now has another chunk id");
+        } else if (extent.generation() < minGeneration(known)) {
+            return unreadable(Outcome.MISSING, extent, known, "too few segments have its last write");
+        }
+        final int quorum = Math.max(writeQuorum, extent.kind().needed());
+        if (!newer.stream().allMatch(each -> each.segment.isInTierOf(extent)) || layout.mayLackWriteTo(quorum)) {
+            return unreadable(
+                    Outcome.AMBIGUOUS,
+                    extent,
+                    known,
+                    "too few segments of a newer write remain, and it may have been acknowledged");
+        } else if (Math.min(unlisted.size(), layout.lacking()) >= quorum) {
+            return unreadable(
+                    Outcome.AMBIGUOUS, extent, known, "the chunks that did not answer may have a newer write");
+        } else if (!hasUniqueGenerations
+                && written.stream()
+                        .anyMatch(each ->
+                                each.generation() == extent.generation() && !each.segment.isCurrentIn(extent))) {
+            return unreadable(
+                    Outcome.AMBIGUOUS, extent, known, "a leftover has the same generation as its current segments");
+        }
+        return readable(extent, known);
+    }
+
+    private static long minGeneration(final @Nullable Extent known) {
+        return known == null ? 1 : Math.max(1, known.generation());
+    }
+
+    private static Entry readable(final Extent extent, final @Nullable Extent known) {
+        if (known == null || known.equals(extent)) {
+            return new Entry(extent.id(), known == null ? Outcome.FOUND : Outcome.UNCHANGED, extent, "");
+        }
+        final boolean hasMoved = known.kind().tier() != extent.kind().tier()
+                || extent.currentChunks().stream().anyMatch(chunk -> known.indexOf(chunk) != extent.indexOf(chunk));
+        return new Entry(extent.id(), hasMoved ? Outcome.MOVED : Outcome.OUTDATED, extent, "");
+    }
+
+    /** Returns an entry without a current segment. With no entry at all, applications would read zeros. */
+    private Entry unreadable(
+            final Outcome outcome, final Extent layout, final @Nullable Extent known, final String reason) {
+        final List<Segment> segments = layout.segments().stream()
+                .map(each -> existing.contains(each.chunk()) ? new Segment(each.chunk(), true) : Segment.VACANT)
+                .toList();
+        return new Entry(
+                layout.id(), outcome, new Extent(layout.id(), layout.kind(), minGeneration(known), segments), reason);
+    }
+
+    /** An extent without data can be anywhere. If its chunks are gone, it gets just enough others to be repaired. */
+    private Entry unwritten(final Extent layout, final @Nullable Extent known) {
+        final ExtentKind kind = layout.kind();
+        Extent extent = new Extent(
+                layout.id(),
+                kind,
+                0,
+                layout.segments().stream()
+                        .map(each -> existing.contains(each.chunk()) && !unlisted.contains(each.chunk())
+                                ? new Segment(each.chunk(), false)
+                                : Segment.VACANT)
+                        .toList());
+        if (Math.min(unlisted.size(), kind.segments() - extent.currentChunks().size())
+                >= Math.max(writeQuorum, kind.needed())) {
+            return unreadable(
+                    Outcome.AMBIGUOUS, layout, known, "the chunks that did not answer may have its first write");
+        }
+        for (int i = 0; i < chunks.size() && extent.currentChunks().size() < kind.needed(); i++) {
+            nextChunk = (nextChunk + 1) % chunks.size();
+            final ChunkRow chunk = chunks.get(nextChunk);
+            if (chunk.pool() == Math.max(DEFAULT_POOL, kind.pool())
+                    && !unlisted.contains(chunk.chunk())
+                    && extent.indexOf(chunk.chunk()) < 0
+                    && (kind.tier() == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes()) > 0) {
+                extent = extent.with(extent.segments().indexOf(Segment.VACANT), new Segment(chunk.chunk(), false));
+            }
+        }
+        return extent.currentChunks().size() < kind.needed()
+                ? unreadable(Outcome.MISSING, extent, known, "its pool has too few chunks")
+                : readable(extent, known);
+    }
+}

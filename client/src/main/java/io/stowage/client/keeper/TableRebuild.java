@@ -1,0 +1,244 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.SessionContext;
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.EmRow;
+import io.stowage.client.blocking.ExtentTableRow;
+import io.stowage.client.keeper.RebuildRules.Listed;
+import io.stowage.client.space.ExtentSettings;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.TableVersions;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rebuilds an extent table from the disks, starting from a backup or an empty table. No keeper may be running.
+ *
+ * {@snippet :
+ * RebuildPlan plan = new TableRebuild(table, disks, kinds).uniqueGenerations(true).plan(session);
+ * System.out.println(plan);
+ * plan.apply();
+ * }
+ *
+ * <p>It only lists the disks. They cannot bring back the application's own metadata, extents that were never written, or
+ * the knowledge that an extent was deleted. Erasure codes need {@link Disks#listShardIndexes}.
+ */
+public final class TableRebuild {
+    private static final int MAX_CONCURRENT = 16;
+    /** Long enough for two heartbeats of a running keeper. */
+    private static final long WATCH_NS = 5 * new ExtentSettings().heartbeatIntervalNs() / 2;
+
+    /** Supplies what a listing cannot say. */
+    @FunctionalInterface
+    public interface Kinds {
+        /**
+         * Returns the kind with which an extent's segments in a tier were written.
+         *
+         * @param extent the extent id.
+         * @param tier the tier in which they were listed; ignore it unless the disks are {@link TieredDisks}.
+         * @return the kind, or null if it is not known. The table's is then used, if it has one in that tier.
+         */
+        @Nullable
+        ExtentKind kindOf(long extent, Tier tier);
+    }
+
+    private record Listing(int chunk, long startNs, CompletableFuture<Iterator<DiskSegment>> segments) {}
+
+    private final ExtentTable table;
+    private final DiskAccess disks;
+    private final Kinds kinds;
+    private boolean hasUniqueGenerations;
+    private int writeQuorum = 1;
+    private long listTimeoutNs = TimeUnit.MINUTES.toNanos(5);
+
+    /**
+     * Prepares a rebuild.
+     *
+     * @param table this extent manager's newest remaining table, or an empty one.
+     * @param disks access to the storage daemons.
+     * @param kinds the extents' kinds.
+     */
+    public TableRebuild(final ExtentTable table, final Disks disks, final Kinds kinds) {
+        this.table = table;
+        this.disks = new DiskAccess(disks);
+        this.kinds = kinds;
+    }
+
+    /**
+     * Declares that every write, even a failed one, has a generation of its own, for example from the clock. Otherwise
+     * the leftover of a move looks like a current segment, so an extent with more segments than it needs is ambiguous.
+     *
+     * @param areUnique false by default.
+     * @return this rebuild.
+     */
+    public TableRebuild uniqueGenerations(final boolean areUnique) {
+        hasUniqueGenerations = areUnique;
+        return this;
+    }
+
+    /**
+     * Declares how many segments each acknowledged write has reached. An extent is ambiguous if it lacks that many, and
+     * as many chunks do not answer.
+     *
+     * @param segments 1 by default. An erasure code has at least its number of data shards.
+     * @return this rebuild.
+     */
+    public TableRebuild writeQuorum(final int segments) {
+        if (segments < 1) {
+            throw new IllegalArgumentException("the write quorum must be at least 1, found " + segments);
+        }
+        writeQuorum = segments;
+        return this;
+    }
+
+    /**
+     * Sets how long to wait for each disk's listing.
+     *
+     * @param timeoutNs the limit in nanoseconds; five minutes by default.
+     * @return this rebuild.
+     */
+    public TableRebuild listTimeoutNs(final long timeoutNs) {
+        if (timeoutNs <= 0) {
+            throw new IllegalArgumentException("a timeout must be positive, found " + timeoutNs + " ns");
+        }
+        listTimeoutNs = timeoutNs;
+        return this;
+    }
+
+    /**
+     * Lists all disks, and blocks until the plan is made. It changes nothing.
+     *
+     * @param session an unused session context, as the keeper would get it.
+     * @return the plan.
+     * @throws StowageException if the server is unreachable, the extent manager is running, the table is not one of its
+     *     own, or the disks list none of the data that it has reported.
+     */
+    public RebuildPlan plan(final SessionContext session) {
+        try (BlockingOperator server =
+                BlockingOperator.connect(session.role(Role.EXTENT_MANAGER), session.connectTimeoutNs())) {
+            return plan(session, server);
+        }
+    }
+
+    /**
+     * Makes the plan like {@link #plan(SessionContext)}, over an existing connection.
+     *
+     * @param session gives only the sender id, the clock and the idle strategy.
+     * @param server the connection, in any role.
+     * @return the plan.
+     */
+    public RebuildPlan plan(final SessionContext session, final BlockingQueries server) {
+        final int sender = session.senderId();
+        final Optional<EmRow> before = manager(server, sender);
+        final TableIdentity identity = nextIdentity(server, sender);
+        final List<ChunkRow> chunks = server.chunks().stream()
+                .filter(chunk -> chunk.adminState() != AdminState.REMOVED)
+                .toList();
+        final Long2ObjectHashMap<List<Listed>> listed = new Long2ObjectHashMap<>();
+        final List<Integer> unlisted = listAll(session, chunks, listed);
+        if (!before.map(EmRow::lastSeenMs).equals(manager(server, sender).map(EmRow::lastSeenMs))) {
+            throw new StowageException(
+                    "extent manager " + sender + " is running; stop it and its standby before a rebuild");
+        }
+        if (listed.isEmpty()
+                && unlisted.isEmpty()
+                && (before.isEmpty() || before.get().reportedBytes() > 0)) {
+            throw new StowageException("no disk lists a segment of extent manager " + sender
+                    + "; check its id, the cluster and the disks' mounts");
+        }
+        table.extents().forEach(extent -> listed.putIfAbsent(extent.id(), List.of()));
+        final RebuildRules rules = new RebuildRules(kinds, chunks, unlisted, hasUniqueGenerations, writeQuorum);
+        final List<RebuildPlan.Entry> entries = new ArrayList<>(listed.size());
+        for (final long id :
+                listed.keySet().stream().mapToLong(Long::longValue).sorted().toArray()) {
+            final Extent known = table.extent(id);
+            final List<Listed> segments = listed.remove(id);
+            if (known != null || !table.wasDeleted(id)) {
+                entries.add(rules.decide(id, known, segments));
+            }
+        }
+        return new RebuildPlan(table, identity, entries, unlisted);
+    }
+
+    private static Optional<EmRow> manager(final BlockingQueries server, final int sender) {
+        return server.ems().stream().filter(row -> row.em() == sender).findAny();
+    }
+
+    /** Returns the direct successor of the recorded version, which the server refuses once any other keeper has run. */
+    private @Nullable TableIdentity nextIdentity(final BlockingQueries server, final int sender) {
+        final TableIdentity own = table.loadTableIdentity();
+        if (own == null) {
+            return null;
+        }
+        final ExtentTableRow recorded = server.safety().extentTables().stream()
+                .filter(row -> row.em() == sender && row.tableId() != 0)
+                .findAny()
+                .orElseGet(() -> new ExtentTableRow(sender, own.id(), 0, 0, false));
+        if (!own.equals(TableIdentity.UNASSIGNED) && (own.sender() != sender || own.id() != recorded.tableId())) {
+            throw new StowageException(
+                    "table " + TableVersions.format(own.version()) + " is not a backup of extent manager " + sender
+                            + ", and its deletion records could destroy data; use one that is, or an empty table");
+        }
+        final long random = UUID.randomUUID().getLeastSignificantBits();
+        return new TableIdentity(
+                sender,
+                recorded.tableId() != 0 ? recorded.tableId() : (random >>> 1) | 1,
+                TableVersions.of(
+                        Math.max(TableVersions.changes(own.version()), TableVersions.changes(recorded.version()) + 1),
+                        random));
+    }
+
+    /** Collects the segments by extent, and returns the chunks that did not answer. */
+    private List<Integer> listAll(
+            final SessionContext session, final List<ChunkRow> chunks, final Long2ObjectHashMap<List<Listed>> listed) {
+        final NanoClock clock = session.nanoClock();
+        final Iterator<ChunkRow> waiting = chunks.iterator();
+        final List<Listing> running = new ArrayList<>();
+        final Set<Integer> unlisted = new TreeSet<>();
+        final long startNs = clock.nanoTime();
+        while (waiting.hasNext() || !running.isEmpty() || clock.nanoTime() - startNs < WATCH_NS) {
+            while (waiting.hasNext() && running.size() < MAX_CONCURRENT) {
+                final ChunkRow row = waiting.next();
+                final Chunk chunk =
+                        new Chunk(row.chunk(), row.ip(), row.port(), row.health(), row.adminState(), row.isolation());
+                running.add(new Listing(
+                        chunk.id(),
+                        clock.nanoTime(),
+                        CompletableFuture.completedFuture(chunk).thenCompose(disks::list)));
+            }
+            final List<Listing> ended = running.stream()
+                    .filter(each -> each.segments.isDone() || clock.nanoTime() - each.startNs >= listTimeoutNs)
+                    .toList();
+            running.removeAll(ended);
+            for (final Listing listing : ended) {
+                if (listing.segments.state() == Future.State.SUCCESS) {
+                    listing.segments
+                            .join()
+                            .forEachRemaining(
+                                    segment -> listed.computeIfAbsent(segment.extent(), id -> new ArrayList<>(3))
+                                            .add(new Listed(listing.chunk, segment)));
+                } else {
+                    unlisted.add(listing.chunk);
+                }
+            }
+            session.idleStrategy().idle(ended.size());
+        }
+        return List.copyOf(unlisted);
+    }
+}

@@ -1,0 +1,258 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.client.keeper.RebuildPlan.Outcome;
+import io.stowage.codecs.Reason;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.MemoryDisks.Name;
+import io.stowage.sim.store.MemoryTable;
+import io.stowage.sim.store.Store;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class TableRebuildTest extends StoreFixture {
+    private final MemoryTable empty = new MemoryTable();
+
+    private TableRebuild rebuild(final MemoryTable table, final @Nullable ExtentKind kind) {
+        return new TableRebuild(table, disks, (_, _) -> kind)
+                .uniqueGenerations(true)
+                .listTimeoutNs(5_000_000_000L);
+    }
+
+    private RebuildPlan plan(final TableRebuild rebuild) {
+        store.disconnect();
+        store.isFrozen = true;
+        disks.forgetCalls();
+        try {
+            return store.plan(rebuild);
+        } finally {
+            store.isFrozen = false;
+        }
+    }
+
+    private void applyAndSettle(final RebuildPlan plan, final MemoryTable table) throws IOException {
+        final Map<Name, Long> before = files();
+        plan.applyWithout(plan.unlistedChunks());
+        assertThat(files()).isEqualTo(before);
+        assertThat(start(table)).isEqualTo(Reason.NONE);
+        store.awaitConsistent();
+    }
+
+    private void assertKeptAndLost(
+            final RebuildPlan plan, final MemoryTable table, final Outcome outcome, final String reason)
+            throws IOException {
+        final Map<Name, Long> before = files();
+        assertThat(plan.entries(outcome)).singleElement().asString().contains(reason);
+        assertThat(plan.toString()).contains("extent 1: ", reason);
+        plan.applyWithout(plan.unlistedChunks());
+        assertThat(start(table)).isEqualTo(Reason.NONE);
+        store.runFor(Store.COMPARE_MS);
+        assertThat(files()).isEqualTo(before);
+        assertThat(store.extent(1).currentChunks()).isEmpty();
+        assertThat(store.keeper.lostExtents()).containsExactly(1L);
+        assertThat(store.queries().obstacles().getFirst().unrecoverable()).isPositive();
+    }
+
+    private List<Disk> writeShards(final ExtentKind kind) {
+        final List<Disk> shards = writeOne(kind);
+        shards.forEach(disk -> disks.indexes.put(disk.chunk, Map.of(1L, shards.indexOf(disk))));
+        return shards;
+    }
+
+    private Disk spare() {
+        return disks.all.values().stream()
+                .filter(disk -> disk.files.isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void shouldRebuildFromNothingAndRepairWhatIsLacking() throws IOException {
+        store.fill(10, THREE);
+        addDisks(2);
+        disks.of(1).files.clear();
+        disks.of(2).files.clear();
+        final MemoryTable lost = store.table.asOnDisk();
+
+        final RebuildPlan plan = plan(rebuild(empty, THREE));
+
+        assertThat(plan.entries(Outcome.FOUND)).hasSize(10);
+        assertThat(empty.extents()).isEmpty();
+        assertThat(empty.identity).isEqualTo(TableIdentity.UNASSIGNED);
+        applyAndSettle(plan, empty);
+        assertThat(files()).hasSize(30);
+        assertThat(store.errors).isEmpty();
+        assertThat(start(lost)).isEqualTo(Reason.TABLE_OUTDATED);
+    }
+
+    @Test
+    void shouldUpdateABackupFromBeforeAllDisksWereReplaced() throws IOException {
+        store.fill(5, THREE);
+        store.await("an unwritten extent exists", store.allocate(THREE)::isDone);
+        final MemoryTable backup = store.table.asOnDisk();
+        addDisks(3);
+        drain(1, 2, 3);
+        store.awaitConsistent();
+        List.of(1, 2, 3).forEach(id -> store.server.require(store.server.completeRemoval(store.operator, id, false)));
+
+        final RebuildPlan plan = plan(rebuild(backup, null));
+
+        assertThat(plan.entries(Outcome.MOVED)).hasSize(6);
+        applyAndSettle(plan, backup);
+        assertThat(backup.extents())
+                .allSatisfy(each -> assertThat(each.currentChunks()).containsOnly(4, 5, 6));
+    }
+
+    @Test
+    void shouldRefreshAnOutdatedReplicaAndFinishARecordedDeletion() throws IOException {
+        store.fill(3, THREE);
+        store.delete(3);
+        final MemoryTable backup = store.table.asOnDisk();
+        store.writeTo(1, List.of(1, 2));
+
+        final RebuildPlan plan = plan(rebuild(backup, THREE));
+
+        assertThat(plan.toString()).startsWith("unchanged: 1\nfound: 0\nmoved: 0\noutdated: 1\n");
+        applyAndSettle(plan, backup);
+        assertThat(files()).hasSize(6);
+    }
+
+    @Test
+    void shouldBeRepeatedAfterACrash() throws IOException {
+        store.fill(4, THREE);
+        empty.save(Objects.requireNonNull(
+                plan(rebuild(empty, THREE)).entries(Outcome.FOUND).getFirst().extent()));
+        assertThat(start(empty)).isEqualTo(Reason.TABLE_OUTDATED);
+
+        plan(rebuild(empty, THREE)).apply();
+        final RebuildPlan again = plan(rebuild(empty, THREE));
+
+        assertThat(again.entries(Outcome.UNCHANGED)).hasSize(4);
+        applyAndSettle(again, empty);
+        assertThatThrownBy(again::apply).hasMessageContaining("plan again");
+    }
+
+    @Test
+    void shouldOutdateTheResultIfTheOriginalTableRunsAgain() throws IOException {
+        writeOne(THREE);
+        plan(rebuild(empty, THREE)).apply();
+
+        assertThat(start(store.table.asOnDisk())).isEqualTo(Reason.NONE);
+        assertThat(start(empty)).isEqualTo(Reason.TABLE_OUTDATED);
+    }
+
+    @Test
+    void shouldRefuseARunningManagerAForeignTableAndUnmountedDisks() {
+        writeOne(THREE);
+        store.awaitCounted();
+        assertThatThrownBy(() -> store.plan(rebuild(empty, THREE))).hasMessageContaining("is running");
+
+        final TableIdentity own = Objects.requireNonNull(store.table.identity);
+        for (final TableIdentity other :
+                List.of(new TableIdentity(8, own.id(), 1), new TableIdentity(own.sender(), 5, 1))) {
+            empty.identity = other;
+            assertThatThrownBy(() -> plan(rebuild(empty, THREE))).hasMessageContaining("is not a backup of");
+        }
+
+        disks.all.values().forEach(disk -> disk.files.clear());
+        assertThatThrownBy(() -> plan(rebuild(store.table, THREE))).hasMessageContaining("mounts");
+    }
+
+    @Test
+    void shouldNotServeAReplicaThatASilentChunkMayHaveOutdated() throws IOException {
+        final Disk newest = writeOne(TWO).getFirst();
+        store.writeTo(1, List.of(newest.chunk));
+        disks.unlisted.add(newest.chunk);
+
+        assertThat(plan(rebuild(empty, TWO).writeQuorum(2)).entries(Outcome.FOUND))
+                .hasSize(1);
+        final RebuildPlan plan = plan(rebuild(empty, TWO));
+        assertThatThrownBy(plan::apply).hasMessageContaining("chunks [" + newest.chunk + "] did not answer");
+        assertKeptAndLost(plan, empty, Outcome.AMBIGUOUS, "did not answer");
+
+        disks.unlisted.clear();
+        applyAndSettle(plan(rebuild(empty, TWO)), empty);
+        assertThat(files().values()).containsExactly(2L, 2L);
+    }
+
+    @Test
+    void shouldNotChooseAmongEqualGenerationsUnlessTheyAreUnique() throws IOException {
+        writeOne(TWO);
+        spare().put(1, 1);
+
+        assertKeptAndLost(plan(rebuild(empty, TWO).uniqueGenerations(false)), empty, Outcome.AMBIGUOUS, "leftover");
+        applyAndSettle(plan(rebuild(empty, TWO)), empty);
+    }
+
+    @Test
+    void shouldNotGoBehindTheBackupUntilAskedToSalvage() throws IOException {
+        writeOne(THREE);
+        final MemoryTable backup = store.table.asOnDisk();
+        backup.save(store.extent(1).withGeneration(9));
+
+        assertKeptAndLost(plan(rebuild(backup, THREE)), backup, Outcome.MISSING, "its last write");
+        assertThat(store.keeper.salvage(1, store.nowNs())).isTrue();
+        store.awaitConsistent();
+    }
+
+    @Test
+    void shouldOrderShardsByTheirIndexAndDiscardAnInterruptedWrite() throws IOException {
+        final List<Disk> shards = writeShards(CODED);
+        shards.getFirst().put(1, 2);
+
+        applyAndSettle(plan(rebuild(empty, CODED)), empty);
+
+        assertThat(store.extent(1).currentChunks()).endsWith(shards.get(1).chunk, shards.get(2).chunk);
+    }
+
+    @Test
+    void shouldNotFallBackToOlderShardsIfANewerOneMayBeLost() throws IOException {
+        final ExtentKind kind = ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2);
+        addDisks(1);
+        final List<Disk> shards = writeShards(kind);
+        shards.get(0).put(1, 2);
+        shards.get(1).files.clear();
+
+        assertKeptAndLost(plan(rebuild(empty, kind)), empty, Outcome.AMBIGUOUS, "may have been acknowledged");
+    }
+
+    @Test
+    void shouldNotGuessShardIndexes() throws IOException {
+        writeOne(CODED);
+        assertKeptAndLost(plan(rebuild(empty, CODED)), empty, Outcome.AMBIGUOUS, "shard indexes");
+    }
+
+    @Test
+    void shouldNotTakeShardsForReplicasAndAcceptACorrectedKind() throws IOException {
+        writeShards(CODED);
+        final MemoryTable backup = store.table.asOnDisk();
+
+        assertKeptAndLost(plan(rebuild(backup, TWO)), backup, Outcome.AMBIGUOUS, "disagree");
+        assertKeptAndLost(plan(rebuild(empty, TWO)), empty, Outcome.AMBIGUOUS, "do not fit");
+        applyAndSettle(plan(rebuild(backup, CODED)), backup);
+    }
+
+    @Test
+    void shouldKeepNewerDataUnderAnotherChunkId() throws IOException {
+        writeOne(TWO);
+        spare().files.put(new Name(1, 99), 2L);
+        assertKeptAndLost(plan(rebuild(empty, TWO)), empty, Outcome.AMBIGUOUS, "another chunk id");
+    }
+
+    @Test
+    void shouldLeaveAnExtentOfUnknownKindUnexplained() throws IOException {
+        writeOne(THREE);
+        final RebuildPlan plan = plan(rebuild(empty, null));
+        plan.apply();
+
+        assertThat(plan.toString()).contains("ambiguous: 1", "its kind is unknown");
+        assertThat(start(empty)).isEqualTo(Reason.NONE);
+        assertThat(store.keeper.unknownExtents()).containsExactly(1L);
+    }
+}
