@@ -85,6 +85,38 @@ class SqliteCrashTest {
     }
 
     @Test
+    void shouldKeepItsLockAndCommitsAfterTheApplicationHasReadItsFiles() throws IOException {
+        Subprocess.assumeInstalled("python3");
+        final Subprocess reader = Subprocess.of(
+                        "python3",
+                        "-c",
+                        "import sqlite3; c = sqlite3.connect('extents.db'); print(*c.execute('SELECT count(*) FROM extents').fetchone()); c.close()")
+                .in(scratch);
+        try (SqliteExtentTable table = SqliteExtentTable.open(scratch)) {
+            for (int id = 1; id <= 3; id++) {
+                table.save(TableWriter.extent(id, 1));
+                for (final String name : List.of("lock", "extents.db", "extents.db-shm")) {
+                    if (Files.exists(scratch.resolve(name))) {
+                        Files.newInputStream(scratch.resolve(name)).close();
+                    }
+                }
+                assertThat(reader.runChecked().strip()).isEqualTo("" + id);
+            }
+            assertThat(writer(List.of(), scratch, 1, 1).run().out()).contains("already open");
+        }
+    }
+
+    @Test
+    void shouldNameATemporaryDirectoryThatIsMountedNoexec() throws Exception {
+        try (SmallDisk disk = mountOrSkip(() -> SmallDisk.mountOver(scratch, 8 << 20))) {
+            Subprocess.of("mount", "-o", "remount,noexec", disk.root().toString())
+                    .runChecked();
+            assertThat(writer(List.of(), scratch, 1, 1).run().out())
+                    .contains("native library from " + scratch, "-Dorg.sqlite.tmpdir");
+        }
+    }
+
+    @Test
     void shouldFlushABatchOnceAndDiscardItIfTheFlushFails() throws IOException {
         assumeTrue(Subprocess.succeeds("strace", "true"), "strace does not work here");
         final Path trace = scratch.resolve("trace");

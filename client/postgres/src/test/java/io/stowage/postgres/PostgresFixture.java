@@ -1,0 +1,81 @@
+package io.stowage.postgres;
+
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.Segment;
+import io.stowage.client.sql.Statements;
+import io.stowage.faults.PostgresServer;
+import io.stowage.postgres.PostgresExtentTable.Context;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** Gives each test an empty table, on a server whose defaults would lose commits and fail concurrent updates. */
+@Timeout(180)
+abstract class PostgresFixture {
+    static final long SECOND_NS = 1_000_000_000;
+
+    @AutoClose
+    static PostgresServer server;
+
+    final String schema = "t" + UUID.randomUUID().toString().replace("-", "");
+
+    @AutoClose
+    FaultyProxy proxy;
+
+    @BeforeAll
+    static void launch() throws IOException {
+        server = PostgresServer.launch(
+                "synchronous_commit = off", "wal_writer_delay = 10s", "default_transaction_isolation = serializable");
+    }
+
+    @BeforeEach
+    void create() throws IOException {
+        proxy = new FaultyProxy(server.port());
+        PostgresExtentTable.create(direct());
+    }
+
+    static Context context(final String url, final String schema) {
+        final PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url);
+        return new Context(source).schema(schema).leaseNs(SECOND_NS).statusListener(status -> {});
+    }
+
+    Context direct() {
+        return context(server.url(), schema);
+    }
+
+    Context proxied() {
+        return context(proxy.url(), schema);
+    }
+
+    boolean exists(final String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(server.url() + "&currentSchema=" + schema)) {
+            final Statements database = () -> connection;
+            return database.exists(sql);
+        }
+    }
+
+    static Extent extent(final long id, final long generation) {
+        return new Extent(
+                id,
+                new ExtentKind(1, 5L << 30, 2, 0, 7, 200),
+                generation,
+                List.of(new Segment(9, false), new Segment(4, true)));
+    }
+
+    static void await(final Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
+            Thread.sleep(50);
+        }
+    }
+}
