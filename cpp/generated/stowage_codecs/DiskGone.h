@@ -111,6 +111,7 @@
 #include "VarStringEncoding.h"
 #include "Survival.h"
 #include "Role.h"
+#include "DiskFault.h"
 #include "CommandHeader.h"
 #include "Isolation.h"
 #include "IpAddress.h"
@@ -138,7 +139,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(186);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(189);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(35);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(6);
@@ -196,7 +197,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(186);
+        return static_cast<std::uint16_t>(189);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -723,6 +724,139 @@ public:
     }
     #endif
 
+    SBE_NODISCARD static const char *faultPortMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t faultPortId() SBE_NOEXCEPT
+    {
+        return 5;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t faultPortSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool faultPortInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= faultPortSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t faultPortEncodingOffset() SBE_NOEXCEPT
+    {
+        return 186;
+    }
+
+    static SBE_CONSTEXPR std::uint16_t faultPortNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT16;
+    }
+
+    static SBE_CONSTEXPR std::uint16_t faultPortMinValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint16_t>(0);
+    }
+
+    static SBE_CONSTEXPR std::uint16_t faultPortMaxValue() SBE_NOEXCEPT
+    {
+        return static_cast<std::uint16_t>(65534);
+    }
+
+    static SBE_CONSTEXPR std::size_t faultPortEncodingLength() SBE_NOEXCEPT
+    {
+        return 2;
+    }
+
+    SBE_NODISCARD std::uint16_t faultPort() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return static_cast<std::uint16_t>(65535);
+        }
+
+        std::uint16_t val;
+        std::memcpy(&val, m_buffer + m_offset + 186, sizeof(std::uint16_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_16(val);
+    }
+
+    DiskGone &faultPort(const std::uint16_t value) SBE_NOEXCEPT
+    {
+        std::uint16_t val = SBE_LITTLE_ENDIAN_ENCODE_16(value);
+        std::memcpy(m_buffer + m_offset + 186, &val, sizeof(std::uint16_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *faultMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t faultId() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t faultSinceVersion() SBE_NOEXCEPT
+    {
+        return 6;
+    }
+
+    SBE_NODISCARD bool faultInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= faultSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t faultEncodingOffset() SBE_NOEXCEPT
+    {
+        return 188;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t faultEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t faultRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 6)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 188, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD DiskFault::Value fault() const
+    {
+        if (m_actingVersion < 6)
+        {
+            return DiskFault::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 188, sizeof(std::uint8_t));
+        return DiskFault::get((val));
+    }
+
+    DiskGone &fault(const DiskFault::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 188, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
 template<typename CharT, typename Traits>
 friend std::basic_ostream<CharT, Traits> & operator << (
     std::basic_ostream<CharT, Traits> &builder, const DiskGone &_writer)
@@ -755,6 +889,14 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << R"("text": )";
     builder << '"' <<
         writer.getTextAsJsonEscapedString().c_str() << '"';
+
+    builder << ", ";
+    builder << R"("faultPort": )";
+    builder << +writer.faultPort();
+
+    builder << ", ";
+    builder << R"("fault": )";
+    builder << '"' << writer.fault() << '"';
 
     builder << '}';
 

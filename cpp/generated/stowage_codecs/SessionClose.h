@@ -111,6 +111,7 @@
 #include "VarStringEncoding.h"
 #include "Survival.h"
 #include "Role.h"
+#include "DiskFault.h"
 #include "CommandHeader.h"
 #include "Isolation.h"
 #include "IpAddress.h"

@@ -9,6 +9,7 @@ import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.client.frame.FrameHandler;
+import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.Role;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -175,6 +176,27 @@ public final class ChunkClient implements Agent, AutoCloseable {
      */
     public void diskGone(final String text) {
         protocol.diskGone(text);
+    }
+
+    /**
+     * Sets the fault that {@code stowage health} shows for the chunk's directory, from feature level 6 on. The report is
+     * repeated until it is withdrawn. It does not affect placement; {@link ChunkMeasurement#warning} does.
+     *
+     * @param kind the fault, or {@link DiskFault#NONE} to withdraw it.
+     * @param text the cause and the directory, for operators; truncated to 128 bytes.
+     */
+    public void diskFault(final DiskFault kind, final String text) {
+        protocol.diskFault(kind, text);
+    }
+
+    /**
+     * Suspends or resumes registration and keepalives, as for a disk that cannot be read. The server sees an unresponsive
+     * chunk. Faults are still reported.
+     *
+     * @param suspended true to suspend, false to resume.
+     */
+    public void suspend(final boolean suspended) {
+        protocol.suspend(suspended);
     }
 
     /**

@@ -16,14 +16,16 @@ import org.jspecify.annotations.Nullable;
  * The PEM files are read again for new connections, so certificates can be rotated without a restart.
  *
  * <p>Chunks that use the same connector share one connection to a server; every other session has its own. The
- * connector is thread-safe, starts no thread and needs no closing: a connection closes with its last session.
+ * connector is thread-safe and needs no closing: a connection closes with its last session.
  */
 public final class TlsConnector {
+    private static final long READ_LIMIT_MS = 2_000;
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final TlsFiles files;
     private final Map<InetSocketAddress, TlsConnection> shared = new HashMap<>();
-    private SSLContext context;
+    private volatile SSLContext context;
+    private @Nullable Thread reader;
     private long readNs;
     private @Nullable InetSocketAddress lastServing;
 
@@ -69,14 +71,30 @@ public final class TlsConnector {
         lastServing = name;
     }
 
+    /** Reads the files on a short-lived thread, so that a hung disk delays the caller only once, and briefly. */
+    private void readAgain() {
+        final Thread started = Thread.ofPlatform()
+                .daemon()
+                .name("stowage-tls-files")
+                .start(() -> {
+                    try {
+                        context = files.read();
+                    } catch (final StowageException halfReplaced) {
+                        // Keep the previous certificates. If they are no longer valid, the handshake reports that.
+                    }
+                });
+        reader = started;
+        try {
+            started.join(READ_LIMIT_MS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private SSLEngine engine(final InetSocketAddress name) {
-        if (System.nanoTime() - readNs > FRESH_NS) {
+        if (System.nanoTime() - readNs > FRESH_NS && (reader == null || !reader.isAlive())) {
             readNs = System.nanoTime();
-            try {
-                context = files.read();
-            } catch (final StowageException halfReplaced) {
-                // Keep the previous certificates. If they are no longer valid, the handshake reports that.
-            }
+            readAgain();
         }
         final SSLEngine engine = context.createSSLEngine(name.getHostString(), name.getPort());
         engine.setUseClientMode(true);

@@ -147,6 +147,17 @@
       <validValue name="EMPTY" description="It has no identity and no extents, and no listed disk has segments of the extent manager">3</validValue>
       <validValue name="EMPTY_WITH_SEGMENTS" description="It has no identity and no extents, but a disk has segments of the extent manager">4</validValue>
     </enum>
+    <enum name="DiskFault" encodingType="uint8" sinceVersion="6" description="Why a daemon cannot use or check a chunk's directory">
+      <validValue name="NONE" description="No fault">0</validValue>
+      <validValue name="READ_ONLY" description="The file system or the directory is read-only">1</validValue>
+      <validValue name="NO_SPACE" description="The file system or a quota has no free blocks or inodes">2</validValue>
+      <validValue name="IO_ERROR" description="Reads or writes fail">3</validValue>
+      <validValue name="UNRESPONSIVE" description="Reads or writes do not complete">4</validValue>
+      <validValue name="NO_PERMISSION" description="The measuring process lacks a permission, which the process that stores the data may have">5</validValue>
+      <validValue name="UNUSABLE" description="The directory cannot be used for another reason, which the text gives">6</validValue>
+      <validValue name="DUPLICATE" description="Another machine uses the same address and chunk id">7</validValue>
+      <validValue name="STATE_UNSAVED" description="The agent cannot read or write its own state file">8</validValue>
+    </enum>
     <enum name="TableCheck" encodingType="uint8" sinceVersion="6" description="What a CheckTable does">
       <validValue name="CHECK" description="Asks whether the table would be accepted, and changes nothing; may precede ConnectEm">0</validValue>
       <validValue name="START" description="Records the first version after a start, and ends an operator's acceptance">1</validValue>
@@ -223,6 +234,7 @@
       <validValue name="CAPACITY_UNLICENSED" sinceVersion="4" description="A chunk reports capacity that the licence does not cover, and that is not used. Found: how much, bytes">15</validValue>
       <validValue name="CALLS_FAILING" sinceVersion="5" description="An extent manager's calls to its table, its daemons or a listener keep failing or hang. Expected: the ApplicationCall; found: its extent or chunk">20</validValue>
       <validValue name="POLICY_NOT_APPLIED" sinceVersion="5" description="An extent manager cannot apply the policies of some extents. Expected: the PolicyObstacle; found: how many extents">21</validValue>
+      <validValue name="DISK_FAULT" sinceVersion="6" description="A daemon cannot use or check the directory at this ip and port. Expected: the DiskFault; found: its chunk, or 0; subject: arbitrary">50</validValue>
       <validValue name="TABLE_REFUSED" sinceVersion="6" description="An extent manager's table was refused; see the reason. Expected: the recorded table version, or 0; found: the claimed one">40</validValue>
       <validValue name="SHARDS_DIFFER" sinceVersion="6" description="Too few shards of some extents share a generation; found: how many extents, expected: a chunk">41</validValue>
       <validValue name="REFRESH_UNPROTECTED" sinceVersion="6" description="Within the last minute, stale segments were overwritten in place while the others had no redundancy; found: how many extents, expected: a chunk">42</validValue>
@@ -653,6 +665,8 @@
     <field name="ip" id="2" type="IpAddress" description="Data IP of its node"/>
     <field name="port" id="3" type="uint16" description="Port of the chunk"/>
     <field name="text" id="4" type="Text128" description="For operators: which disk, and what was found in its place"/>
+    <field name="faultPort" id="5" type="uint16" presence="optional" sinceVersion="6" description="If port is 0, the message only reports a fault of the directory with this port, and changes no chunk. Repeat it every 10 s. Below feature level 6, the result is UNKNOWN_CHUNK"/>
+    <field name="fault" id="6" type="DiskFault" presence="optional" sinceVersion="6" description="With faultPort: the fault, or NONE to withdraw it"/>
   </sbe:message>
 
   <sbe:message name="KeepAlive" id="32" description="A chunk's periodic report of its health, measured space, connectivity and running commands">

@@ -4,6 +4,7 @@ import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.DiskGoneEncoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Reason;
@@ -42,6 +43,20 @@ class TroublesTest {
     @AfterEach
     void verifyAndClose() {
         fixture.close();
+    }
+
+    @Test
+    void shouldListADiskFaultUntilItIsWithdrawnOrNoLongerRepeated() {
+        diskFault(DiskFault.READ_ONLY);
+        diskFault(DiskFault.DUPLICATE);
+        assertThat(fixture.status().lost()).isZero();
+        assertThat(faults()).hasSize(2).allMatch(row -> row.matches("DISK_FAULT \\d+ NONE 2 .*"));
+
+        diskFault(DiskFault.NONE);
+        assertThat(faults()).singleElement().asString().endsWith("DUPLICATE");
+
+        advanceSeconds(31);
+        assertThat(faults()).isEmpty();
     }
 
     @Test
@@ -154,6 +169,17 @@ class TroublesTest {
             }
             fixture.tick(1_000);
         }
+    }
+
+    private void diskFault(final DiskFault fault) {
+        final ResultCode result = fixture.send(buffer -> {
+            final DiskGoneEncoder gone = Blank.message(new DiskGoneEncoder(), buffer, fixture.headerEncoder);
+            fixture.header(gone.header(), Role.CHUNK, 0, 1);
+            final IpAddresses.Words ip = IpAddresses.parse("10.0.0.3");
+            gone.ip().high(ip.high()).low(ip.low());
+            return gone.faultPort(PORT).fault(fault).text(fault.name()).encodedLength();
+        });
+        assertThat(result).isEqualTo(ResultCode.OK);
     }
 
     private ResultCode diskGone(final String ip) {

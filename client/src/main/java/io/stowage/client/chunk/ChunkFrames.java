@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.DiskGoneEncoder;
 import io.stowage.codecs.FindPeersEncoder;
 import io.stowage.codecs.KeepAliveEncoder;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a chunk's messages into a reused buffer. Each encoding method returns the length of the frame, which starts
@@ -68,8 +70,18 @@ final class ChunkFrames {
                 + find.chunk(identity.sender()).encodedLength();
     }
 
-    int diskGone(final CommandIdentity identity, final ChunkRegistration registration, final String text) {
+    /** Encodes the report of a fault, or of a missing disk if {@code fault} is null. */
+    int diskGone(
+            final CommandIdentity identity,
+            final ChunkRegistration registration,
+            final @Nullable DiskFault fault,
+            final String text) {
         final DiskGoneEncoder gone = Blank.message(new DiskGoneEncoder(), buffer, messageHeader);
+        if (fault == null) {
+            gone.port(registration.port());
+        } else {
+            gone.port(0).faultPort(registration.port()).fault(fault);
+        }
         identity.writeTo(gone.header(), identity.nextCorrelationId());
         final IpAddresses.Words ip = IpAddresses.parse(registration.ip());
         gone.ip().high(ip.high()).low(ip.low());
@@ -77,7 +89,7 @@ final class ChunkFrames {
         final ByteBuffer bytes = ByteBuffer.allocate(DiskGoneEncoder.textLength());
         UTF_8.newEncoder().encode(CharBuffer.wrap(text), bytes, true);
         return MessageHeaderEncoder.ENCODED_LENGTH
-                + gone.port(registration.port()).putText(bytes.array(), 0).encodedLength();
+                + gone.putText(bytes.array(), 0).encodedLength();
     }
 
     int keepAlive(

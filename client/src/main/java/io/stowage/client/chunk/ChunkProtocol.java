@@ -6,6 +6,7 @@ import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.Refusal;
 import io.stowage.codecs.CapabilityEnabledDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
+import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.KeepAliveReplyDecoder;
 import io.stowage.codecs.Reason;
@@ -13,6 +14,7 @@ import io.stowage.codecs.RegisterChunkReplyDecoder;
 import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ResultCode;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #state()} is {@link ChunkState#REOPEN} and the identity holds the assigned id. The caller must then open a new
  * session or, if the server allows the session to continue, pass the same one to {@link #onConnected} again.
  *
- * <p>The caller supplies the time, and frames are sent through a {@link FrameSink}. Does not allocate once registered.
+ * <p>The caller supplies the time, and frames are sent through a {@link FrameSink}. Does not allocate once registered, except to report a fault.
  * Not thread-safe.
  */
 public final class ChunkProtocol {
@@ -39,6 +41,7 @@ public final class ChunkProtocol {
      */
     private static final int RENUMBERING_TRIES = 60;
 
+    private static final long FAULT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int PORT_MASK = 0xFF;
     private static final int OFFSET_FACTOR = 1_021;
     private static final int OFFSET_MASK = 0x7FFF;
@@ -82,6 +85,11 @@ public final class ChunkProtocol {
     private @Nullable Refusal refusal;
     private @Nullable String goneText;
     private boolean isDiskLossReported;
+    private @Nullable DiskFault fault;
+    private String faultText = "";
+    private boolean isFaultChanged;
+    private long faultDueNs;
+    private boolean isSuspended;
 
     /**
      * Creates a protocol that waits for its first session.
@@ -185,6 +193,25 @@ public final class ChunkProtocol {
         if (goneText != null) {
             return reportDiskGone(out, goneText, nowNs);
         }
+        return reportFault(out, nowNs) + (isSuspended ? 0 : sendDue(out, nowNs));
+    }
+
+    private int reportFault(final FrameSink out, final long nowNs) {
+        final boolean isDue = isFaultChanged || (fault != null && fault != DiskFault.NONE && nowNs - faultDueNs >= 0);
+        // The reply is not tracked. Between two attempts of a request, it would be mistaken for that request's.
+        if (!isDue
+                || state == ChunkState.STOPPED
+                || (awaitedCorrelationId != 0 && !isSuspended)
+                || out.offer(frames.buffer(), 0, frames.diskGone(identity, registration, fault, faultText)) < 0) {
+            return 0;
+        }
+        awaitedCorrelationId = 0;
+        isFaultChanged = false;
+        faultDueNs = nowNs + FAULT_INTERVAL_NS;
+        return 1;
+    }
+
+    private int sendDue(final FrameSink out, final long nowNs) {
         return switch (state) {
             case DISCONNECTED, REOPEN, STOPPED -> 0;
             case REGISTER_NODE -> registerNode(out, nowNs);
@@ -282,6 +309,29 @@ public final class ChunkProtocol {
     }
 
     /**
+     * Sets the fault that {@code stowage health} shows for the chunk's directory, from feature level 6 on. The report is
+     * repeated until it is withdrawn. It does not affect placement; {@link ChunkMeasurement#warning} does.
+     *
+     * @param kind the fault, or {@link DiskFault#NONE} to withdraw it.
+     * @param text the cause and the directory, for operators; truncated to 128 bytes.
+     */
+    public void diskFault(final DiskFault kind, final String text) {
+        isFaultChanged |= kind != fault;
+        fault = kind;
+        faultText = text;
+    }
+
+    /**
+     * Suspends or resumes registration and keepalives, as for a disk that cannot be read. The server sees an unresponsive
+     * chunk. Faults are still reported.
+     *
+     * @param suspended true to suspend, false to resume.
+     */
+    public void suspend(final boolean suspended) {
+        isSuspended = suspended;
+    }
+
+    /**
      * Returns whether the report of {@link #diskGone} has been sent at least once. It need not have reached the server.
      *
      * @return false until it has been sent.
@@ -336,7 +386,7 @@ public final class ChunkProtocol {
     private int reportDiskGone(final FrameSink out, final String text, final long nowNs) {
         if (nowNs - dueNs < 0
                 || state == ChunkState.STOPPED
-                || out.offer(frames.buffer(), 0, frames.diskGone(identity, registration, text)) < 0) {
+                || out.offer(frames.buffer(), 0, frames.diskGone(identity, registration, null, text)) < 0) {
             return 0;
         }
         isDiskLossReported = true;

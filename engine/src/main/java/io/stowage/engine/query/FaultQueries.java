@@ -154,6 +154,9 @@ final class FaultQueries {
                     : ems.lastSeenMs(em) - fault.toldAtMs < REFUSED_WHILE_RUNNING_MS;
         }
         final boolean isRecent = Math.abs(nowMs - fault.toldAtMs) <= RETRY_MS;
+        if (fault.kind == TroubleKind.DISK_FAULT) {
+            return isRecent;
+        }
         if (fault.kind == TroubleKind.DATA_LOST) {
             return isRecent && ems.findById(fault.subject) != RowTable.NONE;
         }

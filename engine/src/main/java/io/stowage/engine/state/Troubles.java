@@ -1,5 +1,6 @@
 package io.stowage.engine.state;
 
+import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.TroubleKind;
@@ -144,6 +145,7 @@ public final class Troubles {
     private static boolean isMinor(final Trouble fault) {
         return fault.kind == TroubleKind.SEGMENTS_STALE
                 || fault.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || (fault.kind == TroubleKind.DISK_FAULT && fault.expected == DiskFault.NO_PERMISSION.value())
                 || fault.kind == TroubleKind.DISKS_UNLISTED
                 || fault.kind == TroubleKind.REFRESH_UNPROTECTED
                 || fault.kind == TroubleKind.POLICY_NOT_APPLIED

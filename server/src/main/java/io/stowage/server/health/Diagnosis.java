@@ -73,6 +73,7 @@ public record Diagnosis(List<Finding> findings) {
             BalanceFindings.add(findings, seen);
             TierFindings.add(findings, seen.tiers());
         }
+        DirectoryFindings.add(findings, seen);
         Causes.attribute(findings, seen);
         findings.sort(Comparator.comparing(Finding::level).reversed());
         return new Diagnosis(List.copyOf(findings));
@@ -185,7 +186,9 @@ public record Diagnosis(List<Finding> findings) {
                 HealthCode.CHUNK_FAULTY,
                 " reporting an error",
                 " reporting errors",
-                chunks(seen.fleet(), chunk -> chunk.health() == Health.WARNING));
+                chunks(
+                        seen.fleet(),
+                        chunk -> chunk.health() == Health.WARNING && !DirectoryFindings.explains(seen, chunk.chunk())));
         addState(
                 findings,
                 HealthCode.CHUNK_ISOLATED,

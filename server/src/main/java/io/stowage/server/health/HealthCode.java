@@ -95,8 +95,32 @@ public enum HealthCode {
             "bring the disk back, or mount an empty one in its place, which becomes a new chunk; then 'stowage chunk replace CHUNK' removes the old one",
             Level.WARN),
     CHUNK_DUPLICATE(
-            "A disk is refused because it has the id of a chunk that is running at another address.",
+            "A disk is refused because it has the id of a chunk that is running at another address, or on another machine with the same address.",
             "stop the daemon of the copied disk, and wipe that disk; a disk that was just moved is accepted once its old address times out",
+            Level.WARN),
+    DISK_UNRESPONSIVE(
+            "Reads or writes do not complete. The chunks receive no new data; one that cannot be read is declared lost after `RECOVER_DELAY_MS`.",
+            "check the kernel log, the cable and the controller, and whether the file system is frozen; the chunk returns automatically. Otherwise 'stowage chunk replace CHUNK'",
+            Level.WARN),
+    DISK_READ_ONLY(
+            "File systems or directories are read-only, often after an error. The chunks receive no new data, but remain sources for copies.",
+            "look for the cause in the kernel log, repair the file system if it has errors, and make it writable; the chunk returns automatically. Otherwise 'stowage chunk replace CHUNK'",
+            Level.WARN),
+    DISK_NO_SPACE(
+            "File systems or quotas have no free blocks or inodes. The chunks receive no new data, but remain sources for copies.",
+            "check 'df' and 'df -i' on the node; move other programs' files away, or enlarge the file system or quota. The chunk returns automatically",
+            Level.WARN),
+    DISK_UNCHECKED(
+            "Agents lack the permission to check directories. The storage daemon may have it, so running chunks still receive data.",
+            "give the agent's user read and write access to the directory; if it should only read, set agent.write-probe = false",
+            Level.WARN),
+    DIRECTORY_UNUSABLE(
+            "Chunk directories cannot be used, for example because no disk is mounted there or two paths lead to one directory. Other directories are not affected.",
+            "mount the right disk or repair the directory; or correct agent.chunk-directories, and reload the agent. Its log has the full message",
+            Level.WARN),
+    AGENT_STATE_UNSAVED(
+            "Agents cannot read or write `agent.json`. They serve their existing chunks, but create no new ones.",
+            "check the free space and permissions of the agent's data directory; if the file is damaged, restore or remove it while all disks are mounted, and restart the agent",
             Level.WARN),
     CHUNK_LOST(
             "Chunks were unresponsive for too long, or their disks are gone. Their segments count as missing and are rebuilt elsewhere.",

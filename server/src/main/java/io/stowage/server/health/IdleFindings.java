@@ -79,7 +79,7 @@ final class IdleFindings {
     private static List<ChunkRow> tooSmall(final Observation seen) {
         return seen.fleet()
                 .chunks(chunk -> chunk.adminState() == AdminState.IN_USE
-                        && (chunk.health() == Health.HEALTHY || chunk.health() == Health.WARNING)
+                        && chunk.health() == Health.HEALTHY
                         && seen.extent().exceeds(chunk.capacityBytes(), chunk.performanceBytes()));
     }
 
