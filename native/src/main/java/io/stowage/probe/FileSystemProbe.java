@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
@@ -97,17 +98,52 @@ public final class FileSystemProbe {
     }
 
     private Reading<FileSystemReport> of(final Path path, final long limitNs) {
-        return calls.call("file system of " + path, limitNs, () -> {
-            if (!Platform.current().isSupported()) {
-                return PortableFileSystems.of(path);
-            }
-            final Statx.Place place = Statx.placeOf(path);
-            final MountTable table = MountTable.read(roots.proc());
-            final MountEntry mount = table.mountOf(place.mountId(), path.toRealPath())
-                    .orElseThrow(() -> new IOException(
-                            path + ": its mount is not in " + roots.proc().resolve("self/mountinfo")));
-            return report(table, mount, Reading.measured(FileSystemSpace.of(StatVfs.of(path))));
-        });
+        return calls.call("file system of " + path, limitNs, () -> read(path));
+    }
+
+    /** Like {@link #of(Path)}, but on the calling thread, which blocks if the file system hangs. */
+    public FileSystemReport read(final Path path) throws IOException {
+        if (!Platform.current().isSupported()) {
+            return PortableFileSystems.of(path);
+        }
+        final Statx.Place place = Statx.placeOf(path);
+        final MountTable table = MountTable.read(roots.proc());
+        final MountEntry mount = table.mountOf(place.mountId(), path.toRealPath())
+                .orElseThrow(() -> new IOException(
+                        path + ": its mount is not in " + roots.proc().resolve("self/mountinfo")));
+        return report(table, mount, Reading.measured(space(path)));
+    }
+
+    /** Measures only the space of a path's file system, on the calling thread. */
+    public FileSystemSpace space(final Path path) throws IOException {
+        return Platform.current().isSupported()
+                ? FileSystemSpace.of(StatVfs.of(path))
+                : PortableFileSystems.of(path)
+                        .space()
+                        .toOptional()
+                        .orElseThrow(() -> new IOException(path + " cannot be measured"));
+    }
+
+    /** Returns the ID of the innermost mount above an absolute path, or 0 if unknown. Accesses no disk, and so follows no link. */
+    public long mountIdAbove(final Path path) {
+        try {
+            return MountTable.read(roots.proc())
+                    .mountOf(OptionalLong.empty(), path)
+                    .map(MountEntry::id)
+                    .orElse(0L);
+        } catch (final IOException unknown) {
+            return 0;
+        }
+    }
+
+    /** Returns whether a file system is read-only for every process, and not just through one mount. */
+    public boolean isReadOnlyEverywhere(final FileSystemReport report) throws IOException {
+        return report.readOnly()
+                && (!Platform.current().isSupported()
+                        || KernelText.contentOf(roots.proc().resolve("self/mountinfo"))
+                                .lines()
+                                .filter(line -> line.contains(' ' + report.deviceNumber() + " /"))
+                                .anyMatch(line -> MountEntry.hasReadOnly(line.substring(line.lastIndexOf(' ') + 1))));
     }
 
     /**
@@ -120,6 +156,11 @@ public final class FileSystemProbe {
      */
     public <T> Reading<T> ask(final String subject, final Supplier<T> question) {
         return calls.call(subject, answerLimitNs, question::get);
+    }
+
+    /** Like {@link #ask}, but returns at once, so that several operations share one timeout. The supplier waits for the result. */
+    public <T> Supplier<Reading<T>> begin(final String subject, final Supplier<T> question) {
+        return calls.begin(subject, answerLimitNs, question::get);
     }
 
     private static FileSystemReport report(

@@ -3,6 +3,7 @@ package io.stowage.probe;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,13 +21,13 @@ import java.util.regex.Pattern;
  * @param mountPoint (5)
  * @param type (9)
  * @param source (10)
- * @param readOnly whether the mount's options (6) or the file system's options (11) include "ro"
+ * @param readOnly whether the mount's options (6) or the file system's options (11) say so
  */
 record MountEntry(
         long id, String deviceNumber, String root, String mountPoint, String type, String source, boolean readOnly) {
     private static final int OPTIONS_INDEX = 5;
     private static final String SEPARATOR = "-";
-    private static final String READ_ONLY = "ro";
+    private static final Set<String> READ_ONLY = Set.of("ro", "emergency_ro");
     private static final Pattern OCTAL = Pattern.compile("\\\\([01][0-7]{2})");
 
     /** Parses a line. Returns empty if it is malformed. */
@@ -56,12 +57,13 @@ record MountEntry(
                 hasReadOnly(fields.get(OPTIONS_INDEX)) || hasReadOnly(fields.get(separator + 3))));
     }
 
-    private static boolean hasReadOnly(final String options) {
-        return Arrays.asList(options.split(",", -1)).contains(READ_ONLY);
+    /** From Linux 6.15 on, ext4 keeps "rw" after an error, and adds "emergency_ro". */
+    static boolean hasReadOnly(final String options) {
+        return Arrays.stream(options.split(",", -1)).anyMatch(READ_ONLY::contains);
     }
 
     // Decodes octal escapes: the kernel writes space, tab, line feed and backslash as \040, \011, \012 and \134.
-    private static String unescaped(final String text) {
+    static String unescaped(final String text) {
         return OCTAL.matcher(text)
                 .replaceAll(match ->
                         Matcher.quoteReplacement(Character.toString((char) Integer.parseInt(match.group(1), 8))));

@@ -48,6 +48,15 @@ final class MountTableTest {
     private final MountTable table = new MountTable(MOUNT_INFO, FILE_SYSTEMS);
 
     @Test
+    void shouldRecogniseExt4AfterAnErrorAsReadOnly() {
+        final String line = "36 35 7:0 / /mnt rw,relatime - ext4 /dev/loop0 rw,errors=remount-ro";
+
+        assertThat(MountEntry.parse(line).orElseThrow().readOnly()).isFalse();
+        assertThat(MountEntry.parse(line + ",emergency_ro").orElseThrow().readOnly())
+                .isTrue();
+    }
+
+    @Test
     void shouldListRealFileSystemsOnceAtPreferredMountPoint() {
         // when
         final List<String> mountPoints = table.realFileSystems().stream()

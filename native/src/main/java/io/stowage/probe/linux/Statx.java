@@ -10,12 +10,14 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Calls {@code statx(2)} to find a path's mount and a file's direct I/O alignment. Thread-safe. */
+/** Calls {@code statx(2)} to find a path's mount, and a file's allocated space and direct I/O alignment. Thread-safe. */
 public final class Statx {
     // int statx(int dirfd, const char *path, int flags, unsigned int mask, struct statx *buffer)
     private static final MethodHandle STATX =
@@ -82,6 +84,75 @@ public final class Statx {
             return Optional.of(new DirectAlignment(
                     answer.get(JAVA_INT, StatxLayout.STX_DIO_MEM_ALIGN_OFFSET),
                     answer.get(JAVA_INT, StatxLayout.STX_DIO_OFFSET_ALIGN_OFFSET)));
+        }
+    }
+
+    /**
+     * The identity and allocated space of a file.
+     *
+     * @param mountId 0 if unknown, as before Linux 5.8
+     */
+    public record Inode(
+            long device,
+            long number,
+            long mountId,
+            long allocatedBytes,
+            int links,
+            boolean directory,
+            boolean immutable) {
+        /** Returns whether both are one file, possibly reached through different mounts. */
+        public boolean isSameFile(final Inode other) {
+            return device == other.device && number == other.number;
+        }
+
+        /** Returns whether both were reached through one mount. The subvolumes of a Btrfs mount have different devices. */
+        public boolean isSameMount(final Inode other) {
+            return mountId == 0 ? device == other.device : mountId == other.mountId;
+        }
+    }
+
+    /** Reads inodes into reused native buffers. Not thread-safe. */
+    public static final class InodeReader {
+        private static final int MASK = StatxLayout.STATX_TYPE
+                | StatxLayout.STATX_NLINK
+                | StatxLayout.STATX_INO
+                | StatxLayout.STATX_BLOCKS
+                | StatxLayout.STATX_MNT_ID;
+        private static final int PATH_MAX = 4_096;
+        private static final int BLOCK_BYTES = 512;
+
+        private final MemorySegment callState;
+        private final MemorySegment cPath;
+        private final MemorySegment answer;
+        private final ByteBuffer fields;
+
+        /** Allocates the buffers in an arena that outlives this reader. */
+        public InodeReader(final Arena arena) {
+            callState = CallState.allocate(arena);
+            cPath = arena.allocate(PATH_MAX);
+            answer = arena.allocate(StatxLayout.SIZE_BYTES, StatxLayout.ALIGNMENT_BYTES);
+            fields = answer.asByteBuffer().order(ByteOrder.nativeOrder());
+        }
+
+        /** Reads the inode of a path, without following a symbolic link at its end. */
+        public Inode read(final Path path) throws IOException {
+            try {
+                cPath.setString(0, path.toString());
+                final int flags = StatxLayout.AT_SYMLINK_NOFOLLOW | StatxLayout.AT_NO_AUTOMOUNT;
+                if ((int) STATX.invokeExact(callState, StatxLayout.AT_FDCWD, cPath, flags, MASK, answer) < 0) {
+                    throw new SystemCallException("statx " + path, CallState.errno(callState));
+                }
+            } catch (final Throwable e) {
+                throw Libc.failure(e);
+            }
+            return new Inode(
+                    fields.getLong(StatxLayout.STX_DEV_MAJOR_OFFSET),
+                    fields.getLong(StatxLayout.STX_INO_OFFSET),
+                    fields.getLong(StatxLayout.STX_MNT_ID_OFFSET),
+                    fields.getLong(StatxLayout.STX_BLOCKS_OFFSET) * BLOCK_BYTES,
+                    fields.getInt(StatxLayout.STX_NLINK_OFFSET),
+                    (fields.getShort(StatxLayout.STX_MODE_OFFSET) & StatxLayout.S_IFMT) == StatxLayout.S_IFDIR,
+                    (fields.getLong(StatxLayout.STX_ATTRIBUTES_OFFSET) & StatxLayout.STATX_ATTR_IMMUTABLE) != 0);
         }
     }
 

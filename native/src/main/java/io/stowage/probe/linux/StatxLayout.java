@@ -40,6 +40,20 @@ final class StatxLayout {
     /** {@code stx_dio_offset_align}: alignment of file offsets and lengths for direct I/O, bytes. */
     static final int STX_DIO_OFFSET_ALIGN_OFFSET = STX_DIO_MEM_ALIGN_OFFSET + Integer.BYTES;
 
+    static final int STX_ATTRIBUTES_OFFSET = STX_MASK_OFFSET + 2 * Integer.BYTES;
+    static final int STX_NLINK_OFFSET = STX_ATTRIBUTES_OFFSET + Long.BYTES;
+    static final int STX_INO_OFFSET = STX_MODE_OFFSET + 2 * Short.BYTES;
+    /** {@code stx_blocks}: the allocated space, in units of 512 bytes. */
+    static final int STX_BLOCKS_OFFSET = STX_INO_OFFSET + 2 * Long.BYTES;
+    /** {@code stx_dev_major}, which {@code stx_dev_minor} follows. */
+    static final int STX_DEV_MAJOR_OFFSET = STX_MNT_ID_OFFSET - 2 * Integer.BYTES;
+
+    static final int STATX_NLINK = 0x4;
+    static final int STATX_INO = 0x100;
+    static final int STATX_BLOCKS = 0x400;
+    static final int STATX_ATTR_IMMUTABLE = 0x10;
+    static final int AT_SYMLINK_NOFOLLOW = 0x100;
+
     /** {@code sizeof(struct statx)}, which is fixed: new fields replace its padding. */
     static final int SIZE_BYTES = 256;
 

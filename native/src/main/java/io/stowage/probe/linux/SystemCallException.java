@@ -18,6 +18,11 @@ public final class SystemCallException extends IOException {
         this.errno = errno;
     }
 
+    /** Returns the error's meaning and name, without the call or a remedy. */
+    public String error() {
+        return Errno.describe(errno).split(";", -1)[0];
+    }
+
     /** Returns whether the call failed with the given error. */
     public boolean is(final Errno reason) {
         return reason.code() == errno;

@@ -108,6 +108,11 @@ final class KernelHeaderTest {
         addField(expected, "struct statvfs", "f_namemax", StatVfsLayout.F_NAMEMAX_OFFSET, 8);
         addStruct(expected, "struct statx", StatxLayout.SIZE_BYTES, StatxLayout.ALIGNMENT_BYTES);
         addField(expected, "struct statx", "stx_mask", StatxLayout.STX_MASK_OFFSET, 4);
+        addField(expected, "struct statx", "stx_attributes", StatxLayout.STX_ATTRIBUTES_OFFSET, 8);
+        addField(expected, "struct statx", "stx_nlink", StatxLayout.STX_NLINK_OFFSET, 4);
+        addField(expected, "struct statx", "stx_ino", StatxLayout.STX_INO_OFFSET, 8);
+        addField(expected, "struct statx", "stx_blocks", StatxLayout.STX_BLOCKS_OFFSET, 8);
+        addField(expected, "struct statx", "stx_dev_major", StatxLayout.STX_DEV_MAJOR_OFFSET, 4);
         addField(expected, "struct statx", "stx_mode", StatxLayout.STX_MODE_OFFSET, 2);
         addField(expected, "struct statx", "stx_mnt_id", StatxLayout.STX_MNT_ID_OFFSET, 8);
         addField(expected, "struct statx", "stx_dio_mem_align", StatxLayout.STX_DIO_MEM_ALIGN_OFFSET, 4);
@@ -126,6 +131,11 @@ final class KernelHeaderTest {
 
     private static void addConstants(final Map<String, Long> expected) {
         expected.put("ST_RDONLY", StatVfsLayout.ST_RDONLY);
+        expected.put("STATX_NLINK", (long) StatxLayout.STATX_NLINK);
+        expected.put("STATX_INO", (long) StatxLayout.STATX_INO);
+        expected.put("STATX_BLOCKS", (long) StatxLayout.STATX_BLOCKS);
+        expected.put("STATX_ATTR_IMMUTABLE", (long) StatxLayout.STATX_ATTR_IMMUTABLE);
+        expected.put("AT_SYMLINK_NOFOLLOW", (long) StatxLayout.AT_SYMLINK_NOFOLLOW);
         expected.put("STATX_TYPE", (long) StatxLayout.STATX_TYPE);
         expected.put("STATX_MNT_ID", (long) StatxLayout.STATX_MNT_ID);
         expected.put("STATX_DIOALIGN", (long) StatxLayout.STATX_DIOALIGN);
